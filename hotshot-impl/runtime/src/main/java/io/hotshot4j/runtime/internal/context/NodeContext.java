@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -143,10 +144,12 @@ public record NodeContext(
     return lane;
   }
 
-  /** Waits for something without which the node does not start. */
+  /** Waits for a step of the start. Throws if the step fails, or the node does meanwhile. */
   public <T> T await(CompletionStage<T> stage, String otherwise) {
     try {
-      return scheduling.await(stage.toCompletableFuture());
+      CompletableFuture<T> step = stage.toCompletableFuture();
+      scheduling.await(CompletableFuture.anyOf(step, lifecycle.failure()));
+      return step.join();
     } catch (CompletionException e) {
       throw new HotShotException(otherwise + ": " + e.getCause(), e);
     }

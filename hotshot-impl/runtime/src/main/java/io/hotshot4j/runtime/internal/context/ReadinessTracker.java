@@ -74,17 +74,14 @@ public final class ReadinessTracker {
     NodeReadiness answer = NodeReadiness.ignoringLag(status);
     if (answer.reason() == Reason.REJOINING && (waitsForChain() || needsForce())) {
       String start =
-          "; no peer has shown a chain yet, so start the members that have it or, if the network is"
-              + " new, restart once with a declared first start";
-      String force =
-          "; if the members have not changed since this node's epoch, the other members are not a"
-              + " quorum, so restart once with a forced rejoin";
+          "; no peer has shown a chain yet, so start the members that have it or, "
+              + Reports.IF_NEW;
       return NodeReadiness.of(
           Reason.REJOINING,
           "joining: "
               + status.rejoining().orElseThrow()
               + (waitsForChain() ? start : "")
-              + (needsForce() ? force : ""));
+              + (needsForce() ? "; " + Reports.IF_NO_QUORUM : ""));
     }
     if (!answer.isReady()) {
       return answer;

@@ -32,6 +32,13 @@ public final class Reports {
   private static final int MISSING_NAMED = 10;
   private static final View FIRST = View.GENESIS.next();
 
+  /** The advice for a member without a safety record, in the log and in its readiness. */
+  static final String IF_NEW = "if the network is new, restart once with a declared first start";
+
+  static final String IF_NO_QUORUM =
+      "if the members have not changed since this node's epoch, the other members are not a"
+          + " quorum, so restart once with a forced rejoin";
+
   private final String node;
   private volatile Committee committee;
   private final EventStream events;
@@ -66,7 +73,7 @@ public final class Reports {
     } else if (event instanceof TraceEvent.ReportsAwaited awaited) {
       reportHomecoming(awaited.progress());
     } else if (event instanceof TraceEvent.Returned returned) {
-      // Whoever comes back to a network that has begun has a higher floor.
+      // A member that rejoins a running network has a higher floor.
       boolean isNew = returned.floor().equals(FIRST);
       LOG.info(
           isNew
@@ -92,11 +99,12 @@ public final class Reports {
       LOG.warn(
           "{} cannot rejoin without its safety record: the other members have a total"
               + " stake of {}, but reports from a stake of {} are needed. If the members have"
-              + " changed since, start one of them. If the network is new, declare a first start."
-              + " Otherwise restart it once with a forced rejoin",
+              + " changed since, start one of them; {}; otherwise, {}",
           node,
           progress.reachable(),
-          progress.quorum());
+          progress.quorum(),
+          IF_NEW,
+          IF_NO_QUORUM);
       return;
     }
     LOG.info(

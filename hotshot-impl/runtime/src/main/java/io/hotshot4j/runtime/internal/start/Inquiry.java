@@ -12,39 +12,44 @@ import java.util.Set;
 /**
  * Asks every peer for the end of the current epoch before this node signs without reports. No other
  * member has to agree to that, so nothing else would tell the node that the network has gone on
- * without it. On the loop of {@link EarlyEnds}.
+ * without it.
  */
-final class Inquiry {
+final class Inquiry extends EarlyEnds {
   static final Duration LONGEST = Duration.ofSeconds(90);
-  static final long TICK_NANOS = 100_000_000L;
+  private static final long TICK_NANOS = 100_000_000L;
 
   private static final Duration FIRST_LOG = Duration.ofSeconds(1);
   private static final Duration LOG_EVERY = Duration.ofSeconds(15);
 
-  private final NodeContext node;
   private final Epoch epoch;
   private final boolean isForced;
   private final long beganNanos;
   private final Set<PeerId> answered = new HashSet<>();
   private Duration nextLog = FIRST_LOG;
+  private boolean asking = true;
   private volatile boolean sawCertificate;
 
   Inquiry(NodeContext node) {
-    this.node = node;
+    super(node);
     this.epoch = node.epochs().current().epoch();
     this.isForced = node.components().forcesRejoin();
     this.beganNanos = node.nanoTime();
   }
 
-  /** A peer has named the latest epoch that it knows. A claim of a later one is no answer. */
+  /** A claim of a later epoch does not count as an answer. */
+  @Override
   void onAnswer(PeerId peer, Epoch latest) {
     if (latest.compareTo(epoch) <= 0 && node.net().peers().isPresent(peer)) {
       answered.add(peer);
     }
   }
 
+  @Override
   void onCertificate(QuorumCertificate certificate) {
-    if (!isForced && certificate.signers().size() > 0 && node.epochs().isCertified(certificate)) {
+    if (asking
+        && !isForced
+        && certificate.signers().size() > 0
+        && node.epochs().isCertified(certificate)) {
       sawCertificate = true;
     }
   }
@@ -54,8 +59,14 @@ final class Inquiry {
     return sawCertificate;
   }
 
+  @Override
+  long awaitClaimedEnds(boolean progressed) {
+    asking = asking && goesOn();
+    return asking ? TICK_NANOS : super.awaitClaimedEnds(progressed);
+  }
+
   /** Asks the peers that have not answered, and returns whether to go on waiting. */
-  boolean goesOn() {
+  private boolean goesOn() {
     if (sawCertificate || !node.epochs().latest().equals(epoch)) {
       return false;
     }

@@ -8,36 +8,30 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.repair.LastBlockRepair;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.InboundHandler;
-import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What a node does once before it runs: it asks the application how far it has come, restores a
- * snapshot where the blocks it needs are gone, and opens the transport. On the thread that starts
- * the node.
+ * The steps of a start that need the application or the peers. It asks the application for its
+ * height, restores a snapshot if the blocks above that are pruned, and starts the transport. On the
+ * thread that starts the node.
  */
 public final class Startup {
   private final NodeContext node;
@@ -46,10 +40,8 @@ public final class Startup {
   private final Lane applicationLane;
   private final Snapshots snapshots;
   private final Restorer restorer;
-  private @Nullable SnapshotBootstrap bootstrap;
-  private volatile @Nullable SnapshotFetch fetching;
-  private volatile @Nullable LastBlockRepair repairing;
-  private volatile @Nullable EarlyEnds learning;
+  private final StartupLoop loop;
+  private boolean listening;
   private Set<Topic> topics = Set.of();
 
   /** The height that the application has reported, unless it was restored since. */
@@ -61,6 +53,7 @@ public final class Startup {
     this.components = node.components();
     this.applicationLane = applicationLane;
     this.snapshots = newSnapshots(io);
+    this.loop = new StartupLoop(node);
     this.restorer =
         new Restorer(
             snapshots, payloads(), applicationLane, node.scheduling(), node.reports()::warn);
@@ -122,15 +115,16 @@ public final class Startup {
         || components.custody().isDispersed()) {
       return Optional.empty();
     }
-    EarlyEnds ends = exchangeEnds(null);
+    EarlyEnds ends = new EarlyEnds(node);
+    loop.add(ends);
+    listenEarly();
     Optional<BlockHeight> begun;
     Epoch known;
     do { // The members of a later epoch may have a snapshot where those asked have none.
       known = node.epochs().latest();
       begun = join(last, optional, known);
-    } while (begun.isEmpty() && !ends.settle().equals(known));
-    learning = null;
-    ends.close();
+    } while (begun.isEmpty() && !settle(ends).equals(known));
+    loop.remove(ends);
     return begun;
   }
 
@@ -142,20 +136,14 @@ public final class Startup {
   boolean inquire() {
     listenEarly();
     Inquiry inquiry = new Inquiry(node);
-    EarlyEnds ends = exchangeEnds(inquiry);
-    ends.settle();
-    learning = null;
-    ends.close();
+    loop.add(inquiry);
+    settle(inquiry);
+    loop.remove(inquiry);
     return inquiry.sawCertificate();
   }
 
-  private EarlyEnds exchangeEnds(@Nullable Inquiry inquiry) {
-    EarlyEnds ends = new EarlyEnds(node, inquiry);
-    node.onClose(ends::close);
-    learning = ends;
-    listenEarly();
-    ends.start();
-    return ends;
+  private Epoch settle(EarlyEnds ends) {
+    return loop.await(ends.settle(), "Cannot fetch the ends of past epochs");
   }
 
   private Optional<BlockHeight> join(BlockHeight last, boolean optional, Epoch known) {
@@ -170,12 +158,17 @@ public final class Startup {
     node.onClose(fetch::close);
     // The members that it asks may be about to stop, and each would cost a minute.
     fetch.abandonIf(() -> !node.epochs().latest().equals(known));
-    fetching = fetch;
+    StartupLoop.Task replies =
+        (from, frame) -> {
+          fetch.onFrame(from, frame);
+          return false; // The search has its own loop, because a running node uses it too.
+        };
+    loop.add(replies);
     fetch.start();
     Optional<BlockHeight> begun =
         new Joining(node, last, readableBlock(last))
             .begin(fetch, restorer, snapshots, node.epochs()::mayBeginAt);
-    fetching = null;
+    loop.remove(replies);
     fetch.close();
     if (begun.isPresent()) {
       kept = Optional.empty();
@@ -202,30 +195,16 @@ public final class Startup {
   BlockLog.Decided repairLast(BlockLog log, BlockHeight last, Throwable why) {
     node.reports()
         .trouble("cannot read the block at height " + last + "; requesting it from peers: " + why);
-    EpochParts epoch = node.epochs().parts(node.epochs().history().at(last).epoch());
-    MessageVerifier verifier =
-        epoch.verifier(
-            components.crypto().verifier(),
-            CommitmentCheck.of(components.application(), components.genesis(), epoch.custody()));
-    LastBlockRepair repair = new LastBlockRepair(node, log, last, verifier);
-    node.onClose(repair::close);
-    repairing = repair;
+    LastBlockRepair repair = new LastBlockRepair(node, log, last);
+    String failed = "Cannot fetch the last decided block";
+    loop.add(repair);
     listenEarly();
-    repair.start();
-    try {
-      node.scheduling().await(CompletableFuture.anyOf(repair.ended, repair.pruned));
-      Optional<BlockLog.Decided> found = Optional.empty();
-      if (!repair.ended.isDone()) {
-        found = snapshotAbove(log, last);
-      }
-      return found
-          .or(() -> node.scheduling().await(repair.ended).map(this::requireNoFork))
-          .or(() -> snapshotAbove(log, last))
-          .orElseThrow(() -> repair.search.failure(why));
-    } finally {
-      repairing = null;
-      repair.close();
-    }
+    loop.await(CompletableFuture.anyOf(repair.ended, repair.pruned), failed);
+    Optional<BlockLog.Decided> found =
+        repair.ended.isDone() ? Optional.empty() : snapshotAbove(log, last);
+    found = found.or(() -> loop.await(repair.ended, failed).map(this::requireNoFork));
+    loop.remove(repair);
+    return found.or(() -> snapshotAbove(log, last)).orElseThrow(() -> repair.search.failure(why));
   }
 
   private Optional<BlockLog.Decided> snapshotAbove(BlockLog log, BlockHeight last) {
@@ -246,32 +225,10 @@ public final class Startup {
 
   /** Starts the transport before the node exists, unless that has been done. */
   private void listenEarly() {
-    if (bootstrap == null) {
-      SnapshotBootstrap early = new SnapshotBootstrap(node, this::onEarlyFrame, this::onEarlyPeer);
-      startTransport(early);
-      bootstrap = early;
-    }
-  }
-
-  private void onEarlyPeer() {
-    EarlyEnds ends = learning;
-    if (ends != null) {
-      ends.onPeer();
-    }
-  }
-
-  private void onEarlyFrame(PeerId from, Bytes frame) {
-    EarlyEnds ends = learning;
-    if (ends != null) {
-      ends.onFrame(from, frame);
-    }
-    SnapshotFetch fetch = fetching;
-    if (fetch != null) {
-      fetch.onFrame(from, frame);
-    }
-    LastBlockRepair repair = repairing;
-    if (repair != null) {
-      repair.onFrame(from, frame);
+    if (!listening) {
+      startTransport(loop);
+      loop.start();
+      listening = true;
     }
   }
 
@@ -357,9 +314,8 @@ public final class Startup {
 
   /** From here on frames go to the node. */
   public void listen(InboundHandler network) {
-    SnapshotBootstrap early = bootstrap;
-    if (early != null) {
-      early.open(network);
+    if (listening) {
+      loop.open(network);
       subscribe();
     } else {
       startTransport(network);

@@ -14,11 +14,11 @@ public interface RequestSink {
   /** A peer asks for a block, a range or a snapshot. */
   void onRequest(PeerId from, Message request);
 
-  /** Whether there is time for an encoded payload that a peer hands over; asked before the next. */
+  /** Returns whether the peer's allowance covers a forward, before that is decoded. */
   default boolean admitsForward(PeerId from, Bytes transactions) throws DecodeException {
     return true;
   }
 
-  /** A peer hands over transactions for this node's next proposal. */
+  /** A peer forwards transactions for this node's next proposal. */
   void onForward(PeerId from, Payload transactions);
 }

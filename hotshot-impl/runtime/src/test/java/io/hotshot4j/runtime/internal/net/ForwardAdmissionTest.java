@@ -28,7 +28,7 @@ class ForwardAdmissionTest {
   private final List<PeerId> strangers = peers(10, 110);
   private View view = new View(1);
   private long now;
-  private final ForwardAdmission handovers =
+  private final ForwardAdmission admission =
       new ForwardAdmission(new Strangers(members, () -> now), () -> view, () -> now);
 
   private static List<PeerId> peers(int from, int until) {
@@ -45,7 +45,7 @@ class ForwardAdmissionTest {
   private int admitted(List<PeerId> peers, int times, Bytes transactions) throws DecodeException {
     int admitted = 0;
     for (int i = 0; i < times; i++) {
-      admitted += handovers.admit(peers.get(i % peers.size()), transactions) ? 1 : 0;
+      admitted += admission.admit(peers.get(i % peers.size()), transactions) ? 1 : 0;
     }
     return admitted;
   }
@@ -65,9 +65,9 @@ class ForwardAdmissionTest {
     for (int i = 1; i <= 100; i++) {
       view = new View(i);
       admitted(members.subList(3, 4), 1_000, SHORTEST);
-      assertTrue(handovers.admit(members.get(1), of(5_000, 8)), "in view " + i);
-      assertTrue(handovers.admit(members.get(2), of(1, 1_000_000)), "in view " + i);
-      assertTrue(handovers.admit(strangers.get(0), of(250, 250)), "in view " + i);
+      assertTrue(admission.admit(members.get(1), of(5_000, 8)), "in view " + i);
+      assertTrue(admission.admit(members.get(2), of(1, 1_000_000)), "in view " + i);
+      assertTrue(admission.admit(strangers.get(0), of(250, 250)), "in view " + i);
     }
   }
 
@@ -91,7 +91,7 @@ class ForwardAdmissionTest {
     for (int i = 1; i <= 50; i++) {
       view = new View((long) i * every);
       admitted(strangers.subList(1, 1 + flooders), 100, SHORTEST);
-      assertTrue(handovers.admit(strangers.get(0), honest), "in view " + view);
+      assertTrue(admission.admit(strangers.get(0), honest), "in view " + view);
     }
   }
 
@@ -107,9 +107,9 @@ class ForwardAdmissionTest {
       for (int frame = 0; frame < 200; frame++) {
         Bytes flood = frame % 2 == 0 ? small : SHORTEST;
         PeerId fresh = PeerId.of(ByteBuffer.allocate(4).putInt(key++).array());
-        work += handovers.admit(fresh, flood) ? flood.length() * 65L : 0;
+        work += admission.admit(fresh, flood) ? flood.length() * 65L : 0;
       }
-      assertTrue(handovers.admit(strangers.get(0), honest) || i <= 10, "in view " + i);
+      assertTrue(admission.admit(strangers.get(0), honest) || i <= 10, "in view " + i);
     }
     assertTrue(work <= 55 * ForwardAdmission.WORK_OF_A_VIEW, work + " in 50 views");
   }
@@ -117,13 +117,13 @@ class ForwardAdmissionTest {
   @Test
   void transactionsThatAreOnlyClaimedCostNothing() throws DecodeException {
     Bytes hollow = SHORTEST.slice(0, SHORTEST.length() - 1);
-    assertThrows(DecodeException.class, () -> handovers.admit(strangers.get(0), hollow));
-    assertTrue(handovers.admit(strangers.get(0), SHORTEST));
+    assertThrows(DecodeException.class, () -> admission.admit(strangers.get(0), hollow));
+    assertTrue(admission.admit(strangers.get(0), SHORTEST));
   }
 
   @Test
   void whatIsNoPayloadIsRefused() {
     Bytes tooMany = Bytes.ofHex("7fffffff");
-    assertThrows(DecodeException.class, () -> handovers.admit(members.get(0), tooMany));
+    assertThrows(DecodeException.class, () -> admission.admit(members.get(0), tooMany));
   }
 }

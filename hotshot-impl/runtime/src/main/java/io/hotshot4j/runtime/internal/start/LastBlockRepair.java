@@ -1,16 +1,21 @@
-package io.hotshot4j.runtime.internal.repair;
+package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.verify.MessageVerifier;
+import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.core.verify.Verification;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.repair.BlockSearches;
+import io.hotshot4j.runtime.internal.repair.Confirmation;
+import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import java.util.Map;
@@ -21,59 +26,51 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Gets the last decided block from other members if the storage cannot read it. The replica resumes
- * from that block, so this runs before it exists, on a loop of its own.
+ * from that block, so this runs before it exists.
  */
-public final class LastBlockRepair {
+final class LastBlockRepair implements StartupLoop.Task {
   /** Completes with the block, or empty at the time limit. */
-  public final CompletableFuture<Optional<BlockLog.Decided>> ended = new CompletableFuture<>();
+  final CompletableFuture<Optional<BlockLog.Decided>> ended = new CompletableFuture<>();
 
   /** Completes when the members seem to have pruned the block. */
-  public final CompletableFuture<Void> pruned = new CompletableFuture<>();
+  final CompletableFuture<Void> pruned = new CompletableFuture<>();
 
-  public final BlockSearches.Search search;
+  final BlockSearches.Search search;
 
   private final NodeContext node;
   private final BlockLog log;
   private final MessageVerifier verifier;
   private final Set<PeerId> members;
   private final Confirmation confirmation;
-  private final Loop loop;
 
   /** The latest range of each member. Any thread. */
   private final Map<PeerId, Bytes> frames = new ConcurrentHashMap<>();
 
   private long roundNanos;
 
-  public LastBlockRepair(
-      NodeContext node, BlockLog log, BlockHeight height, MessageVerifier verifier) {
+  LastBlockRepair(NodeContext node, BlockLog log, BlockHeight height) {
     this.node = node;
     this.log = log;
-    this.verifier = verifier;
+    NodeComponents own = node.components();
+    EpochParts epoch = node.epochs().parts(node.epochs().history().at(height).epoch());
+    PayloadCheck payloads = CommitmentCheck.of(own.application(), own.genesis(), epoch.custody());
+    this.verifier = epoch.verifier(own.crypto().verifier(), payloads);
     this.confirmation = Confirmation.of(node, log);
     this.members = node.sources().members();
     this.search = BlockSearches.of(node).begin(height, node.nanoTime());
-    this.loop = node.scheduling().loop("repair", this::turn, ended::completeExceptionally);
   }
 
-  public void start() {
-    loop.start();
-  }
-
-  public void close() {
-    ended.complete(Optional.empty());
-    loop.close();
-    frames.clear();
-  }
-
-  /** Any thread. */
-  public void onFrame(PeerId from, Bytes frame) {
-    if (!ended.isDone() && members.contains(from) && WireCodec.isRangeResponse(frame)) {
+  @Override
+  public boolean offer(PeerId from, Bytes frame) {
+    boolean wanted = !ended.isDone() && members.contains(from) && WireCodec.isRangeResponse(frame);
+    if (wanted) {
       frames.put(from, frame);
-      loop.wake();
     }
+    return wanted;
   }
 
-  private long turn() {
+  @Override
+  public long turn() {
     for (PeerId member : members) {
       Bytes frame = frames.remove(member);
       if (frame != null && !ended.isDone()) {

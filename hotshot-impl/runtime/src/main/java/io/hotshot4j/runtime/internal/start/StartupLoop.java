@@ -1,0 +1,141 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.lane.Loop;
+import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives frames and runs the tasks that need peers before the replica exists. It replies at once
+ * that it has no snapshot, because in a new network all members ask each other. Frames that no task
+ * keeps are dropped until the node itself listens.
+ */
+final class StartupLoop implements InboundHandler {
+  /** A step of the start that exchanges frames with peers. */
+  interface Task {
+    /** Returns whether the frame has been kept for the next turn. Any thread. */
+    boolean offer(PeerId from, Bytes frame);
+
+    /** Does what is due, as a {@link Turn} does. On the loop. */
+    default long turn() {
+      return Turn.IDLE;
+    }
+  }
+
+  /** No request for a snapshot is longer. */
+  private static final int MAX_REQUEST_BYTES = 128;
+
+  private final NodeContext node;
+  private final Loop loop;
+  private final List<Task> tasks = new CopyOnWriteArrayList<>();
+
+  /** Completes with the reason once no further turn will run. */
+  private final CompletableFuture<Throwable> ended = new CompletableFuture<>();
+
+  private volatile CompletableFuture<Void> nextTurn = new CompletableFuture<>();
+  private volatile @Nullable InboundHandler inside;
+
+  StartupLoop(NodeContext node) {
+    this.node = node;
+    this.loop = node.scheduling().loop("startup", this::turn, ended::complete);
+    node.onClose(this::close);
+  }
+
+  void start() {
+    loop.start();
+  }
+
+  private void close() {
+    loop.close();
+    ended.complete(new IllegalStateException("closed"));
+  }
+
+  void add(Task task) {
+    tasks.add(task);
+    loop.wake();
+  }
+
+  /** Removes a task, and waits until its last turn is over. */
+  void remove(Task task) {
+    tasks.remove(task);
+    CompletableFuture<Void> turned = new CompletableFuture<>();
+    nextTurn = turned;
+    loop.wake();
+    node.scheduling().await(CompletableFuture.anyOf(turned, ended));
+  }
+
+  /** Waits for a task's result, and fails with {@code otherwise} if any task has thrown. */
+  <T> T await(CompletableFuture<T> result, String otherwise) {
+    var unused = ended.thenAccept(result::completeExceptionally);
+    loop.wake();
+    return node.await(result, otherwise);
+  }
+
+  private long turn() {
+    nextTurn.complete(null);
+    long pause = Turn.IDLE;
+    for (Task task : tasks) {
+      pause = Math.min(pause, task.turn());
+    }
+    return pause;
+  }
+
+  /** From here on everything goes to the node. */
+  void open(InboundHandler network) {
+    inside = network;
+    close();
+  }
+
+  @Override
+  public Admission onFrame(PeerId from, ByteBuffer frame) {
+    InboundHandler network = inside;
+    if (network != null) {
+      return network.onFrame(from, frame);
+    }
+    if (frame.remaining() > node.net().codec().limits().frameBytes()) {
+      return Admission.BANNED;
+    }
+    Bytes bytes = Bytes.wrap(frame);
+    if (isRequest(bytes)) {
+      node.net().outbound().send(from, SnapshotResponse.NONE);
+    } else {
+      for (Task task : tasks) {
+        if (task.offer(from, bytes)) {
+          loop.wake();
+        }
+      }
+    }
+    return Admission.ACCEPTED;
+  }
+
+  private boolean isRequest(Bytes frame) {
+    try {
+      return frame.length() <= MAX_REQUEST_BYTES
+          && node.net().codec().decode(frame) instanceof SnapshotRequest;
+    } catch (DecodeException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void onPeer(PeerId peer, boolean present) {
+    InboundHandler network = inside;
+    if (network != null) {
+      network.onPeer(peer, present);
+    } else {
+      node.net().peers().note(peer, present);
+      loop.wake();
+    }
+  }
+}
