@@ -7,5 +7,6 @@ module io.hotshot4j.settlement {
   requires org.bouncycastle.provider;
   requires org.slf4j;
 
+  exports io.hotshot4j.settlement;
   exports io.hotshot4j.settlement.types;
 }

@@ -38,6 +38,7 @@ module io.hotshot4j.support {
       io.hotshot4j.crypto,
       io.hotshot4j.engine,
       io.hotshot4j.node,
+      io.hotshot4j.settlement,
       io.hotshot4j.storage,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.time to

@@ -70,6 +70,7 @@ class ArchitectureTest {
             HostRules.nothingIsDeserialized(ROOT),
             HostRules.nothingStaticChanges(ROOT),
             HostRules.onlyTheAttestLaneSigns(ROOT),
+            HostRules.onlyNamedClassesUseEthereumKeys(ROOT),
             SignatureRules.exportedSignaturesAreOurs(ROOT))
         .map(rule -> dynamic(rule, () -> rule.allowEmptyShould(false).check(LIBRARY)));
   }

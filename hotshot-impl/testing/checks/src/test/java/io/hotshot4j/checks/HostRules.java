@@ -110,6 +110,37 @@ final class HostRules {
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");
   }
 
+  /** Ethereum keys sign nothing that counts in consensus, but contracts rely on them. */
+  static ArchRule onlyNamedClassesUseEthereumKeys(String root) {
+    String ethereum = root + ".support.internal.ethereum.";
+    String settlement = root + ".settlement.internal.";
+    List<String> signers =
+        List.of(
+            // The proof that an address belongs to a member.
+            ethereum + "MemberAddress",
+            // Finalized states of the node's own chain, of which each height has one.
+            settlement + "signing.StateSigner",
+            settlement + "signing.PeerCertificates",
+            settlement + "signing.EndCollector",
+            // The statement that a member has stored the certificates of ends.
+            settlement + "signing.Receipts",
+            // L1 transactions, with the payer's key.
+            ethereum + "EthereumTransaction",
+            settlement + "l1.Account");
+    return classes()
+        .that()
+        .resideInAPackage(root + "..")
+        .and(
+            DescribedPredicate.describe(
+                "are not named here", type -> !signers.contains(type.getName())))
+        .should(
+            Types.notTouch(
+                "an Ethereum key",
+                Types.members(
+                    ethereum + "EthereumKey.sign", ethereum + "EthereumTransaction.sign")))
+        .because("a member signs for contracts only what it has decided itself");
+  }
+
   private static boolean canChange(JavaField field) {
     if (!field.getModifiers().contains(JavaModifier.FINAL)) {
       return true;

@@ -5,12 +5,12 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.ExecutionBlock;
-import io.hotshot4j.examples.evmnode.settlement.SettlementService;
+import io.hotshot4j.examples.evmnode.settlement.SettlementMeters;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.node.Execution;
-import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.settlement.LightClient;
+import io.hotshot4j.settlement.Settlement;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.search.Search;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,24 +23,19 @@ record EngineRun(
   private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
 
   @Override
-  public AutoCloseable attach(HotShotNode node, ChainReader chain) {
+  public AutoCloseable attach(HotShotNode node, Settlement signer) {
     if (settlement.isEmpty()) {
       return () -> {};
     }
-    SettlementService service =
-        SettlementService.start(
-            settlement.get(),
-            node,
-            height -> chain.treeBelow(height).root(),
-            application::onSettled,
-            meters);
+    LightClient.Builder builder = settlement.get().builder();
+    if (settlement.get().finalizes()) {
+      builder.onSettled(application::onSettled);
+    }
+    LightClient client = builder.start(signer);
+    SettlementMeters metrics = new SettlementMeters(client, meters);
     return () -> {
-      service.close();
-      // Otherwise the registry would keep them and ignore those of the next run.
-      Search.in(meters)
-          .name(name -> name.startsWith("hotshot.settlement."))
-          .meters()
-          .forEach(meters::remove);
+      client.close();
+      metrics.close();
     };
   }
 

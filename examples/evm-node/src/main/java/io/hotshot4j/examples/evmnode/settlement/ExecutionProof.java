@@ -5,10 +5,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.examples.l2adaptor.writer.AcceptedState;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * What the {@code ExecutionBlocks} contract needs to prove a hash.
@@ -19,39 +20,24 @@ import java.io.IOException;
  * @param path the encoded proof that the block is below the state; empty for the state's own block
  */
 record ExecutionProof(FinalizedState state, long slot, Block block, Bytes path) {
-  /** Proves a block against the light client's newest state in an L1 block. */
-  static ExecutionProof fetch(
-      NodeApi node, Block block, LightClientContract lightClient, String l1Block)
+  /** Proves a block against the light client's newest state. */
+  static ExecutionProof fetch(NodeApi node, Block block, Optional<AcceptedState> accepted)
       throws IOException, DecodeException {
     long height = block.height().value();
-    LightClientContract.Newest newest =
-        lightClient
-            .newest(l1Block)
-            .filter(it -> it.height() > 0)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "the light client has no state yet; start a node with --light-client and --sequencer-mnemonic"));
+    AcceptedState newest =
+        accepted.orElseThrow(
+            () ->
+                new IOException(
+                    "the light client has no state yet; start a node with --light-client and --sequencer-mnemonic"));
     if (newest.height() < height) {
       throw new IOException(
           ("the block is at HotShot height %d, but the light client has only height %d; try again"
                   + " after the next --batch-interval")
               .formatted(height, newest.height()));
     }
-    Block top = node.block(newest.height());
-    // The members that signed the state may be gone, so it is put together from its parts.
-    FinalizedState state =
-        new FinalizedState(
-            top.leaf().epoch().value(),
-            newest.height(),
-            top.commitment(),
-            newest.blocks(),
-            newest.timestampMillis(),
-            newest.epoch(),
-            lightClient.committee(l1Block));
-    long slot = lightClient.newestSlot(l1Block);
+    FinalizedState state = newest.state(node.block(newest.height()));
     Bytes path = height == newest.height() ? Bytes.EMPTY : node.blockProof(height, newest.height());
-    return new ExecutionProof(state, slot, block, path);
+    return new ExecutionProof(state, newest.slot(), block, path);
   }
 
   /** Returns the data of the call that proves a hash. */
@@ -63,6 +49,6 @@ record ExecutionProof(FinalizedState state, long slot, Block block, Bytes path) 
         .bytes(block.leaf().write(new CanonicalWriter(128)).toBytes())
         .bytes(path)
         .bytes(block.header().write(new CanonicalWriter(256)).toBytes())
-        .call("prove(bytes32," + LightClientContract.STATE + ",uint256,bytes,bytes,bytes)");
+        .call("prove(bytes32," + AcceptedState.TYPE + ",uint256,bytes,bytes,bytes)");
   }
 }

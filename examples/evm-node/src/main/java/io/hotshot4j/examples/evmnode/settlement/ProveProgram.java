@@ -9,12 +9,12 @@ import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
-import io.hotshot4j.settlement.internal.l1.Problems;
+import io.hotshot4j.examples.l2adaptor.writer.AcceptedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,7 +87,7 @@ final class ProveProgram extends Subcommand {
   @Override
   protected void run() throws IOException {
     JsonRpc l1 = new JsonRpc(providers.get(0), L1Arguments.TIMEOUT);
-    LightClientContract lightClient = lightClient(l1);
+    EthereumAddress lightClient = lightClient(l1);
     // All reads name one block, because the light client may get a new state between them.
     BigInteger l1Number = l1.call("eth_blockNumber").quantity();
     Map<String, String> nodesByProblem = new LinkedHashMap<>();
@@ -105,9 +106,9 @@ final class ProveProgram extends Subcommand {
             .collect(Collectors.joining("; ")));
   }
 
-  private LightClientContract lightClient(JsonRpc l1) throws IOException {
+  private EthereumAddress lightClient(JsonRpc l1) throws IOException {
     try {
-      return LightClientContract.usedBy(l1, contract);
+      return AcceptedState.lightClientOf(l1, contract);
     } catch (RpcErrorException e) {
       throw new IOException(
           "%s does not name a light client (%s); check --execution-blocks"
@@ -117,12 +118,12 @@ final class ProveProgram extends Subcommand {
   }
 
   /** Prints the result only if the contract accepts this node's proof. */
-  private void prove(NodeApi node, JsonRpc l1, LightClientContract lightClient, BigInteger l1Number)
+  private void prove(NodeApi node, JsonRpc l1, EthereumAddress lightClient, BigInteger l1Number)
       throws IOException, DecodeException {
-    lightClient.requireGenesis(node.genesis());
-    Block carrier = node.carrier(number);
     String l1Block = "0x" + l1Number.toString(16);
-    ExecutionProof proof = ExecutionProof.fetch(node, carrier, lightClient, l1Block);
+    Optional<AcceptedState> newest = AcceptedState.read(l1, lightClient, node.genesis(), l1Block);
+    Block carrier = node.carrier(number);
+    ExecutionProof proof = ExecutionProof.fetch(node, carrier, newest);
     Hash hash = Objects.requireNonNullElse(expected, carrier.header().stateCommitment());
     Bytes call = proof.call(hash);
     try {
@@ -142,9 +143,7 @@ final class ProveProgram extends Subcommand {
     say(
         "  final by the state at height %d, signed by the members of epoch %d"
             .formatted(proof.state().height(), proof.state().epoch()));
-    say(
-        "  accepted by the light client %s, history slot %d"
-            .formatted(lightClient.address(), proof.slot()));
+    say("  accepted by the light client %s, history slot %d".formatted(lightClient, proof.slot()));
     say("  verified by the contract %s in L1 block %d".formatted(contract, l1Number));
     if (printsCall) {
       say("call data 0x" + call.toHex());

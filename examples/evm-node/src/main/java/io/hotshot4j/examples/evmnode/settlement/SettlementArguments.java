@@ -6,9 +6,7 @@ import io.hotshot4j.examples.l2adaptor.cli.GasArguments;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
-import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,8 +47,8 @@ public final class SettlementArguments {
       paramLabel = "URL",
       converter = Values.Http.class,
       description =
-          "Comma-separated API URLs of members that hold more than two thirds of the stake. "
-              + "Required with --sequencer-mnemonic, to collect their signatures.")
+          "Comma-separated API URLs of members, which are asked for the signatures that do not "
+              + "arrive from peers. Earlier releases sign only there. [default: none]")
   private List<URI> members = new ArrayList<>();
 
   @Option(
@@ -107,7 +105,7 @@ public final class SettlementArguments {
    * @throws ProgramException if an option lacks another that it needs
    */
   public Optional<SettlementSettings> settings() {
-    Optional<EthereumKey> account = l1.key();
+    Optional<String> account = l1.mnemonic();
     boolean finalizes = finalized == Finalized.SETTLED;
     if (lightClient == null) {
       refuseWithoutLightClient(finalizes, "--finalized settled");
@@ -118,20 +116,16 @@ public final class SettlementArguments {
     if (l1.providers().isEmpty()) {
       throw new ProgramException("--light-client requires --l1-provider, the JSON-RPC URL of L1");
     }
-    if (account.isPresent() && members.isEmpty()) {
-      throw new ProgramException(
-          "posting states requires --sequencer-url, the members' API URLs; to follow the light"
-              + " client without posting, omit --sequencer-mnemonic");
-    }
-    WriterSettings writer =
-        new WriterSettings(
-            l1.providers(),
+    return Optional.of(
+        new SettlementSettings(
             lightClient,
+            l1.providers(),
             interval,
-            L1Arguments.TIMEOUT,
             gas.gasPerDay(),
-            gas.maxGasPrice());
-    return Optional.of(new SettlementSettings(writer, account, members, finalizes));
+            gas.maxGasPrice(),
+            account,
+            members,
+            finalizes));
   }
 
   private static void refuseWithoutLightClient(boolean given, String option) {

@@ -1,29 +1,49 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
-import io.hotshot4j.settlement.internal.l1.WriterSettings;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.settlement.LightClient;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The configuration of a {@link SettlementService}.
+ * The configuration of a {@link LightClient}.
  *
- * @param l1 the providers, the light client's address, the interval and the gas limits
- * @param account the key that pays for posting states; empty to only follow
- * @param members API URLs of the nodes that are asked for signatures
+ * @param mnemonic that of the account that pays for posting states; empty to only follow
+ * @param members API URLs of the nodes that are asked for missing signatures
  * @param finalizes whether the execution client's finalized block follows L1
  */
 public record SettlementSettings(
-    WriterSettings l1, Optional<EthereumKey> account, List<URI> members, boolean finalizes) {
-  /** Copies the list. */
+    EthereumAddress lightClient,
+    List<URI> providers,
+    Duration interval,
+    long gasPerDay,
+    long maxGasPrice,
+    Optional<String> mnemonic,
+    List<URI> members,
+    boolean finalizes) {
+  /** Copies the lists. */
   public SettlementSettings {
+    providers = List.copyOf(providers);
     members = List.copyOf(members);
   }
 
-  /** Omits the key and the URLs, which may hold secrets. */
+  /** Returns a builder with these settings. */
+  public LightClient.Builder builder() {
+    LightClient.Builder builder =
+        LightClient.builder(lightClient.toString(), providers)
+            .interval(interval)
+            .gasPerDay(gasPerDay)
+            .maxGasPrice(maxGasPrice)
+            .sequencers(members);
+    mnemonic.ifPresent(builder::payer);
+    return builder;
+  }
+
+  /** Omits the mnemonic and the URLs, which may hold secrets. */
   @Override
   public String toString() {
-    return "SettlementSettings[lightClient=" + l1.contract() + ", finalizes=" + finalizes + "]";
+    return "SettlementSettings[lightClient=" + lightClient + ", finalizes=" + finalizes + "]";
   }
 }

@@ -35,8 +35,8 @@ class SettlementOptionsTest {
     assertEquals(Optional.empty(), settings(Map.of()));
     SettlementSettings settings = settings(Map.of(), CONTRACT, PROVIDER).orElseThrow();
     assertFalse(settings.finalizes());
-    assertEquals(Optional.empty(), settings.account());
-    assertEquals(Duration.ofMinutes(1), settings.l1().interval());
+    assertEquals(Optional.empty(), settings.mnemonic());
+    assertEquals(Duration.ofMinutes(1), settings.interval());
   }
 
   @Test
@@ -61,11 +61,19 @@ class SettlementOptionsTest {
             L1Arguments.TIMEOUT,
             8,
             9_000_000_000L),
-        settings.l1());
+        new WriterSettings(
+            settings.providers(),
+            settings.lightClient(),
+            settings.interval(),
+            L1Arguments.TIMEOUT,
+            settings.gasPerDay(),
+            settings.maxGasPrice()));
     assertTrue(settings.finalizes());
-    assertTrue(settings.account().isPresent());
+    assertTrue(settings.mnemonic().isPresent());
     assertEquals(2, settings.members().size());
     assertFalse(settings.toString().contains("example"), settings.toString());
+    assertFalse(settings.toString().contains("junk"), settings.toString());
+    assertEquals(List.of(), settings(Map.of(), CONTRACT, PROVIDER, PAYER).orElseThrow().members());
   }
 
   @Test
@@ -74,7 +82,6 @@ class SettlementOptionsTest {
     assertRefused("--l1-provider requires --light-client", PROVIDER);
     assertRefused("--sequencer-mnemonic requires --light-client", PAYER);
     assertRefused("--light-client requires --l1-provider", CONTRACT);
-    assertRefused("requires --sequencer-url", CONTRACT, PROVIDER, PAYER);
     assertRefused("is not decided or settled", "--finalized=safe");
     assertRefused("--sequencer-mnemonic: ", "--sequencer-mnemonic=" + Server.API_KEY);
   }

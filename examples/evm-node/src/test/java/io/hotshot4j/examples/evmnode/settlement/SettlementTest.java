@@ -5,17 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
-import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.examples.l2adaptor.writer.Deployment;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
-import io.hotshot4j.settlement.internal.l1.StateUpdates;
-import io.hotshot4j.settlement.internal.l1.WriterSettings;
+import io.hotshot4j.settlement.internal.signing.Certificates.Signers;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -126,10 +128,7 @@ class SettlementTest {
     void theChainRestartsAndChangesMembersWithoutL1() throws IOException {
       l1.offline = true;
       chain.nodes().parallelStream().forEach(Node::stop);
-      start(
-          writer,
-          PAYER,
-          "--sequencer-url=%s,%s,%s".formatted(url(writer), url(follower), url(newcomer)));
+      start(writer, PAYER);
       start(follower, "--finalized=settled");
       start(newcomer, "--finalized=settled");
       awaitBlocks(2);
@@ -217,26 +216,22 @@ class SettlementTest {
     }
 
     /** Posts exactly one state: that of the HotShot block that carries an execution block. */
-    private void postStateAt(long number) {
+    private void postStateAt(long number) throws IOException {
       long height = height(number);
       List<URI> urls = chain.nodes().stream().map(Scenario::url).toList();
-      WriterSettings settings =
-          new WriterSettings(
-              List.of(l1.url()),
-              contracts.lightClient(),
-              Duration.ofSeconds(1),
-              L1Arguments.TIMEOUT,
-              Long.MAX_VALUE,
-              Long.MAX_VALUE);
-      try (HotShotClient hotshot = HotShotClient.of(chain.genesis(), List.of(url(writer)));
-          HttpCertificates members = new HttpCertificates(chain.genesis(), urls);
-          BatchWriter once =
-              new BatchWriter(
-                  settings,
-                  settings.account(Mnemonic.account(LocalL1.MNEMONIC, 1)),
-                  new StateUpdates(hotshot.epochs(), () -> height, members))) {
-        once.start();
-        chain.await("the state is posted", () -> once.writtenUntil() == height);
+      EthereumKey payer = Mnemonic.account(LocalL1.MNEMONIC, 1);
+      JsonRpc provider = new JsonRpc(l1.url(), L1Arguments.TIMEOUT);
+      LightClientContract lightClient = new LightClientContract(provider, contracts.lightClient());
+      Signers signers =
+          new Signers(
+              lightClient.newest("latest").orElseThrow().epoch(), lightClient.committee("latest"));
+      try (HttpCertificates members = new HttpCertificates(chain.genesis(), urls)) {
+        AbiWriter signed =
+            Eventually.retry("the signatures", () -> Optional.of(members.at(signers, height)));
+        new Deployment(provider, payer)
+            .transact(Optional.of(lightClient.address()), lightClient.update(signed, false).call());
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
       }
     }
 

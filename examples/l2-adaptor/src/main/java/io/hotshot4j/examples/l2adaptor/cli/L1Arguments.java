@@ -57,6 +57,11 @@ public final class L1Arguments {
     return key().orElseThrow(() -> new ProgramException("--sequencer-mnemonic is required"));
   }
 
+  /** Returns the mnemonic, if one is given, after checking it. */
+  public Optional<String> mnemonic() {
+    return key().map(valid -> mnemonic);
+  }
+
   /** Returns the key that pays, if one is given. */
   public Optional<EthereumKey> key() {
     try {

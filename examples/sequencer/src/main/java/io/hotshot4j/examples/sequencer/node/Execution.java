@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.sequencer.http.ExecutionApi;
 import io.hotshot4j.node.members.Roster;
-import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.settlement.Settlement;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,10 +46,10 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
     /**
      * Starts the services that need the engine, once the application is attached.
      *
-     * @param chain the query database, which may be behind the engine
+     * @param settlement the node's signer for contracts
      * @return what must be closed before the engine
      */
-    AutoCloseable attach(HotShotNode node, ChainReader chain);
+    AutoCloseable attach(HotShotNode node, Settlement settlement);
 
     /** Logs a newly decided block. */
     void log(DecidedBlock block);

@@ -9,7 +9,6 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
 import io.hotshot4j.examples.sequencer.members.ExecutingApplication;
 import io.hotshot4j.node.Node;
@@ -23,12 +22,10 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.ForgettingSequencer;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.query.store.SequencerApplication;
+import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.nats.NatsOptions;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -54,6 +51,8 @@ final class Participation implements NodeExtension {
   private final SequencerGateway gateway;
   private final Optional<Execution> execution;
   private final Optional<NatsOptions> nats;
+  private final Members members;
+  private final Settlement settlement;
 
   /** Whether an engine has run in this process. */
   private volatile boolean hasStarted;
@@ -61,7 +60,6 @@ final class Participation implements NodeExtension {
   // The parts of the current run, in the order of their creation.
   private @Nullable Retainer retainer;
   private @Nullable ArchiveWriter archive;
-  private @Nullable Handovers handovers;
   private Optional<Execution.Run> executing = Optional.empty();
 
   Participation(
@@ -80,6 +78,9 @@ final class Participation implements NodeExtension {
     this.gateway = gateway;
     this.execution = execution;
     this.nats = settings.network().nats().map(given -> Links.natsOptions(given, identity));
+    ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
+    this.members = Members.create(format, this::copyOfBlock);
+    this.settlement = Settlement.builder().members(members).root(this::rootBelow).build();
   }
 
   /** Returns the builder of the node that this extends. */
@@ -87,9 +88,8 @@ final class Participation implements NodeExtension {
     Node.Builder node =
         state.map(Node::builder).orElseGet(() -> Node.builder().storage(MemoryStorage::create));
     identity.genesis().ifPresent(node::genesis);
-    ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
-    Members members = Members.create(format, this::copyOfBlock);
     gateway.changesWith(members);
+    gateway.settlesWith(settlement);
     return node.key(identity.key())
         .transport(this::connect)
         .application(this::application)
@@ -97,6 +97,7 @@ final class Participation implements NodeExtension {
         .engine(settings.epochs()::applyTo)
         .engine(it -> it.spinWait(settings.spinWait()).forceRejoin(settings.forceRejoin()))
         .engine(it -> it.voteBroadcastLimit(settings.voteBroadcastLimit()))
+        .with(settlement)
         .with(this)
         .with(members);
   }
@@ -163,13 +164,7 @@ final class Participation implements NodeExtension {
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport transport) {
-    Optional<Path> file = run.file("end-signatures");
-    try {
-      handovers = run.own(new Handovers(transport, file));
-    } catch (IOException e) {
-      throw new SequencerException("cannot read " + file.orElseThrow() + ": " + e, e);
-    }
-    return new WatchedTransport(handovers.transport(), gateway.activity()::onPeer);
+    return new WatchedTransport(transport, gateway.activity()::onPeer);
   }
 
   /** Returns the executor, which the node manages, or else the sequencer's own application. */
@@ -210,23 +205,13 @@ final class Participation implements NodeExtension {
   public void attach(NodeRun run, HotShotNode node) {
     hasStarted = true;
     ArchiveWriter writer = requireNonNull(archive);
-    executing.ifPresent(it -> run.own(it.attach(node, database.chain())));
+    executing.ifPresent(it -> run.own(it.attach(node, settlement)));
     // Added again, so that it stops reading the log before the engine closes that.
     settings.queryServer().ifPresent(server -> run.own(writer));
     if (Retainer.needsSnapshots(settings, state)) {
       run.own(requireNonNull(retainer).begin(node));
     }
     LOG.info("node is running as {} in view {}", node.status().role(), node.status().view());
-    requireNonNull(handovers)
-        .begin(
-            node.epochs(),
-            epoch ->
-                gateway
-                    .roster(epoch)
-                    .map(it -> EthereumCommittee.ofAddresses(it.committee(), it.addresses())),
-            this::rootBelow,
-            gateway.ethereumKey());
-    gateway.collectsWith(handovers);
     gateway.started(node, run.options().timing());
     run.own(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
@@ -246,14 +231,18 @@ final class Participation implements NodeExtension {
   }
 
   /** A sequencer's ending header has the root. Otherwise it is known once the block is archived. */
-  private Optional<Hash> rootBelow(Block ending) {
-    if (execution.isEmpty()) {
-      return Optional.of(ending.header().stateCommitment());
+  private Optional<Hash> rootBelow(Block block) {
+    if (execution.isEmpty() && block.header().end().isPresent()) {
+      return Optional.of(block.header().stateCommitment());
     }
-    long height = ending.height().value();
-    return database.height() < height
-        ? Optional.empty()
-        : Optional.of(database.chain().treeBelow(height).root());
+    long height = block.height().value();
+    try {
+      return database.height() < height || height < database.chain().provableFrom()
+          ? Optional.empty()
+          : Optional.of(database.chain().treeBelow(height).root());
+    } catch (QueryException e) {
+      return Optional.empty(); // It is pruned, or the database reports its trouble itself.
+    }
   }
 
   private void observeQueries() {

@@ -15,7 +15,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
@@ -25,6 +24,7 @@ import io.hotshot4j.examples.sequencer.metrics.Meters;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.transport.tcp.MeshStatus;
@@ -44,7 +44,7 @@ public final class SequencerGateway implements NodeGateway {
   private final Activity activity = new Activity(Clock.systemUTC());
   private final boolean retrieves;
   private final EthereumKey ethereumKey;
-  private volatile Optional<Handovers> handovers = Optional.empty();
+  private volatile Optional<Settlement> settlement = Optional.empty();
   private volatile Optional<Links> links = Optional.empty();
   private volatile Optional<Members> members = Optional.empty();
   private volatile Optional<Place> place = Optional.empty();
@@ -210,7 +210,7 @@ public final class SequencerGateway implements NodeGateway {
     if (pending > 0) {
       obstacles.add("transactions in its pool are not decided yet (" + pending + ")");
     }
-    handovers.flatMap(Handovers::obstacle).ifPresent(obstacles::add);
+    settlement.flatMap(Settlement::reasonToStay).ifPresent(obstacles::add);
     return obstacles;
   }
 
@@ -232,13 +232,13 @@ public final class SequencerGateway implements NodeGateway {
   }
 
   /** Connects the collector of end signatures, before the engine is {@linkplain #started}. */
-  void collectsWith(Handovers running) {
-    handovers = Optional.of(running);
+  void settlesWith(Settlement extension) {
+    settlement = Optional.of(extension);
   }
 
   @Override
   public Optional<EndSignatures> endSignatures(Epoch epoch) {
-    return handovers.flatMap(it -> it.signatures(epoch));
+    return settlement.flatMap(it -> it.endSignatures(epoch));
   }
 
   @Override

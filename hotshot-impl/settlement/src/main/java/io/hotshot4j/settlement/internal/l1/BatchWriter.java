@@ -6,6 +6,7 @@ import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,26 +1,53 @@
 package io.hotshot4j.settlement.internal.l1;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Reads from the chain which committee a light client starts with. All methods throw an {@link
+ * Finds the committee with which a light client starts. Methods throw an {@link
  * IllegalArgumentException} if no contract could follow that committee.
  */
 public final class Committees {
   private Committees() {}
 
+  /** Returns a roster as contracts know it, whether or not it can sign. */
+  public static EthereumCommittee of(Roster roster) {
+    return EthereumCommittee.ofAddresses(roster.committee(), roster.addresses());
+  }
+
+  /** Returns a genesis with a roster's members and addresses. */
+  public static Genesis genesis(Roster roster) {
+    hashOf(of(roster), Epoch.FIRST);
+    try {
+      List<Optional<MemberAddress>> addresses = new ArrayList<>();
+      for (Seat seat : roster.seats()) {
+        Optional<Bytes> proven = seat.ethereum();
+        addresses.add(
+            proven.isEmpty() ? Optional.empty() : Optional.of(MemberAddress.decode(proven.get())));
+      }
+      return Genesis.of(roster.committee())
+          .withApplication(EthereumCommittee.genesisOf(roster.committee(), addresses));
+    } catch (DecodeException e) {
+      throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
   /** Returns the hash of an epoch's committee, from the genesis or the previous epoch's end. */
   public static Hash hashOf(Membership membership) {
     Epoch epoch = membership.epoch();
     if (epoch.equals(Epoch.FIRST)) {
-      EthereumCommittee first = first(membership.genesis());
-      requireCanSign(first, epoch);
-      return first.hash();
+      return hashOf(first(membership.genesis()), epoch);
     }
     return EthereumCommittee.nextHash(membership.root().header())
         .orElseThrow(
@@ -42,12 +69,14 @@ public final class Committees {
     }
   }
 
-  static void requireCanSign(EthereumCommittee committee, Epoch epoch) {
+  /** Returns the hash of a committee that can sign. */
+  public static Hash hashOf(EthereumCommittee committee, Epoch epoch) {
     if (!committee.canSign()) {
       throw new IllegalArgumentException(
           ("the members of epoch %s that have Ethereum addresses are not a quorum, so no contract"
                   + " could follow them; add the addresses with a change of members")
               .formatted(epoch));
     }
+    return committee.hash();
   }
 }

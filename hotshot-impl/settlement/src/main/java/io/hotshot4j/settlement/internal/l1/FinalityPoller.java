@@ -3,6 +3,7 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.net.URI;

@@ -14,6 +14,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -70,9 +71,8 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
    */
   public Hash committee(Membership membership) throws IOException {
     Hash hash = Committees.hashOf(membership);
-    Committees.requireCanSign(
+    return Committees.hashOf(
         committee(new Signers(membership.epoch().value(), hash)), membership.epoch());
-    return hash;
   }
 
   /** Nodes of release 2 do not serve committees, and they know only the first. */
@@ -105,10 +105,40 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
                 .formatted(signers.epoch()));
   }
 
-  /** Each member signs on request. */
+  /** Returns a source that asks the sequencers only for what another source lacks. */
+  public Certificates after(Certificates first) {
+    return new Certificates() {
+      @Override
+      public AbiWriter at(Signers signers, long height) throws IOException, InterruptedException {
+        try {
+          return first.at(signers, height);
+        } catch (IOException e) {
+          Tally tally = new Tally(signers);
+          if (e instanceof IncompleteException partial) {
+            tally.certificates.put(partial.certificate().state(), partial.certificate());
+          }
+          return complete(tally, height);
+        }
+      }
+
+      @Override
+      public AbiWriter atEnd(Signers signers) throws IOException {
+        try {
+          return first.atEnd(signers);
+        } catch (IOException e) {
+          return HttpCertificates.this.atEnd(signers);
+        }
+      }
+    };
+  }
+
   @Override
   public AbiWriter at(Signers signers, long height) throws IOException {
-    Tally tally = new Tally(signers);
+    return complete(new Tally(signers), height);
+  }
+
+  /** Each member signs on request. */
+  private AbiWriter complete(Tally tally, long height) throws IOException {
     return ask(
         "/v0/state-signature/block/" + height,
         response -> {
@@ -122,7 +152,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
             ("too few of the members in --sequencer-url have signed block %d of epoch %d (%s). If"
                     + " the members have changed, add the new ones' URLs to --sequencer-url and"
                     + " restart this program")
-                .formatted(height, signers.epoch(), tally.progress()));
+                .formatted(height, tally.epoch, tally.progress()));
   }
 
   /** Every node stores the whole certificate. */

@@ -16,8 +16,6 @@ public final class LightClientContract {
   /** The parameters of the functions that take a state with its certificate. */
   public static final String ARGUMENTS = "(" + STATE + ",bytes,bytes)";
 
-  private static final long HISTORY = 8192;
-
   private final Contract contract;
 
   /**
@@ -81,22 +79,6 @@ public final class LightClientContract {
   /** Returns the hash of the committee that signs the next state, as of an L1 block. */
   public Hash committee(String block) throws IOException {
     return hashAt(contract.read(block, "committee()", new AbiWriter(), 1), 0);
-  }
-
-  /**
-   * Returns the history slot of the newest state in an L1 block. The contract has no function for
-   * it, and hosted providers limit searches for events, so this reads the count of states from the
-   * first 8 bytes of the contract's storage.
-   */
-  public long newestSlot(String block) throws IOException {
-    long count =
-        contract
-            .provider()
-            .call("eth_getStorageAt", address().toString(), "0x0", block)
-            .quantity()
-            .shiftRight(3 * Long.SIZE)
-            .longValue();
-    return Math.floorMod(count - 1, HISTORY);
   }
 
   /** Returns whether the newest state is older than so many seconds by L1's clock. */

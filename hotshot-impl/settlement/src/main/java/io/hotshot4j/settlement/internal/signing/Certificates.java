@@ -16,6 +16,23 @@ public interface Certificates {
    */
   record Signers(long epoch, Hash committee) {}
 
+  /** Thrown if too few members have signed. Another source may complete the certificate. */
+  final class IncompleteException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient StateCertificate certificate;
+
+    IncompleteException(StateCertificate certificate, String message) {
+      super(message);
+      this.certificate = certificate;
+    }
+
+    /** Returns the signatures that have arrived. */
+    public StateCertificate certificate() {
+      return certificate;
+    }
+  }
+
   /** Returns the certificate of the state at a height of the current epoch. */
   AbiWriter at(Signers signers, long height) throws IOException, InterruptedException;
 

@@ -6,9 +6,11 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 
 /**
  * The chain as this node knows it. Each function returns empty for what is not known yet.
@@ -19,12 +21,24 @@ import java.util.function.LongFunction;
  */
 public record OwnChain(
     EpochHistory epochs,
+    LongSupplier decidedHeight,
     LongFunction<Optional<Block>> blocks,
     Function<Epoch, Optional<EthereumCommittee>> committees,
     Function<Block, Optional<Hash>> roots) {
   /** Returns the hash of the genesis. */
   public Hash genesis() {
     return epochs.latest().genesis().hash();
+  }
+
+  /** Returns an epoch's committee, or throws if its addresses are not known. */
+  public EthereumCommittee committee(Epoch epoch) throws IOException {
+    return committees
+        .apply(epoch)
+        .orElseThrow(
+            () ->
+                new IOException(
+                    "this node does not know the Ethereum addresses of the members of epoch "
+                        + epoch));
   }
 
   Optional<FinalizedState> stateAt(Block block) {

@@ -12,13 +12,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the members' signatures over the node's transport. The state comes from this node's own
- * chain, so a peer contributes only a signature, which is verified. One thread asks for
- * certificates, and another calls {@link #tick}.
+ * chain, so a peer contributes only a signature, which is verified. Thread-safe.
  */
 final class PeerCertificates implements Certificates {
   /** A member that has not applied the block yet ignores the request, so it is repeated. */
@@ -30,6 +31,10 @@ final class PeerCertificates implements Certificates {
   private final Function<Epoch, Optional<EndCollector.End>> ends;
   private final EthereumKey key;
   private final Peers peers;
+
+  /** Writers for several contracts take turns. */
+  private final Lock turn = new ReentrantLock(true);
+
   private @Nullable StateCertificate pending;
   private int ticks;
 
@@ -46,7 +51,12 @@ final class PeerCertificates implements Certificates {
 
   @Override
   public AbiWriter at(Signers signers, long height) throws IOException, InterruptedException {
-    return await(request(signers, height), TIMEOUT_NANOS);
+    turn.lockInterruptibly();
+    try {
+      return await(request(signers, height), TIMEOUT_NANOS);
+    } finally {
+      turn.unlock();
+    }
   }
 
   /** Signs the state if this node is a member, and asks the others. */
@@ -83,7 +93,8 @@ final class PeerCertificates implements Certificates {
         long left = deadline - System.nanoTime();
         if (left <= 0) {
           FinalizedState state = certificate.state();
-          throw new IOException(
+          throw new IncompleteException(
+              certificate,
               ("too few members have signed block %d of epoch %d (%s). If this lasts, check that"
                       + " they are running with the Settlement extension")
                   .formatted(state.height(), state.epoch(), certificate.progress()));
@@ -141,20 +152,12 @@ final class PeerCertificates implements Certificates {
   }
 
   private EthereumCommittee committee(Signers signers) throws IOException {
-    Optional<EthereumCommittee> committee =
-        signers.epoch() < Epoch.FIRST.value()
-            ? Optional.empty()
-            : chain.committees().apply(new Epoch(signers.epoch()));
-    if (committee.isEmpty()) {
-      throw new IOException(
-          "this node does not know the Ethereum addresses of the members of epoch %d"
-              .formatted(signers.epoch()));
-    }
-    if (!committee.get().hash().equals(signers.committee())) {
+    EthereumCommittee committee = chain.committee(new Epoch(signers.epoch()));
+    if (!committee.hash().equals(signers.committee())) {
       throw new IOException(
           "the light client has other members for epoch %d than this node"
               .formatted(signers.epoch()));
     }
-    return committee.get();
+    return committee;
   }
 }

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.thread.Worker;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ public final class SignatureExchange implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SignatureExchange.class);
   private static final Duration TICK = Duration.ofMillis(250);
 
+  private final OwnChain chain;
   private final Inbox inbox;
   private final EndCollector ends;
   private final StateSigner signer;
@@ -29,6 +31,7 @@ public final class SignatureExchange implements AutoCloseable {
   /** Starts the thread. The engine must have started the transport. */
   public SignatureExchange(
       OwnChain chain, EthereumKey key, SignatureFile file, SharedTransport transport) {
+    this.chain = chain;
     Random random = new Random();
     inbox = transport.inbox();
     ends = new EndCollector(chain, key, file, inbox, transport.peers(), random);
@@ -54,7 +57,20 @@ public final class SignatureExchange implements AutoCloseable {
     return TICK;
   }
 
-  /** Returns the source of certificates for one writer. */
+  /** Returns this node's chain, which may be read only while the engine runs. */
+  public OwnChain chain() {
+    return chain;
+  }
+
+  /** Returns this exchange, or throws if its run of the engine has ended. */
+  public SignatureExchange requireRunning() throws IOException {
+    if (worker.isClosed()) {
+      throw new IOException("the node is not running");
+    }
+    return this;
+  }
+
+  /** Returns the source of certificates for writers. */
   public Certificates certificates() {
     return certificates;
   }

@@ -1,15 +1,18 @@
 package io.hotshot4j.settlement.internal.signing;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.settlement.internal.signing.Inbox.Received;
 import io.hotshot4j.settlement.internal.signing.Message.Sign;
 import io.hotshot4j.settlement.internal.signing.Message.Signed;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.transport.PeerId;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -56,10 +59,19 @@ final class StateSigner {
         .committees()
         .apply(request.epoch())
         .filter(committee -> committee.stakeOf(key.address()) > 0)
-        .flatMap(committee -> chain.blocks().apply(request.height()))
+        .flatMap(committee -> block(request.height()))
         .filter(block -> block.leaf().epoch().equals(request.epoch()))
         .flatMap(chain::stateAt)
         .map(state -> key.sign(state.signingHash(chain.genesis())))
         .ifPresent(it -> peers.send(to, new Signed(request.epoch(), request.height(), it)));
+  }
+
+  /** A peer must not be able to fill the log by asking for a damaged block. */
+  private Optional<Block> block(long height) {
+    try {
+      return chain.blocks().apply(height);
+    } catch (UncheckedIOException e) {
+      return Optional.empty();
+    }
   }
 }

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SettledHeightsTest {
-  private static final Hash GENESIS = Hash.parse("0x" + "11".repeat(32));
+  private static final Hash GENESIS = SampleChain.GENESIS.hash();
   private static final Hash ROOT = Hash.parse("0x" + "22".repeat(32));
   private static final Block BLOCK = new SampleChain().next().block();
   private static final long TIME = BLOCK.header().timestampMillis();
@@ -101,10 +102,13 @@ class SettledHeightsTest {
       URI url = URI.create("http://127.0.0.1:" + l1.getAddress().getPort());
       new SettledHeights(
               EthereumAddress.ZERO,
-              GENESIS,
-              () -> 9,
-              height -> block,
-              any -> root,
+              () ->
+                  new OwnChain(
+                      new SampleChain().epochs(),
+                      () -> 9,
+                      height -> block,
+                      epoch -> Optional.empty(),
+                      any -> root),
               height -> settled.add(height.value()))
           .read(new JsonRpc(http, url, Duration.ofSeconds(30)), known, found::add);
     } finally {

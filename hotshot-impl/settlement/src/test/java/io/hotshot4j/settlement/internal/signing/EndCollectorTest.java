@@ -66,6 +66,7 @@ class EndCollectorTest {
           new EndCollector(
               new OwnChain(
                   chain.epochs(),
+                  () -> 0,
                   height -> Optional.empty(),
                   epoch -> Optional.ofNullable(committees.get(epoch)),
                   block -> Optional.of(block.header().stateCommitment())),

@@ -1,4 +1,4 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.text;
 
 /** Formats failures for the log and for status pages. */
 public final class Problems {
@@ -15,7 +15,7 @@ public final class Problems {
   }
 
   /** Compares problems without their numbers: prices, balances and heights change all the time. */
-  static boolean isSame(String one, String other) {
+  public static boolean isSame(String one, String other) {
     return one.replaceAll("\\d+", "").equals(other.replaceAll("\\d+", ""));
   }
 }

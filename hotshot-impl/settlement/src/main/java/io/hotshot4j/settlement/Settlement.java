@@ -1,0 +1,198 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.internal.l1.Committees;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
+import io.hotshot4j.settlement.internal.signing.SharedTransport;
+import io.hotshot4j.settlement.internal.signing.SignatureExchange;
+import io.hotshot4j.settlement.internal.signing.SignatureFile;
+import io.hotshot4j.settlement.types.EndSignatures;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a node sign {@linkplain FinalizedState finalized states} for contracts, and keep each
+ * committee's signatures on the end of its epoch. A member signs only blocks that it has decided
+ * itself. Add one instance to each node, and start a {@link LightClient} on at least one of them.
+ * In a network with a DA committee it signs nothing. Thread-safe.
+ */
+public final class Settlement implements NodeExtension {
+  private final Optional<Members> members;
+  private final Optional<KeyPair> key;
+  private final Function<Block, Optional<Hash>> roots;
+  private final Map<Epoch, EthereumCommittee> committees = new ConcurrentHashMap<>();
+  private volatile @Nullable Function<OwnChain, SignatureExchange> prepared;
+
+  /** That of the latest run, which may have ended. */
+  private volatile Optional<SignatureExchange> exchange = Optional.empty();
+
+  private Settlement(Builder builder) {
+    members = builder.members;
+    key = builder.key;
+    roots = builder.roots;
+  }
+
+  /** Returns a builder for the extension of one node. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /**
+   * Returns a genesis with these members. Its application's part holds their Ethereum addresses, so
+   * do not replace that part.
+   *
+   * @throws IllegalArgumentException if an address lacks a valid proof, or if the members with
+   *     addresses are not a quorum
+   */
+  public static Genesis genesis(List<Seat> members) {
+    return Committees.genesis(new Roster(members));
+  }
+
+  @Override
+  public Bytes memberData(NodeRun run) {
+    return MemberAddress.of(run.crypto().signer().publicKey(), key(run)::deriveSecret).encoded();
+  }
+
+  @Override
+  public Transport wrapTransport(NodeRun run, Transport inner) {
+    // The key and the file are read now, so that a failure comes before the engine starts.
+    EthereumKey own = EthereumKey.ofMember(key(run)::deriveSecret);
+    SignatureFile file = read(run.file("end-signatures"));
+    SharedTransport shared = new SharedTransport(inner);
+    prepared = chain -> new SignatureExchange(chain, own, file, shared);
+    return shared;
+  }
+
+  private static SignatureFile read(Optional<Path> file) {
+    try {
+      return new SignatureFile(file);
+    } catch (IOException e) {
+      throw new NodeException("cannot read " + file.orElseThrow() + ": " + e, e);
+    }
+  }
+
+  @Override
+  public void attach(NodeRun run, HotShotNode engine) {
+    if (run.genesis().availability().isDispersed()) {
+      return;
+    }
+    OwnChain chain =
+        new OwnChain(
+            engine.epochs(),
+            () -> engine.status().decidedHeight().value(),
+            height -> engine.decided(new BlockHeight(height)).map(DecidedBlock::block),
+            epoch -> committee(run.genesis(), epoch),
+            roots);
+    exchange = Optional.of(run.own(Objects.requireNonNull(prepared).apply(chain)));
+  }
+
+  private KeyPair key(NodeRun run) {
+    return key.or(run::key)
+        .orElseThrow(
+            () ->
+                new NodeException(
+                    "Settlement derives its Ethereum key from the node's key, but this node has a"
+                        + " CryptoSuite instead; set Settlement.Builder.key"));
+  }
+
+  private Optional<EthereumCommittee> committee(Genesis genesis, Epoch epoch) {
+    if (!committees.containsKey(epoch)) {
+      Optional<Roster> roster =
+          epoch.equals(Epoch.FIRST)
+              ? Optional.of(Roster.of(genesis))
+              : members.flatMap(it -> it.roster(epoch));
+      roster.ifPresent(known -> committees.put(epoch, Committees.of(known)));
+    }
+    return Optional.ofNullable(committees.get(epoch));
+  }
+
+  /** Returns the signatures that this node has for the end of an epoch. */
+  public Optional<EndSignatures> endSignatures(Epoch epoch) {
+    return exchange.flatMap(it -> it.signatures(epoch));
+  }
+
+  /**
+   * Returns why a former member must keep running, or empty if contracts no longer need it. If too
+   * many members stop earlier, no contract can follow the change.
+   */
+  public Optional<String> reasonToStay() {
+    return exchange.flatMap(SignatureExchange::obstacle);
+  }
+
+  /** Returns the latest run, which may have ended. */
+  SignatureExchange exchange() {
+    return exchange.orElseThrow(
+        () ->
+            new IllegalStateException(
+                "Start the node with this Settlement first. Its network must have no DA committee"));
+  }
+
+  /** Configures the extension. Not thread-safe. */
+  public static final class Builder {
+    private Optional<Members> members = Optional.empty();
+    private Optional<KeyPair> key = Optional.empty();
+    private Function<Block, Optional<Hash>> roots =
+        block -> Optional.of(block.header().stateCommitment());
+
+    private Builder() {}
+
+    /**
+     * Sets the node's extension for changes of members, which knows the addresses of later
+     * committees. Without it, settlement stops at the end of the first epoch.
+     */
+    public Builder members(Members changes) {
+      members = Optional.of(changes);
+      return this;
+    }
+
+    /**
+     * Derives the Ethereum key from this key instead of the node's own, which an HSM does not
+     * reveal. {@link Settlement#memberData} then returns the address and proof for its seat.
+     */
+    public Builder key(KeyPair source) {
+      key = Optional.of(source);
+      return this;
+    }
+
+    /**
+     * Sets the {@linkplain FinalizedState#blocks root} that the light client stores for a decided
+     * block; the default is the header's state commitment. All nodes must always compute the same
+     * root for a block. The function returns empty if it cannot yet, and must be thread-safe.
+     */
+    public Builder root(Function<Block, Optional<Hash>> rootAt) {
+      roots = Objects.requireNonNull(rootAt, "rootAt");
+      return this;
+    }
+
+    /** Returns the extension. */
+    public Settlement build() {
+      return new Settlement(this);
+    }
+  }
+}
