@@ -22,6 +22,10 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-sim</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -9,7 +9,6 @@ import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
-import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.verify.Verification;
@@ -150,23 +149,15 @@ final class Actor implements Effect.Visitor {
         stage.transmit(index, Recipients.only(from.peer()), block);
       }
     } else if (message instanceof RangeRequest request) {
-      stage.transmit(index, Recipients.only(from.peer()), range((int) request.from().value()));
+      stage.transmit(
+          index,
+          Recipients.only(from.peer()),
+          Fixture.range(decided, (int) request.from().value()));
     } else if (stage.verifier.check(from.peer(), message) instanceof Verification.Passed passed) {
       input(new Input.Received(passed.message()));
     } else {
       tell("rejects " + TraceFormatter.of(message, stage::name));
     }
-  }
-
-  private RangeResponse range(int from) {
-    List<RangeResponse.Entry> blocks = new ArrayList<>();
-    for (int i = from; i <= decided.size(); i++) {
-      blocks.add(new RangeResponse.Entry(decided.get(i - 1).block(), Bytes.EMPTY));
-    }
-    return new RangeResponse(
-        replica.status().decided().height(),
-        blocks,
-        blocks.isEmpty() ? Optional.empty() : Optional.of(decided.get(decided.size() - 1).proof()));
   }
 
   private void input(Input first) {
@@ -269,11 +260,6 @@ final class Actor implements Effect.Visitor {
   @Override
   public void onCancelTimer(Effect.CancelTimer effect) {
     // Timers are fired by the script.
-  }
-
-  @Override
-  public void onSeekSnapshot(Effect.SeekSnapshot effect) {
-    // Nobody forgets blocks here.
   }
 
   @Override

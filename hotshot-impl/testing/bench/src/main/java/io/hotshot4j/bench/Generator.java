@@ -28,18 +28,18 @@ final class Generator implements AutoCloseable {
   private final LongAdder failed = new LongAdder();
   private final List<Lane> lanes;
   private final Thread pacer = new Thread(this::keepPace, "bench-pacer");
-  private volatile Pace pace = new Pace(0, false);
+  private volatile Timetable timetable = new Timetable(0, false);
   private volatile boolean closedLoop;
   private volatile boolean running = true;
 
-  /** A schedule: so many a second from its creation on. */
-  static final class Pace {
+  /** When transactions are due: at a fixed rate per second, from its creation on. */
+  static final class Timetable {
     final double perNano;
     final boolean forgetsWhatIsLate;
     final long start = System.nanoTime();
     long done;
 
-    Pace(int rate, boolean forgetsWhatIsLate) {
+    Timetable(int rate, boolean forgetsWhatIsLate) {
       this.perNano = rate / 1e9;
       this.forgetsWhatIsLate = forgetsWhatIsLate;
     }
@@ -67,7 +67,7 @@ final class Generator implements AutoCloseable {
 
   /** Keeps so many in flight altogether from now on, on as many targets as that is enough for. */
   void closedLoop(int window) {
-    pace = new Pace(0, false);
+    timetable = new Timetable(0, false);
     closedLoop = true;
     int busy = Math.min(lanes.size(), window);
     for (int i = 0; i < busy; i++) {
@@ -79,7 +79,7 @@ final class Generator implements AutoCloseable {
   /** Submits so many a second from now on; what is late is submitted late and counts as late. */
   void openLoop(int rate) {
     closedLoop = false;
-    pace = new Pace(rate, false);
+    timetable = new Timetable(rate, false);
   }
 
   /**
@@ -88,7 +88,7 @@ final class Generator implements AutoCloseable {
    */
   void overload(int rate) {
     closedLoop = false;
-    pace = new Pace(rate, true);
+    timetable = new Timetable(rate, true);
   }
 
   /** Whether decided transactions are replaced. */
@@ -103,7 +103,7 @@ final class Generator implements AutoCloseable {
    */
   long drain() throws InterruptedException {
     closedLoop = false;
-    pace = new Pace(0, false);
+    timetable = new Timetable(0, false);
     long deadline = System.nanoTime() + DRAIN_NANOS;
     while (inFlight() > 0 && System.nanoTime() < deadline) {
       Thread.sleep(1);
@@ -117,13 +117,13 @@ final class Generator implements AutoCloseable {
 
   private void keepPace() {
     while (running) {
-      catchUpWith(pace);
+      catchUpWith(timetable);
       lanes.forEach(Lane::replaceRefused);
       LockSupport.parkNanos(TICK_NANOS);
     }
   }
 
-  private void catchUpWith(Pace schedule) {
+  private void catchUpWith(Timetable schedule) {
     long now = System.nanoTime();
     long due = schedule.dueBy(now);
     if (schedule.forgetsWhatIsLate) {

@@ -9,10 +9,10 @@ class GeneratorTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 20_000})
   void latencyCountsFromTheMomentATransactionBecomesDue(int rate) {
-    Generator.Pace pace = new Generator.Pace(rate, false);
-    for (pace.done = 0; pace.done < 3; pace.done++) {
-      assertEquals(pace.done, pace.dueBy(pace.nextNanos() - 2));
-      assertEquals(pace.done + 1, pace.dueBy(pace.nextNanos() + 2));
+    Generator.Timetable timetable = new Generator.Timetable(rate, false);
+    for (timetable.done = 0; timetable.done < 3; timetable.done++) {
+      assertEquals(timetable.done, timetable.dueBy(timetable.nextNanos() - 2));
+      assertEquals(timetable.done + 1, timetable.dueBy(timetable.nextNanos() + 2));
     }
   }
 }

@@ -14,8 +14,7 @@ import java.util.Optional;
  * @param wipes how many members may lose their disks and come back by reports
  * @param tornSends whether a member may crash between durable and sent
  * @param aim what counts as a violation
- * @param maxStates give up after so many distinct states
- * @param maxSeconds give up after so much time
+ * @param budget when the search gives up
  * @param change the second epoch, if there is one; {@code views} then limits the first
  * @param version the protocol version of the first epoch, 1 or 2
  */
@@ -27,8 +26,7 @@ public record Bounds(
     int wipes,
     boolean tornSends,
     Aim aim,
-    int maxStates,
-    int maxSeconds,
+    Budget budget,
     Optional<Change> change,
     int version) {
   /** What counts as a violation. */
@@ -40,6 +38,9 @@ public record Bounds(
     /** Two decided leaves of which neither extends the other. */
     FORK
   }
+
+  /** The most distinct states and the most time that a search may take. */
+  public record Budget(int states, int seconds) {}
 
   /** Checks the ranges. */
   public Bounds {
@@ -71,8 +72,7 @@ public record Bounds(
         0,
         false,
         Aim.ANYTHING,
-        Integer.MAX_VALUE,
-        Integer.MAX_VALUE,
+        new Budget(Integer.MAX_VALUE, Integer.MAX_VALUE),
         Optional.empty(),
         1);
   }
@@ -80,17 +80,7 @@ public record Bounds(
   /** The same with one leaf for each view and parent. */
   public Bounds withVariants(int count) {
     return new Bounds(
-        views,
-        count,
-        mutant,
-        reduced,
-        wipes,
-        tornSends,
-        aim,
-        maxStates,
-        maxSeconds,
-        change,
-        version);
+        views, count, mutant, reduced, wipes, tornSends, aim, budget, change, version);
   }
 
   /**
@@ -107,54 +97,31 @@ public record Bounds(
         wipes,
         tornSends,
         other == Mutant.NONE ? Aim.ANYTHING : Aim.FORK,
-        maxStates,
-        maxSeconds,
+        budget,
         change,
         version);
   }
 
   /** The same without reductions, and with crashes between durable and sent. */
   public Bounds unreduced() {
-    return new Bounds(
-        views, variants, mutant, false, wipes, true, aim, maxStates, maxSeconds, change, version);
+    return new Bounds(views, variants, mutant, false, wipes, true, aim, budget, change, version);
   }
 
   /** The same with members that may lose their disks. */
   public Bounds withWipes(int count) {
     return new Bounds(
-        views,
-        variants,
-        mutant,
-        reduced,
-        count,
-        tornSends,
-        aim,
-        maxStates,
-        maxSeconds,
-        change,
-        version);
+        views, variants, mutant, reduced, count, tornSends, aim, budget, change, version);
   }
 
   /** The same with members that may crash after a statement is durable and before it is sent. */
   public Bounds withTornSends() {
-    return new Bounds(
-        views, variants, mutant, reduced, wipes, true, aim, maxStates, maxSeconds, change, version);
+    return new Bounds(views, variants, mutant, reduced, wipes, true, aim, budget, change, version);
   }
 
   /** The same with this protocol version in the first epoch. */
   public Bounds withVersion(int first) {
     return new Bounds(
-        views,
-        variants,
-        mutant,
-        reduced,
-        wipes,
-        tornSends,
-        aim,
-        maxStates,
-        maxSeconds,
-        change,
-        first);
+        views, variants, mutant, reduced, wipes, tornSends, aim, budget, change, first);
   }
 
   /** The same with a second epoch. */
@@ -167,8 +134,7 @@ public record Bounds(
         wipes,
         tornSends,
         aim,
-        maxStates,
-        maxSeconds,
+        budget,
         Optional.of(boundary),
         version);
   }
@@ -176,23 +142,22 @@ public record Bounds(
   /** The same, looking for something else. */
   public Bounds withAim(Aim other) {
     return new Bounds(
+        views, variants, mutant, reduced, wipes, tornSends, other, budget, change, version);
+  }
+
+  /** The same for so many distinct states and seconds at most. */
+  public Bounds atMost(int states, int seconds) {
+    return new Bounds(
         views,
         variants,
         mutant,
         reduced,
         wipes,
         tornSends,
-        other,
-        maxStates,
-        maxSeconds,
+        aim,
+        new Budget(states, seconds),
         change,
         version);
-  }
-
-  /** The same for so many distinct states and seconds at most. */
-  public Bounds atMost(int states, int seconds) {
-    return new Bounds(
-        views, variants, mutant, reduced, wipes, tornSends, aim, states, seconds, change, version);
   }
 
   /**

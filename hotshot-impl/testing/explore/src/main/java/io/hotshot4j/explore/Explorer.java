@@ -109,12 +109,12 @@ public final class Explorer {
           progress.accept(
               "depth " + depth + ", " + states + " states, " + frontier.size() + " waiting");
         }
-        if (now - began > bounds.maxSeconds() * 1_000_000_000L) {
+        if (now - began > bounds.budget().seconds() * 1_000_000_000L) {
           complete = false;
           break;
         }
       }
-      if (states >= bounds.maxStates()) {
+      if (states >= bounds.budget().states()) {
         complete = false;
         break;
       }

@@ -77,8 +77,8 @@ public final class Main {
         case "next" -> next = number(option, value);
         case "replaced" -> replaced = number(option, value);
         case "fresh" -> fresh = flag(option, value);
-        case "seconds" -> bounds = bounds.atMost(bounds.maxStates(), number(option, value));
-        case "states" -> bounds = bounds.atMost(number(option, value), bounds.maxSeconds());
+        case "seconds" -> bounds = bounds.atMost(bounds.budget().states(), number(option, value));
+        case "states" -> bounds = bounds.atMost(number(option, value), bounds.budget().seconds());
         default -> throw new IllegalArgumentException("unknown option \"" + option + "\"");
       }
     }

@@ -37,16 +37,15 @@ import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.Verification;
+import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -59,8 +58,7 @@ import java.util.stream.Stream;
  * be a block of the next epoch, and this class does what the runtime does at a boundary.
  */
 final class Revival {
-  private static final long MILLI_NANOS = 1_000_000L;
-  private static final long PATIENCE_NANOS = 400_000L * MILLI_NANOS;
+  private static final long PATIENCE_NANOS = 400_000L * VirtualTime.MILLI;
   private static final Timing TIMING =
       Timing.defaults()
           .withViewTimeout(Duration.ofSeconds(1))
@@ -70,15 +68,10 @@ final class Revival {
   private final View oldView;
   private final Optional<NextEpoch> due;
   private final KeyedHashes crypto = new KeyedHashes();
-  private final PriorityQueue<Event> events =
-      new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
+  private final VirtualTime time = new VirtualTime();
   private final List<Survivor> survivors = new ArrayList<>();
   private final Map<Hash, BlockResponse> blocks = new HashMap<>();
   private final Map<Membership, MessageVerifier> verifiers = new HashMap<>();
-  private long order;
-  private long now;
-
-  private record Event(long at, long order, Runnable action) {}
 
   /**
    * Creates a network without nodes.
@@ -115,12 +108,9 @@ final class Revival {
   /** How many milliseconds it takes until all members have decided a new block, if they ever do. */
   Optional<Long> millisToDecide() {
     survivors.forEach(Survivor::start);
-    while (!events.isEmpty() && events.peek().at() < PATIENCE_NANOS) {
-      Event next = events.remove();
-      now = next.at();
-      next.action().run();
+    while (time.runNext() && time.nowNanos() < PATIENCE_NANOS) {
       if (survivors.stream().allMatch(survivor -> survivor.decidedNew || !survivor.stays)) {
-        return Optional.of(now / MILLI_NANOS);
+        return Optional.of(time.nowNanos() / VirtualTime.MILLI);
       }
     }
     return Optional.empty();
@@ -204,7 +194,7 @@ final class Revival {
       others().forEach(other -> input(new Input.PeerChanged(other.key.toPeerId(), true)));
       if (end.isEmpty() && due.isPresent()) {
         Stream<PublicKey> named = due.get().committee().members().stream().map(Member::key);
-        execute(replica.onNamed(now, peers(named)));
+        execute(replica.onNamed(time.nowNanos(), peers(named)));
       }
       if (replica.status().record().highQc().equals(membership.rootCertificate())) {
         others().forEach(this::tellEnd);
@@ -219,21 +209,21 @@ final class Revival {
       guard.enter(membership, epoch -> root.view());
       timers.clear();
       replica = newReplica(mutant.rules(membership.committee()), List.of());
-      execute(replica.inherit(now, previous));
+      execute(replica.inherit(time.nowNanos(), previous));
       start();
     }
 
     private void tellEnd(Survivor other) {
       if (end.isPresent() && mutant != Mutant.NOBODY_TELLS_THE_END) {
         EpochEnd known = end.get();
-        events.add(new Event(now + MILLI_NANOS, order++, () -> other.receive(known)));
+        time.after(VirtualTime.MILLI, () -> other.receive(known));
       }
     }
 
     private void receive(EpochEnd received) {
       if (end.isEmpty()) {
         Set<PeerId> present = peers(others().map(other -> other.key));
-        execute(replica.onEnd(now, received, received.next().committee(), present));
+        execute(replica.onEnd(time.nowNanos(), received, received.next().committee(), present));
       }
     }
 
@@ -246,7 +236,7 @@ final class Revival {
     }
 
     private void input(Input input) {
-      execute(replica.step(now, input));
+      execute(replica.step(time.nowNanos(), input));
     }
 
     private void execute(List<Effect> effects) {
@@ -256,15 +246,13 @@ final class Revival {
     /** Schedules an action for the current replica; a later one does not get it. */
     private void later(long nanos, Runnable action) {
       Replica current = replica;
-      events.add(
-          new Event(
-              now + nanos,
-              order++,
-              () -> {
-                if (replica == current) {
-                  action.run();
-                }
-              }));
+      time.after(
+          nanos,
+          () -> {
+            if (replica == current) {
+              action.run();
+            }
+          });
     }
 
     private void transmit(Recipients to, Message message) {
@@ -272,7 +260,7 @@ final class Revival {
         boolean addressed =
             !(to instanceof Recipients.Only only) || only.peer().equals(other.key.toPeerId());
         if (addressed && other != this) {
-          events.add(new Event(now + MILLI_NANOS, order++, () -> other.receive(this, message)));
+          time.after(VirtualTime.MILLI, () -> other.receive(this, message));
         }
       }
     }
@@ -362,7 +350,7 @@ final class Revival {
     public void onSetTimer(Effect.SetTimer effect) {
       timers.put(effect.timer(), effect.atNanos());
       later(
-          Math.max(0, effect.atNanos() - now),
+          Math.max(0, effect.atNanos() - time.nowNanos()),
           () -> {
             if (timers.remove(effect.timer(), effect.atNanos())) {
               input(new Input.TimerFired(effect.timer()));
@@ -373,11 +361,6 @@ final class Revival {
     @Override
     public void onCancelTimer(Effect.CancelTimer effect) {
       timers.remove(effect.timer());
-    }
-
-    @Override
-    public void onSeekSnapshot(Effect.SeekSnapshot effect) {
-      // Nobody forgets blocks here.
     }
 
     @Override

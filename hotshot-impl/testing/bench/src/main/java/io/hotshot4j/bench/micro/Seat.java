@@ -1,9 +1,8 @@
 package io.hotshot4j.bench.micro;
 
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
@@ -13,24 +12,22 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.TimerKind;
 import io.hotshot4j.core.message.BlockRequest;
-import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
-import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.sim.disk.SimDisk;
+import io.hotshot4j.sim.kit.VirtualTime;
+import io.hotshot4j.sim.world.Library;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
- * One replica of a {@link RecordedNetwork}, everything it wants carried out at once, and its tape.
+ * One replica of a {@link RecordedNetwork}. Its inputs are recorded, and its effects take no time.
  */
 final class Seat implements Effect.Visitor {
   private static final int BLOCKS_PER_RANGE = 16;
@@ -43,8 +40,7 @@ final class Seat implements Effect.Visitor {
   private final KeyPair key;
   private final Replica replica;
   private final Deque<Input> inputs = new ArrayDeque<>();
-  private final Map<Hash, BlockResponse> stored = new HashMap<>();
-  private final List<Effect.Decided> decided = new ArrayList<>();
+  private final SimDisk disk;
   private long now;
   private boolean busy;
 
@@ -55,6 +51,7 @@ final class Seat implements Effect.Visitor {
     this.config = config;
     this.recovered = recovered;
     replica = new Replica(config, recovered);
+    disk = new SimDisk(new VirtualTime(), recovered.record());
   }
 
   PeerId peer() {
@@ -73,12 +70,9 @@ final class Seat implements Effect.Visitor {
           new Input.PayloadAvailable(
               payload.view(), Hash.of(payload.payload().toByteArray()), Hash.ZERO));
     } else if (message instanceof BlockRequest request) {
-      BlockResponse block = stored.get(request.leaf());
-      if (block != null) {
-        network.send(index, from, block);
-      }
+      Library.block(disk, request.leaf()).ifPresent(block -> network.send(index, from, block));
     } else if (message instanceof RangeRequest request) {
-      network.send(index, from, range((int) request.from().value()));
+      network.send(index, from, Library.range(disk, request.from(), BLOCKS_PER_RANGE));
     } else if (network.verifier.check(from, message) instanceof Verification.Passed passed) {
       take(new Input.Received(passed.message()));
     } else {
@@ -86,19 +80,7 @@ final class Seat implements Effect.Visitor {
     }
   }
 
-  private RangeResponse range(int from) {
-    int end = Math.min(decided.size(), from - 1 + BLOCKS_PER_RANGE);
-    List<RangeResponse.Entry> blocks = new ArrayList<>();
-    for (Effect.Decided each : decided.subList(Math.min(from - 1, end), end)) {
-      blocks.add(new RangeResponse.Entry(each.block(), Bytes.EMPTY));
-    }
-    return new RangeResponse(
-        replica.status().decided().height(),
-        blocks,
-        blocks.isEmpty() ? Optional.empty() : Optional.of(decided.get(end - 1).proof()));
-  }
-
-  /** Steps, and carries out what comes of it; what that leads to comes next. */
+  /** Processes an input, and then the inputs that its effects cause. */
   void take(Input input) {
     inputs.add(input);
     if (busy) {
@@ -140,7 +122,7 @@ final class Seat implements Effect.Visitor {
     }
   }
 
-  /** What a payload holds is nothing the core ever sees. */
+  /** The core never reads a payload, so its commitment stands for it. */
   @Override
   public void onDisseminate(Effect.Disseminate effect) {
     network.broadcast(
@@ -149,9 +131,7 @@ final class Seat implements Effect.Visitor {
 
   @Override
   public void onStoreBlock(Effect.StoreBlock effect) {
-    Block block = effect.block();
-    QuorumCertificate justify = effect.justify().orElse(config.genesis().quorumCertificate());
-    stored.put(block.commitment(), new BlockResponse(block, justify, Bytes.EMPTY));
+    disk.append(effect.block(), Payload.EMPTY, effect.justify());
   }
 
   @Override
@@ -170,7 +150,9 @@ final class Seat implements Effect.Visitor {
 
   @Override
   public void onDecide(Effect.Decide effect) {
-    decided.addAll(effect.blocks());
+    for (Effect.Decided decided : effect.blocks()) {
+      disk.append(new SimDisk.Final(decided.block().commitment(), decided.proof()));
+    }
   }
 
   @Override
@@ -181,11 +163,6 @@ final class Seat implements Effect.Visitor {
   @Override
   public void onCancelTimer(Effect.CancelTimer effect) {
     // Scenes fire timers themselves.
-  }
-
-  @Override
-  public void onSeekSnapshot(Effect.SeekSnapshot effect) {
-    // Nobody forgets blocks here.
   }
 
   @Override

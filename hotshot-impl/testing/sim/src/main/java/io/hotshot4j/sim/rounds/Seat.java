@@ -3,9 +3,7 @@ package io.hotshot4j.sim.rounds;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
@@ -19,7 +17,6 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TimerKind;
 import io.hotshot4j.core.message.BlockRequest;
-import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
@@ -30,10 +27,10 @@ import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.mutant.Mutant;
+import io.hotshot4j.sim.world.Library;
 import io.hotshot4j.sim.world.Recovery;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -206,10 +203,11 @@ public final class Seat implements Effect.Visitor {
       return;
     }
     Message message = letter.message;
+    Recipients sender = Recipients.only(letter.from.peer);
     if (message instanceof BlockRequest request) {
-      serve(letter.from, request.leaf());
+      Library.block(disk, request.leaf()).ifPresent(block -> run.post().send(this, sender, block));
     } else if (message instanceof RangeRequest request) {
-      serve(letter.from, request.from());
+      run.post().send(this, sender, Library.range(disk, request.from(), RangeResponse.MAX_BLOCKS));
     } else if (message instanceof Vote vote
         && !vote.view().isAfter(status.record().highQc().view())) {
       step(new Input.Stale(letter.from.peer, vote.view()));
@@ -223,36 +221,6 @@ public final class Seat implements Effect.Visitor {
               verified -> step(new Input.Received(verified)),
               () -> run.watch().onRejected(letter.from, message));
     }
-  }
-
-  private void serve(Seat to, Hash leaf) {
-    disk.block(leaf)
-        .ifPresent(
-            stored ->
-                stored
-                    .justify()
-                    .ifPresent(
-                        justify ->
-                            onSend(
-                                new Effect.Send(
-                                    Recipients.only(to.peer),
-                                    new BlockResponse(stored.block(), justify, Bytes.EMPTY)))));
-  }
-
-  private void serve(Seat to, BlockHeight from) {
-    List<SimDisk.Final> decided = disk.decided();
-    List<RangeResponse.Entry> entries = new ArrayList<>();
-    Optional<CommitProof> proof = Optional.empty();
-    for (long height = from.value();
-        height <= decided.size() && entries.size() < RangeResponse.MAX_BLOCKS;
-        height++) {
-      SimDisk.Final block = decided.get((int) height - 1);
-      entries.add(
-          new RangeResponse.Entry(disk.block(block.leaf()).orElseThrow().block(), Bytes.EMPTY));
-      proof = Optional.of(block.proof());
-    }
-    RangeResponse response = new RangeResponse(new BlockHeight(decided.size()), entries, proof);
-    onSend(new Effect.Send(Recipients.only(to.peer), response));
   }
 
   // ---------------------------------------------------------------- effects

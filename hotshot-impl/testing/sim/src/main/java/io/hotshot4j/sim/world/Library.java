@@ -37,12 +37,17 @@ public final class Library {
 
   /** Returns decided blocks starting at a height, from one epoch. The response may be empty. */
   public static RangeResponse range(SimDisk disk, BlockHeight from) {
+    return range(disk, from, RANGE_BLOCKS);
+  }
+
+  /** The same with at most this many blocks. */
+  public static RangeResponse range(SimDisk disk, BlockHeight from, int maxBlocks) {
     List<SimDisk.Final> decided = disk.decided();
     List<RangeResponse.Entry> entries = new ArrayList<>();
     Optional<CommitProof> proof = Optional.empty();
     int proven = 0;
     for (long height = Math.max(1, from.value());
-        height <= decided.size() && entries.size() < RANGE_BLOCKS;
+        height <= decided.size() && entries.size() < maxBlocks;
         height++) {
       SimDisk.Final block = decided.get((int) height - 1);
       SimDisk.Stored stored = disk.block(block.leaf()).orElseThrow();
