@@ -21,6 +21,10 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-process</artifactId>
+    </dependency>
+    <dependency>
       <!-- What is attacked: its launchers and jar, not its classes. -->
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-sequencer</artifactId>

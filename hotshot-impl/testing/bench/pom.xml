@@ -57,6 +57,14 @@
       <artifactId>hotshot-runtime-sim</artifactId>
     </dependency>
     <dependency>
+      <!-- For FreePorts, which needs none of the test libraries. -->
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-testkit</artifactId>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-state</artifactId>
     </dependency>

@@ -5,6 +5,7 @@ import io.hotshot4j.bench.Settings.TransportKind;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
@@ -23,7 +24,7 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
     if (settings.transport().usesCdn()) {
       return settings.processes ? cdnProcess(settings) : cdnInThisJvm(settings);
     }
-    int port = OperatingSystem.freePorts(1).get(0);
+    int port = FreePorts.next();
     if (settings.transport() != TransportKind.nats) {
       return new Relay(port, () -> 0, () -> {});
     }

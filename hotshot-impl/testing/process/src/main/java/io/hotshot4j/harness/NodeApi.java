@@ -78,6 +78,11 @@ public final class NodeApi {
     return get(path).filter(Answer::isOk).map(Answer::body);
   }
 
+  /** Waits for a response of any status. */
+  public Answer awaitAnswer(String path) {
+    return Eventually.value("node " + node + " responds", () -> get(path));
+  }
+
   /** Waits for a successful response and returns its body. */
   public JsonNode required(String path) {
     return Eventually.value("node " + node + " serves " + path, () -> body(path));

@@ -247,7 +247,8 @@ public final class ProcessNetwork implements AutoCloseable {
     return new Node(program(name, () -> command(node, api.port(), state)), api);
   }
 
-  private Program program(String name, Supplier<List<String>> command) {
+  /** Creates a program, without starting it, that logs here and ends with this network. */
+  public Program program(String name, Supplier<List<String>> command) {
     Path log = directory.resolve(name + ".log");
     Program program = new Program(name, log, log, command);
     programs.add(program);

@@ -92,8 +92,7 @@ public final class Program implements AutoCloseable {
       Path log = Files.createTempFile("command", ".log");
       try (Program program = new Program(String.join(" ", command.command()), log, List.of())) {
         program.start(command).getOutputStream().close();
-        program.awaitSuccess();
-        return program.log();
+        return program.awaitSuccess().log();
       } finally {
         Files.delete(log);
       }
@@ -192,15 +191,23 @@ public final class Program implements AutoCloseable {
 
   /** Waits for a condition. Fails with the end of the log, at once if the process exits. */
   public void await(String what, BooleanSupplier condition) {
-    Eventually.until(
-        what,
-        () -> {
-          if (!isAlive()) {
-            throw new ScenarioException(name + " has exited:");
-          }
-          return condition.getAsBoolean();
-        },
-        this::tail);
+    awaitValue(what, () -> Optional.of(condition.getAsBoolean()).filter(isMet -> isMet));
+  }
+
+  /** The same for a value. */
+  public <T> T awaitValue(String what, Supplier<Optional<T>> source) {
+    try {
+      return Eventually.value(
+          what,
+          () -> {
+            if (!isAlive()) {
+              throw new ScenarioException(name + " has exited:");
+            }
+            return source.get();
+          });
+    } catch (ScenarioException e) {
+      throw new ScenarioException(e.getMessage() + "\n" + tail(), e);
+    }
   }
 
   /** Waits until the log contains a text, while the process is alive. */
@@ -226,12 +233,13 @@ public final class Program implements AutoCloseable {
   }
 
   /** Waits for the exit, and fails with all that it has printed unless the status is 0. */
-  public void awaitSuccess() {
+  public Program awaitSuccess() {
     int code = awaitEnd();
     if (code != 0) {
       throw new ScenarioException(
           name + " exited with " + code + ":\n" + (output.equals(log) ? "" : output()) + log());
     }
+    return this;
   }
 
   /** Returns the number of its open files and sockets, or 0 without {@code /proc}. */
@@ -254,6 +262,11 @@ public final class Program implements AutoCloseable {
     return read(output);
   }
 
+  /** Returns the file of its standard output. */
+  public Path outputFile() {
+    return output;
+  }
+
   /** Returns the log of all its runs. */
   public String log() {
     return read(log);
@@ -269,7 +282,11 @@ public final class Program implements AutoCloseable {
   @Override
   public void close() {
     if (isAlive()) {
-      process.ifPresent(running -> running.destroyForcibly().onExit().join());
+      started()
+          .destroyForcibly()
+          .onExit()
+          .orTimeout(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS)
+          .join();
     }
   }
 

@@ -7,19 +7,14 @@ import io.hotshot4j.examples.chaos.proxy.ProxyScript;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs a misbehaving proxy between a node and a CDN server. */
 @Command(
@@ -31,15 +26,7 @@ import picocli.CommandLine.Spec;
             + "input or in a script. To put it between a node and the CDN server, listen on a "
             + "free port and use that port in the node's --cdn-url.",
     footerHeading = "%nCommands:%n")
-public final class ChaosProxyProgram implements Callable<Integer> {
-  @Spec private @Nullable CommandSpec spec;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
-
+public final class ChaosProxyProgram extends ChaosProgram {
   @Option(
       names = "--listen",
       required = true,
@@ -53,13 +40,6 @@ public final class ChaosProxyProgram implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       description = "The server to forward to. Required.")
   private String to = "";
-
-  @Option(
-      names = "--seed",
-      defaultValue = "1",
-      paramLabel = "NUMBER",
-      description = "Random seed. [default: 1]")
-  private long seed;
 
   @Option(
       names = "--script",
@@ -80,11 +60,8 @@ public final class ChaosProxyProgram implements Callable<Integer> {
   }
 
   static CommandLine commandLine() {
-    CommandLine line = new CommandLine(new ChaosProxyProgram());
-    line.getCommandSpec()
-        .usageMessage()
-        .footer(ProxyCommand.GRAMMAR.stream().map(each -> "  " + each).toArray(String[]::new));
-    return Failures.inOneLine(line);
+    return new ChaosProxyProgram()
+        .withFooter(ProxyCommand.GRAMMAR.stream().map(each -> "  " + each));
   }
 
   @Override
@@ -133,11 +110,5 @@ public final class ChaosProxyProgram implements Callable<Integer> {
         say(step.text());
       }
     } while (repeat && !steps.isEmpty());
-  }
-
-  private void say(String text) {
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    out.println(text);
-    out.flush();
   }
 }

@@ -2,11 +2,11 @@ package io.hotshot4j.examples.chaos.cli;
 
 import io.hotshot4j.examples.chaos.process.BoundaryStep;
 import io.hotshot4j.examples.chaos.process.ChangeScenario;
-import io.hotshot4j.examples.chaos.process.ChangeSetup;
+import io.hotshot4j.examples.chaos.process.Setup;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -71,44 +71,26 @@ public final class MemberChangesProgram extends ScenarioProgram {
   }
 
   static CommandLine commandLine() {
-    List<String> footer = new ArrayList<>(List.of("Scenarios:"));
-    for (ChangeScenario each : ChangeScenario.values()) {
-      footer.add("  %-17s%s".formatted(each.code(), each.description()));
-    }
-    footer.add("%nSteps:");
-    for (BoundaryStep each : BoundaryStep.values()) {
-      footer.add("  %-17s%s".formatted(each.code(), each.description()));
-    }
-    return withFooter(new MemberChangesProgram(), footer);
+    Stream<String> scenarios =
+        Stream.concat(Stream.of("Scenarios:"), describe(17, ChangeScenario.values()));
+    Stream<String> steps =
+        Stream.concat(Stream.of("%nSteps:"), describe(17, BoundaryStep.values()));
+    return new MemberChangesProgram().withFooter(Stream.concat(scenarios, steps));
   }
 
   @Override
   public Integer call() throws IOException {
-    ChangeScenario chosen =
-        find("the scenario", scenario, ChangeScenario.values(), ChangeScenario::code);
+    ChangeScenario chosen = find("the scenario", scenario, ChangeScenario.values());
     List<BoundaryStep> chosenSteps =
-        steps.stream()
-            .map(code -> find("a step", code, BoundaryStep.values(), BoundaryStep::code))
-            .toList();
+        steps.isEmpty()
+            ? List.of(BoundaryStep.values())
+            : steps.stream().map(code -> find("a step", code, BoundaryStep.values())).toList();
     requireWithin("--da-committee", daCommittee, 0, 4);
-    int rate = rate();
     requireWithin("--longest-pause", longestPause, 1, 120);
     requireWithin("--longest-recovery", longestRecovery, 1, 120);
-    return run(
-        chosen.code(),
-        place -> {
-          ChangeSetup setup =
-              new ChangeSetup(
-                  bin(),
-                  place,
-                  seed(),
-                  quick || chosen == ChangeScenario.CATCH_UP, // A snapshot takes 500 blocks.
-                  daCommittee,
-                  rate,
-                  Duration.ofSeconds(longestPause),
-                  Duration.ofSeconds(longestRecovery));
-          return chosen.run(
-              setup, steps.isEmpty() ? List.of(BoundaryStep.values()) : chosenSteps, this::say);
-        });
+    boolean isQuick = quick || chosen == ChangeScenario.CATCH_UP; // A snapshot takes 500 blocks.
+    Setup setup = setup(chosen.code(), isQuick, longestPause);
+    Duration recovery = Duration.ofSeconds(longestRecovery);
+    return run(setup, () -> chosen.run(setup, daCommittee, chosenSteps, recovery));
   }
 }

@@ -1,31 +1,17 @@
 package io.hotshot4j.examples.chaos.cli;
 
+import io.hotshot4j.examples.chaos.process.Choice;
+import io.hotshot4j.examples.chaos.process.Figures;
+import io.hotshot4j.examples.chaos.process.Setup;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** The options and the output that the programs with scenarios under load share. */
-abstract class ScenarioProgram implements Callable<Integer> {
-  @Spec private @Nullable CommandSpec spec;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help and exit.")
-  private boolean help;
-
+/** What the programs that start a network under load share. */
+abstract class ScenarioProgram extends ChaosProgram {
   @Option(
       names = "--rate",
       defaultValue = "50",
@@ -34,74 +20,48 @@ abstract class ScenarioProgram implements Callable<Integer> {
   private int rate;
 
   @Option(
-      names = "--seed",
-      defaultValue = "1",
-      paramLabel = "NUMBER",
-      description = "Random seed for choosing targets and transactions. [default: 1]")
-  private long seed;
-
-  @Option(
       names = "--directory",
       paramLabel = "DIR",
       description = "Parent directory for state and logs. [default: the temporary directory]")
   private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
 
-  static CommandLine withFooter(ScenarioProgram program, List<String> footer) {
-    CommandLine line = new CommandLine(program);
-    line.getCommandSpec().usageMessage().footer(footer.toArray(String[]::new));
-    return Failures.inOneLine(line);
-  }
-
-  static Path bin() {
-    return Path.of(System.getProperty("hotshot4j.bin", "examples/bin"));
-  }
-
-  int rate() {
+  /** Creates a new directory for a run, and prints its name after {@code title}. */
+  Setup setup(String title, boolean isQuick, long longestPause) throws IOException {
     requireWithin("--rate", rate, 1, 2_000);
-    return rate;
-  }
-
-  long seed() {
-    return seed;
-  }
-
-  /** The words on the command line. */
-  List<String> arguments() {
-    return Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs();
-  }
-
-  /**
-   * Runs a scenario in a new directory, prints the faults that it returns, and returns the exit
-   * status.
-   */
-  int run(String code, Function<Path, List<String>> scenario) throws IOException {
     Path parent = Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
-    Path place =
-        Files.createTempDirectory(parent, Objects.requireNonNull(spec).name()).toRealPath();
-    say(code + ", seed " + seed + ", state and logs in " + place);
+    Path place = Files.createTempDirectory(parent, line().getCommandName()).toRealPath();
+    say(title + ", seed " + seed + ", state and logs in " + place);
+    Duration limit = Duration.ofSeconds(longestPause);
+    return new Setup(place, seed, rate, isQuick, limit, new Figures(this::say));
+  }
+
+  /** Runs a scenario, prints the figures that exceed their limits, and returns the exit status. */
+  int run(Setup setup, Runnable scenario) {
     long begin = System.nanoTime();
-    List<String> faults = scenario.apply(place);
-    faults.forEach(fault -> say("FAILED: " + fault));
+    scenario.run();
+    setup.report().faults().forEach(fault -> say("FAILED: " + fault));
     say("took " + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s");
-    return faults.isEmpty() ? 0 : 1;
+    return setup.report().faults().isEmpty() ? 0 : 1;
   }
 
-  void say(String text) {
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    out.println(text);
-    out.flush();
-  }
-
-  static <T> T find(String what, String code, T[] all, Function<T, String> codeOf) {
+  /** Returns a line of help for each choice, with its description at this column. */
+  static Stream<String> describe(int width, Choice... all) {
     return Stream.of(all)
-        .filter(each -> codeOf.apply(each).equals(code))
+        .map(each -> ("  %-" + width + "s%s").formatted(each.code(), each.description()));
+  }
+
+  static <T extends Choice> T find(String what, String code, T[] all) {
+    return Stream.of(all)
+        .filter(each -> each.code().equals(code))
         .findFirst()
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "%s is '%s', not one of %s"
-                        .formatted(
-                            what, code, String.join(", ", Stream.of(all).map(codeOf).toList()))));
+                    what + " is '" + code + "', not one of " + codes(all)));
+  }
+
+  static String codes(Choice... all) {
+    return String.join(", ", Stream.of(all).map(Choice::code).toList());
   }
 
   static void requireWithin(String option, long value, int least, int most) {

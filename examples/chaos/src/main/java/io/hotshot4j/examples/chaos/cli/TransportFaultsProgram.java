@@ -1,15 +1,17 @@
 package io.hotshot4j.examples.chaos.cli;
 
 import io.hotshot4j.examples.chaos.process.Sandbox;
+import io.hotshot4j.examples.chaos.process.Setup;
 import io.hotshot4j.examples.chaos.process.TransportScenario;
-import io.hotshot4j.examples.chaos.process.TransportSetup;
+import io.hotshot4j.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -55,37 +57,30 @@ public final class TransportFaultsProgram extends ScenarioProgram {
   }
 
   static CommandLine commandLine() {
-    List<String> footer = new ArrayList<>();
-    for (TransportScenario each : TransportScenario.values()) {
-      footer.add(
-          "  %-11s%s s  %s"
-              .formatted(each.code(), each.longestPause().toSeconds(), each.description()));
-    }
-    return withFooter(new TransportFaultsProgram(), footer);
+    Function<TransportScenario, String> line =
+        each ->
+            "  %-11s%s s  %s"
+                .formatted(each.code(), each.longestPause().toSeconds(), each.description());
+    return new TransportFaultsProgram().withFooter(Stream.of(TransportScenario.values()).map(line));
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    TransportScenario chosen =
-        find("the scenario", scenario, TransportScenario.values(), TransportScenario::code);
-    int rate = rate();
-    Duration limit =
-        longestPause == null ? chosen.longestPause() : Duration.ofSeconds(longestPause);
-    requireWithin("--longest-pause", limit.toSeconds(), 1, 120);
+    TransportScenario chosen = find("the scenario", scenario, TransportScenario.values());
+    long limit = longestPause == null ? chosen.longestPause().toSeconds() : longestPause;
+    requireWithin("--longest-pause", limit, 1, 120);
     Optional<Path> earlier = earlierLaunchers(chosen);
     Optional<String> obstacle = chosen.obstacle();
     if (obstacle.isPresent()) {
       throw new IOException(obstacle.get());
     }
     if (chosen == TransportScenario.LINKS && !Sandbox.isInside()) {
-      List<String> again = new ArrayList<>(List.of(bin().resolve("transport-faults").toString()));
-      again.addAll(arguments());
+      List<String> again = new ArrayList<>(line().getParseResult().originalArgs());
+      again.add(0, Program.launchers().resolve("transport-faults").toString());
       return Sandbox.run(again);
     }
-    return run(
-        chosen.code(),
-        place ->
-            chosen.run(new TransportSetup(bin(), earlier, place, seed(), rate, limit), this::say));
+    Setup setup = setup(chosen.code(), true, limit);
+    return run(setup, () -> chosen.run(setup, earlier));
   }
 
   private Optional<Path> earlierLaunchers(TransportScenario chosen) {

@@ -144,11 +144,6 @@ public final class History {
     return reached.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
-  /** Whether some node has told where a transaction is. */
-  public synchronized boolean isDecided(String hash) {
-    return seen.containsKey(hash);
-  }
-
   /** How much was recorded, in words. */
   public synchronized String summary() {
     return submitted.size()

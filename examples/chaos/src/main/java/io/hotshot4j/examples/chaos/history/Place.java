@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.chaos.history;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 /**
  * Where a node says a transaction is.
  *
@@ -7,4 +9,12 @@ package io.hotshot4j.examples.chaos.history;
  * @param block the block's hash
  * @param index in the block
  */
-public record Place(long height, String block, int index) {}
+public record Place(long height, String block, int index) {
+  /** Reads a node's response about a transaction. */
+  public static Place of(JsonNode transaction) {
+    return new Place(
+        transaction.path("block_height").longValue(),
+        transaction.path("block_hash").asText(),
+        transaction.path("index").intValue());
+  }
+}

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,62 +15,104 @@ import java.util.function.Consumer;
  * deciding again on every node, checks that it stood still exactly while it had no quorum, and
  * reports a row.
  */
-public final class Attacks {
+final class Attacks {
   private static final long LONGEST_LIFE_MILLIS = 2_000;
 
-  private final Trial trial;
+  final Trial trial;
+
   private final ProcessNetwork network;
   private final Random random;
   private final Consumer<Row> report;
+  private final Observers observers;
+  private final int observerCount;
+  private Pulse pulse;
   private List<Integer> dead = List.of();
 
-  /** On a trial; {@code report} is told each row. */
-  public Attacks(Trial trial, long seed, Consumer<Row> report) {
+  /**
+   * Starts a trial whose clients retry, and returns when it makes progress.
+   *
+   * @param observerCount the number of non-members that join and leave all the while
+   * @param report receives each row
+   */
+  Attacks(Trial trial, int observerCount, Consumer<Row> report) {
     this.trial = trial;
-    this.network = trial.network();
-    this.random = new Random(seed);
+    this.network = trial.processes;
+    this.random = new Random(trial.setup.seed());
     this.report = report;
+    this.observers = new Observers(trial);
+    this.observerCount = observerCount;
+    trial.start();
+    observers.start(observerCount, trial.setup.seed());
+    pulse = new Pulse(trial, trial.setup.seed());
+    pulse.next();
+  }
+
+  /** Runs {@link Trial#check}, starts the clients again, and returns the common height. */
+  long check() {
+    long height = trial.check();
+    trial.startLoad(random.nextLong());
+    observers.start(observerCount, random.nextLong());
+    pulse = new Pulse(trial, random.nextLong());
+    return height;
+  }
+
+  /** Returns some of the running nodes, chosen by the seed. */
+  List<Integer> anyOf(int count) {
+    List<Integer> nodes = new ArrayList<>(network.running());
+    Collections.shuffle(nodes, random);
+    return nodes.subList(0, count).stream().sorted().toList();
+  }
+
+  /** Marks nodes as attacked: they need not be healthy until the next row. */
+  void hit(List<Integer> nodes) {
+    pulse.hit(nodes);
+  }
+
+  /** Kills nodes at once with SIGKILL. */
+  void kill(List<Integer> nodes) {
+    hit(nodes);
+    trial.kill(nodes);
   }
 
   /** How many nodes to kill at once in a network of a size: 1, f-1, f, f+1, 2f, 2f+1 and all. */
-  public static List<Integer> counts(int size) {
+  static List<Integer> counts(int size) {
     int f = (size - 1) / 3;
     TreeSet<Integer> counts = new TreeSet<>(List.of(1, f - 1, f, f + 1, 2 * f, 2 * f + 1, size));
     return counts.stream().filter(count -> count > 0 && count <= size).toList();
   }
 
   /** Kills f nodes, or as many as asked for, until {@link #revive}. */
-  public void killForEver(int count) {
-    dead = trial.anyOf(count);
-    trial.kill(dead);
+  void killForEver(int count) {
+    dead = anyOf(count);
+    kill(dead);
     done("kill -9", dead, "progresses", trial.awaitProgress("without " + dead));
   }
 
   /** Brings the dead back to life. */
-  public void revive() {
+  void revive() {
     List<Integer> back = dead;
     dead = List.of();
-    trial.restart(back);
+    trial.launch(back);
     done("restart", back, "-", trial.awaitProgress("with " + back + " back"));
   }
 
   /** Kills some nodes at once and starts them again. */
-  public void killAndRestart(int count) {
-    List<Integer> hit = trial.anyOf(count);
-    trial.kill(hit);
-    String meanwhile = meanwhile("with " + hit + " killed and " + dead + " dead");
-    trial.restart(hit);
+  void killAndRestart(int count) {
+    List<Integer> hit = anyOf(count);
+    kill(hit);
+    String meanwhile = meanwhile("with " + hit + " killed and " + dead + " dead", hit);
+    trial.launch(hit);
     done("kill -9, restart", hit, meanwhile, trial.awaitProgress("with " + hit + " back"));
   }
 
   /** Restarts one node after the other, in good order. */
-  public void rollingRestart() {
+  void rollingRestart() {
     for (int node : network.running()) {
       List<Integer> hit = List.of(node);
-      trial.hit(hit);
-      network.sequencer(node).stop();
+      hit(hit);
+      trial.stop(node);
       network.configure(node, List.of());
-      trial.restart(hit);
+      trial.launch(hit);
       done("rolling restart", hit, "-", trial.awaitProgress("with " + hit + " back"));
     }
   }
@@ -82,40 +126,40 @@ public final class Attacks {
   }
 
   /** Kills all and starts them one by one: nothing may happen before a quorum is there. */
-  public void staggeredRestart() {
+  void staggeredRestart() {
     List<Integer> order = new ArrayList<>(network.running());
-    trial.kill(order);
+    kill(order);
     Collections.shuffle(order, random);
     int few = network.quorum() - 1;
     for (int node : order.subList(0, few)) {
-      trial.restart(List.of(node));
-      Eventually.until("node " + node + " responds", () -> network.api(node).height().isPresent());
+      trial.launch(List.of(node));
+      network.awaitHeight(node, 0);
     }
     trial.awaitStandstill("with " + few + " of " + order.size() + " back");
-    trial.restart(order.subList(few, few + 1));
+    trial.launch(order.subList(few, few + 1));
     List<Integer> quorum = order.subList(0, few + 1);
     trial.awaitProgress("with a quorum back", quorum);
-    trial.restart(order.subList(few + 1, order.size()));
+    trial.launch(order.subList(few + 1, order.size()));
     done("staggered restart", order, "halts", trial.awaitProgress("with all back"));
   }
 
   /** Kills one node again and again, at any moment of its start and of its work. */
-  public void crashLoop(int times) {
-    List<Integer> hit = trial.anyOf(1);
+  void crashLoop(int times) {
+    List<Integer> hit = anyOf(1);
     for (int i = 0; i < times; i++) {
-      trial.kill(hit);
-      trial.restart(hit);
+      kill(hit);
+      trial.launch(hit);
       Eventually.pause(random.nextLong(LONGEST_LIFE_MILLIS));
     }
-    trial.kill(hit);
-    String meanwhile = meanwhile("with " + hit + " in a crash loop");
-    trial.restart(hit);
+    kill(hit);
+    String meanwhile = meanwhile("with " + hit + " in a crash loop", hit);
+    trial.launch(hit);
     Duration resumed = trial.awaitProgress("after " + times + " crashes");
     done("kill -9, " + times + " times", hit, meanwhile, resumed);
   }
 
   /** Kills the CDN server, until {@link #reviveCdn}. */
-  public void killCdn() {
+  void killCdn() {
     prepareCdnFault();
     network.cdn().kill();
     withoutCdn("without a CDN server");
@@ -132,13 +176,13 @@ public final class Attacks {
   }
 
   /** Starts the CDN server again. */
-  public void reviveCdn() {
+  void reviveCdn() {
     network.cdn().start();
     endCdnFault("kill -9, restart of CDN server");
   }
 
   /** SIGSTOP of the CDN server for a time. */
-  public void pauseCdn(Duration time) {
+  void pauseCdn(Duration time) {
     prepareCdnFault();
     network.cdn().pause();
     long end = System.nanoTime() + time.toNanos();
@@ -149,31 +193,38 @@ public final class Attacks {
   }
 
   /** SIGSTOP of some nodes for a time. */
-  public void pause(int count, Duration time) {
-    List<Integer> hit = trial.anyOf(count);
-    trial.hit(hit);
+  void pause(int count, Duration time) {
+    List<Integer> hit = anyOf(count);
+    hit(hit);
     hit.forEach(node -> network.sequencer(node).pause());
     long end = System.nanoTime() + time.toNanos();
-    String meanwhile = meanwhile("with " + hit + " paused");
+    String meanwhile = meanwhile("with " + hit + " paused", hit);
     Eventually.pauseUntil(end);
     hit.forEach(node -> network.sequencer(node).resume());
     done("SIGSTOP, SIGCONT", hit, meanwhile, trial.awaitProgress("with " + hit + " resumed"));
   }
 
-  /** Checks that the network does what it must with the nodes that run now. */
-  private String meanwhile(String when) {
-    if (network.running().size() < network.quorum()) {
+  /**
+   * Requires progress without these nodes if the other running ones are a quorum, or else a halt.
+   */
+  String meanwhile(String when, List<Integer> hit) {
+    if (rest(hit).size() < network.quorum()) {
       trial.awaitStandstill(when);
       return "halts";
     }
-    trial.awaitProgress(when);
+    trial.awaitProgress(when, rest(hit));
     return "progresses";
+  }
+
+  /** Returns the running nodes except for these. */
+  List<Integer> rest(List<Integer> hit) {
+    return network.running().stream().filter(node -> !hit.contains(node)).toList();
   }
 
   /** Members with direct paths count as healthy, so the limit on pauses applies to them. */
   private void prepareCdnFault() {
     if (network.isCdnOnly()) {
-      trial.hit(network.members());
+      hit(network.members());
     } else {
       new MemberPaths(network).await(MemberPaths.DIRECT, network.running());
     }
@@ -192,7 +243,10 @@ public final class Attacks {
     done(what, List.of(), network.isCdnOnly() ? "halts" : "progresses", resumed);
   }
 
-  private void done(String what, List<Integer> hit, String meanwhile, Duration resumed) {
-    report.accept(trial.row(what, hit, dead, meanwhile, resumed));
+  /** Ends an attack and reports its row. */
+  void done(String what, List<Integer> hit, String meanwhile, Duration resumed) {
+    // A node that was hit counts as healthy from here on, so it must have recovered fully.
+    network.running().forEach(network::awaitReady);
+    report.accept(new Row(what, hit, dead, meanwhile, resumed, trial.height(), pulse.next()));
   }
 }

@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.chaos.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -35,11 +37,13 @@ final class BoundaryKills {
 
   private final ChangingNetwork network;
   private final Figures report;
+  private final Duration longestRecovery;
   private final Random random;
 
-  BoundaryKills(ChangingNetwork network, Figures report) {
+  BoundaryKills(ChangingNetwork network, Duration longestRecovery) {
     this.network = network;
-    this.report = report;
+    this.report = network.report;
+    this.longestRecovery = longestRecovery;
     this.random = new Random(network.setup.seed());
   }
 
@@ -82,7 +86,7 @@ final class BoundaryKills {
         step == BoundaryStep.SUBMITTED ? change.taker() : before.get(random.nextInt(before.size()));
     List<Integer> victims = all ? network.running() : List.of(one);
     List<SlowDisk> disks = new ArrayList<>();
-    Commands.Run submit;
+    Program submit;
     long back;
     try {
       Map<Integer, Long> marks = new HashMap<>();
@@ -98,11 +102,11 @@ final class BoundaryKills {
       if (!all) {
         victims = List.of(network.gate.caught().map(BoundaryGate.Caught::leader).orElse(one));
       }
-      network.kill(victims);
+      network.signalKill(victims);
     } finally {
       disks.forEach(SlowDisk::abandon);
     }
-    network.awaitExit(victims);
+    network.kill(victims);
     network.gate.open();
     back = System.nanoTime();
 
@@ -135,7 +139,7 @@ final class BoundaryKills {
         what + (isHit ? "" : " (missed)"),
         "resumed after",
         resumed,
-        network.setup.longestRecovery(),
+        longestRecovery,
         "epoch " + network.epoch(probed) + " began" + startup);
     stored.forEach(each -> report.line("    " + each.text()));
     return isHit;
@@ -147,14 +151,8 @@ final class BoundaryKills {
           network.awaitStatus(
               change.taker(), "holds the change", status -> status.hasNonNull("held"));
       case DUE ->
-          network
-              .running()
-              .forEach(
-                  node ->
-                      network.awaitStatus(
-                          node,
-                          "waits for members to be ready",
-                          status -> !status.at("/due/not_ready").isEmpty()));
+          network.awaitStatus(
+              "waits for members to be ready", status -> !status.at("/due/not_ready").isEmpty());
       case END_STORED -> awaitEnds(marks);
       default -> awaitProposal(step, change);
     }
@@ -170,14 +168,8 @@ final class BoundaryKills {
           () -> network.gate.voters().contains(leader) && network.gate.voters().size() >= quorum);
     }
     if (step.compareTo(BoundaryStep.BEGUN) >= 0) {
-      network
-          .running()
-          .forEach(
-              node ->
-                  network.awaitStatus(
-                      node,
-                      "begins the next epoch",
-                      status -> status.path("epoch").longValue() > change.epoch()));
+      network.awaitStatus(
+          "begins the next epoch", status -> status.path("epoch").longValue() > change.epoch());
     }
   }
 
@@ -224,14 +216,14 @@ final class BoundaryKills {
   }
 
   private List<Stored> inspect(List<Integer> nodes) {
-    Map<Integer, Commands.Run> runs = new TreeMap<>();
+    Map<Integer, Program> runs = new TreeMap<>();
     for (int node : nodes) {
       runs.put(
           node,
           network.commands.start("sequencer", "inspect", "--json", network.processes.state(node)));
     }
     return runs.entrySet().stream()
-        .map(run -> Stored.of(run.getKey(), run.getValue().json()))
+        .map(run -> Stored.of(run.getKey(), Commands.json(run.getValue())))
         .toList();
   }
 
@@ -249,7 +241,7 @@ final class BoundaryKills {
 
   private SlowDisk slowEnds(int node, ChangingNetwork.Change change) {
     Path log = network.setup.directory().resolve("strace-" + change.epoch() + "-" + node + ".log");
-    return SlowDisk.ofFile(network.processes.sequencer(node), ends(node), SYNC_DELAY, log);
+    return new SlowDisk(network.processes.sequencer(node), SYNC_DELAY, log, ends(node));
   }
 
   /** How much of a node's file of ends counts. An end counts just before its last sync. */

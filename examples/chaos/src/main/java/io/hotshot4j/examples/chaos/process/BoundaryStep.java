@@ -1,9 +1,7 @@
 package io.hotshot4j.examples.chaos.process;
 
-import java.util.Locale;
-
 /** The steps from a submitted change to the first certificate of the next epoch, in order. */
-public enum BoundaryStep {
+public enum BoundaryStep implements Choice {
   SUBMITTED("one member has the change, and no block does"),
   DUE("the change is decided, and no member has heard that another is ready"),
   READY("all are ready, and only its leader has the ending block"),
@@ -19,12 +17,7 @@ public enum BoundaryStep {
     this.description = description;
   }
 
-  /** Its name on a command line. */
-  public String code() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /** The state of the network at this step. */
+  @Override
   public String description() {
     return description;
   }

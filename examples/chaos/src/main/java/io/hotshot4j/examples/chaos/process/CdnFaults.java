@@ -2,6 +2,11 @@ package io.hotshot4j.examples.chaos.process;
 
 import static io.hotshot4j.examples.chaos.process.MemberPaths.DIRECT;
 
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Hosts;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -9,10 +14,9 @@ import java.util.List;
 final class CdnFaults {
   private CdnFaults() {}
 
-  static void kill(TransportSetup setup, Figures report) {
-    try (Stages stages = new Stages(setup, Hosts.LOOPBACK, report)) {
+  static void kill(Setup setup) {
+    try (Stages stages = new Stages(setup, Hosts.LOOPBACK)) {
       Program cdn = stages.processes.cdn();
-      cdn.start();
       stages.start(DIRECT);
       cdn.pause();
       stages.hold("SIGSTOP of the CDN server", Stages.LONG, DIRECT);
@@ -24,22 +28,21 @@ final class CdnFaults {
       cdn.start();
       stages.hold("the CDN server returns", Stages.LONG, DIRECT);
       observe(stages);
-      stages.check();
+      stages.conclude();
     }
   }
 
-  static void upgrade(TransportSetup setup, Figures report) {
-    try (Stages stages = new Stages(setup, Hosts.LOOPBACK, report)) {
+  static void upgrade(Setup setup, Path earlierLaunchers) {
+    try (Stages stages = new Stages(setup, Hosts.LOOPBACK)) {
       ProcessNetwork processes = stages.processes;
-      processes.cdn().start();
-      stages.network.start(setup.seed(), setup.rate());
+      processes.install(earlierLaunchers);
+      stages.start();
       stages.warmUp();
       Eventually.pause(Stages.SHORT.toMillis());
       stages.end("the earlier release", () -> "everything passes the CDN server");
-      processes.install(setup.bin());
+      processes.install(Program.launchers());
       for (int node : processes.members()) {
-        stages.stop(node, false);
-        processes.configure(node, List.of());
+        stages.stop(node);
         stages.bringBack(List.of(node));
         List<Integer> upgraded = processes.members().subList(0, node);
         stages.end(
@@ -49,23 +52,21 @@ final class CdnFaults {
       stages.until("with the earlier CDN server", DIRECT);
       processes.cdn().kill();
       stages.hold("kill -9 of the earlier CDN server", Stages.LONG, DIRECT);
-      processes.configureCdn();
       processes.cdn().start();
       stages.hold("the upgraded CDN server starts", Stages.LONG, DIRECT);
       observe(stages);
-      stages.check();
+      stages.conclude();
     }
   }
 
   private static void restartAll(Stages stages) {
-    List<Integer> all = stages.network.running();
-    stages.network.kill(all);
-    stages.network.awaitExit(all);
+    List<Integer> all = stages.running();
+    stages.kill(all);
     Duration time =
         Stages.timed(
             () -> {
               stages.bringBack(all);
-              all.forEach(stages.network::awaitDecision);
+              all.forEach(stages::awaitDecision);
             });
     stages.report.line(
         "kill -9 of all members: without the CDN server, all decide again after "
@@ -78,14 +79,14 @@ final class CdnFaults {
 
   /** Members admit no observers by default, so this one depends on the CDN server. */
   private static void observe(Stages stages) {
-    LoadedNetwork network = stages.network;
-    int observer = stages.processes.add(List.of());
-    long height = network.height();
+
+    int observer = stages.processes.add();
+    long height = stages.height();
     Duration time =
         Stages.timed(
             () -> {
               stages.bringBack(List.of(observer));
-              network.awaitDecision(observer);
+              stages.awaitDecision(observer);
             });
     stages.end(
         "a new observer at the CDN server",

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,9 +21,9 @@ final class ChangeParts {
   private final ChangingNetwork network;
   private final Figures report;
 
-  ChangeParts(ChangingNetwork network, Figures report) {
+  ChangeParts(ChangingNetwork network) {
     this.network = network;
-    this.report = report;
+    this.report = network.report;
   }
 
   /** Adds three members, which run with these options. */
@@ -40,18 +42,18 @@ final class ChangeParts {
 
   /** The pause covers the time from the proposal until the new members have decided alone. */
   private void timed(String what, List<Integer> added, List<Integer> removed) {
-    Duration joining = network.load.takePause();
+    Duration joining = network.watchers.takePause();
     ChangingNetwork.Change change = network.approve(added, removed);
     long begin = System.nanoTime();
     network.complete(change, network.submit(change));
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     network.retire(removed);
     // A member that is not voting would show as a pause in one of these rounds.
-    network.awaitHeight(added.get(0), network.height() + 2L * network.members().size());
+    network.processes.awaitHeight(added.get(0), network.height() + 2L * network.members().size());
     report.time(
         what,
         "longest pause",
-        Collections.max(List.of(joining, network.load.takePause())),
+        Collections.max(List.of(joining, network.watchers.takePause())),
         network.setup.longestPause(),
         "%s while nodes started; submit took %s; epoch %s has nodes %s"
             .formatted(
@@ -90,8 +92,7 @@ final class ChangeParts {
   /** Starts a node that has been offline, and waits until it has caught up. */
   void bringBack(int node) {
     long begin = System.nanoTime();
-    network.launch(List.of(node));
-    network.awaitReady(List.of(node));
+    network.bringBack(List.of(node));
     caughtUp(node, "came back", begin);
   }
 
@@ -110,19 +111,15 @@ final class ChangeParts {
   int joinFromSnapshot(long firstEnd) {
     long snapshot = (firstEnd / SNAPSHOT_EVERY + 1) * SNAPSHOT_EVERY;
     for (long height = network.height(); height < snapshot + 10; height += 10) {
-      network.awaitHeight(network.members().get(0), height + 10);
+      network.processes.awaitHeight(network.members().get(0), height + 10);
     }
     long begin = System.nanoTime();
     int node = network.join(1, RETAIN).get(0);
-    Matcher start =
-        Pattern.compile("from the snapshot at block (\\d+)")
-            .matcher(network.processes.sequencer(node).log());
+    Program program = network.processes.sequencer(node);
+    Matcher start = Pattern.compile("from the snapshot at block (\\d+)").matcher(program.log());
     if (!start.find() || Long.parseLong(start.group(1)) < snapshot) {
       throw new ScenarioException(
-          "node "
-              + node
-              + " did not start from a recent snapshot:\n"
-              + network.processes.tail(node));
+          "node " + node + " did not start from a recent snapshot:\n" + program.tail());
     }
     caughtUp(node, "started " + start.group(), begin);
     return node;
@@ -136,7 +133,7 @@ final class ChangeParts {
             .filter(other -> other != node)
             .limit(members.size() - ChangingNetwork.quorum(members))
             .toList();
-    paused.forEach(network.load::withdraw);
+    paused.forEach(network::withdraw);
     paused.forEach(other -> network.processes.sequencer(other).pause());
     network.awaitDecision(node);
     paused.forEach(other -> network.processes.sequencer(other).resume());

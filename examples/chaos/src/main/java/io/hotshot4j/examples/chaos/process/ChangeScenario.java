@@ -1,14 +1,13 @@
 package io.hotshot4j.examples.chaos.process;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The scenarios in which members change. Each starts a network of its own. */
-public enum ChangeScenario {
+public enum ChangeScenario implements Choice {
   REPLACE("4 members, then 7, then 4 without a founder; then a key is replaced"),
   KILLS("kill -9 of one member, and of all, at each step of a boundary"),
   VERSION("members move to version 2 with commit votes; then kill -9 of one and of all"),
@@ -22,48 +21,43 @@ public enum ChangeScenario {
     this.description = description;
   }
 
-  /** Its name on a command line. */
-  public String code() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /** What happens in it. */
+  @Override
   public String description() {
     return description;
   }
 
   /**
-   * Runs the scenario, and prints its figures to {@code out}.
+   * Runs the scenario, and reports its figures.
    *
+   * @param daCommittee size of the DA committee; 0 if all members store all payloads
    * @param steps the steps for {@link #KILLS}
-   * @return the figures that exceed their limits
-   * @throws ScenarioException if the network fails in another way
+   * @param longestRecovery for those, the limit from a quorum being back until a new decision
+   * @throws ScenarioException if the network fails in another way than by exceeding a limit
    */
-  public List<String> run(ChangeSetup setup, List<BoundaryStep> steps, Consumer<String> out) {
-    Figures report = new Figures(out);
+  public void run(
+      Setup setup, int daCommittee, List<BoundaryStep> steps, Duration longestRecovery) {
     // The offline member is named in every epoch, and the others must not wait 10 minutes for it.
     List<String> options = this == CATCH_UP ? List.of("--change-patience=1s") : List.of();
-    try (ChangingNetwork network = new ChangingNetwork(setup, this == KILLS, options)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(network::close, "shutdown"));
-      if (this == CATCH_UP && setup.daCommittee() == 0) {
+    try (ChangingNetwork network =
+        new ChangingNetwork(setup, daCommittee, this == KILLS, options)) {
+      if (this == CATCH_UP && daCommittee == 0) {
         network.configure(2, ChangeParts.RETAIN);
         network.configure(3, ChangeParts.RETAIN);
       }
       network.start();
-      ChangeParts parts = new ChangeParts(network, report);
+      ChangeParts parts = new ChangeParts(network);
       switch (this) {
         case REPLACE -> {
           parts.grow();
           parts.dropFounders();
           parts.replaceKey();
         }
-        case KILLS -> kills(new BoundaryKills(network, report), steps, report);
-        case VERSION -> new VersionSwitch(network, report).run();
-        case CATCH_UP -> catchUp(network, parts, report);
+        case KILLS -> kills(new BoundaryKills(network, longestRecovery), steps, setup.report());
+        case VERSION -> new VersionSwitch(network).run();
+        case CATCH_UP -> catchUp(network, parts);
       }
-      report.line(network.check());
+      network.conclude();
     }
-    return report.faults();
   }
 
   private static void kills(BoundaryKills kills, List<BoundaryStep> steps, Figures report) {
@@ -79,18 +73,18 @@ public enum ChangeScenario {
     }
   }
 
-  private static void catchUp(ChangingNetwork network, ChangeParts parts, Figures report) {
+  private static void catchUp(ChangingNetwork network, ChangeParts parts) {
     List<Long> ends = parts.outlastAMember(EPOCHS_OFFLINE);
     int fromGenesis = parts.joinFromGenesis();
     List<Integer> newcomers = new ArrayList<>(List.of(fromGenesis));
-    Followers followers = new Followers(network, report);
+    Followers followers = new Followers(network);
     // Neither --retain nor the client supports a DA committee.
-    if (network.setup.daCommittee() == 0) {
+    if (network.daCommittee == 0) {
       newcomers.add(parts.joinFromSnapshot(ends.get(ends.size() - 1)));
     }
     network.change(newcomers, network.members().subList(0, newcomers.size()));
     newcomers.forEach(parts::requireVoteOf);
-    if (network.setup.daCommittee() == 0) {
+    if (network.daCommittee == 0) {
       followers.client(fromGenesis);
     }
     long first = network.status(fromGenesis).path("first_height").longValue();

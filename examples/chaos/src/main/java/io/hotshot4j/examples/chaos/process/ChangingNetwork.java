@@ -1,6 +1,9 @@
 package io.hotshot4j.examples.chaos.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Hosts;
+import io.hotshot4j.harness.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,53 +20,39 @@ import java.util.stream.Collectors;
  * A network of four founders under load, whose members are changed with the commands of the guide.
  * One thread drives it.
  */
-final class ChangingNetwork extends LoadedNetwork {
+final class ChangingNetwork extends Trial {
   private static final int FOUNDERS = 4;
   private static final String STATUS = "/v0/members/status";
 
-  final ChangeSetup setup;
+  final int daCommittee;
   final BoundaryGate gate = new BoundaryGate();
 
   private final boolean withGate;
   private final List<String> nodeOptions;
-  private final Map<Integer, Commands.Run> entries = new HashMap<>();
+  private final Map<Integer, Program> entries = new HashMap<>();
   private final SortedSet<Integer> members = new TreeSet<>();
 
   /**
    * Creates a network without starting it.
    *
+   * @param daCommittee size of the DA committee; 0 if all members store all payloads
    * @param withGate whether nodes reach the CDN server through proxies that can drop messages
    * @param nodeOptions for every node
    */
-  ChangingNetwork(ChangeSetup setup, boolean withGate, List<String> nodeOptions) {
-    super(
-        new ProcessNetwork(
-            setup.bin(),
-            setup.directory(),
-            FOUNDERS,
-            withGate ? 0 : -1,
-            cdnOptions(setup),
-            nodeOptions),
-        new Commands(setup.bin(), setup.directory()));
-    this.setup = setup;
+  ChangingNetwork(Setup setup, int daCommittee, boolean withGate, List<String> nodeOptions) {
+    super(setup, FOUNDERS, Hosts.LOOPBACK, false, cdnOptions(daCommittee));
+    this.daCommittee = daCommittee;
     this.withGate = withGate;
     this.nodeOptions = List.copyOf(nodeOptions);
-  }
-
-  private static List<String> cdnOptions(ChangeSetup setup) {
-    List<String> options = new ArrayList<>(setup.isQuick() ? ProcessNetwork.QUICK : List.of());
-    if (setup.daCommittee() > 0) {
-      options.add("--da-committee=" + setup.daCommittee());
+    if (withGate) {
+      useProxies();
     }
-    return options;
+    members.addAll(processes.members());
+    members.forEach(this::prepare);
   }
 
-  /** Starts the founders and the load; returns when transactions are decided. */
-  void start() {
-    members.addAll(processes.members());
-    members.forEach(this::connectGate);
-    processes.cdn().start();
-    start(setup.seed(), setup.rate());
+  private static String[] cdnOptions(int daCommittee) {
+    return daCommittee > 0 ? new String[] {"--da-committee=" + daCommittee} : new String[0];
   }
 
   /** The members of the latest epoch. */
@@ -76,12 +65,9 @@ final class ChangingNetwork extends LoadedNetwork {
   }
 
   JsonNode status(int node) {
-    return Eventually.value(
-        "node " + node + " serves its status",
-        () -> {
-          requireAlive(node);
-          return processes.api(node).body(STATUS);
-        });
+    return processes
+        .sequencer(node)
+        .awaitValue("node " + node + " serves its status", () -> processes.api(node).body(STATUS));
   }
 
   long epoch(int node) {
@@ -90,26 +76,28 @@ final class ChangingNetwork extends LoadedNetwork {
 
   /** Waits until a node's status meets a condition; a failure shows the last status. */
   void awaitStatus(int node, String what, Predicate<JsonNode> condition) {
-    try {
-      Eventually.until("node " + node + " " + what, () -> condition.test(status(node)));
-    } catch (ScenarioException e) {
-      throw new ScenarioException(e.getMessage() + "\n" + processes.api(node).body(STATUS), e);
-    }
+    Eventually.until(
+        "node " + node + " " + what,
+        () -> condition.test(status(node)),
+        () -> processes.api(node).body(STATUS));
+  }
+
+  /** The same for every running node. */
+  void awaitStatus(String what, Predicate<JsonNode> condition) {
+    running().forEach(node -> awaitStatus(node, what, condition));
   }
 
   /** Starts observers with new keys and empty state; returns when they have caught up. */
   List<Integer> join(int count, String... options) {
     List<Integer> nodes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      int node = processes.add(List.of());
-      configure(node, options);
-      connectGate(node);
-      entries.put(node, commands.start("keygen", "--member", keyFile(node)));
+      int node = processes.add();
+      prepare(node, options);
+      entry(node);
       nodes.add(node);
     }
-    nodes.forEach(node -> entry(node).await());
-    launch(nodes);
-    awaitReady(nodes);
+    nodes.forEach(node -> entry(node).awaitSuccess());
+    bringBack(nodes);
     return nodes;
   }
 
@@ -134,43 +122,40 @@ final class ChangingNetwork extends LoadedNetwork {
         online.stream().filter(node -> !removed.contains(node)).findFirst().orElse(online.get(0));
     long epoch = epoch(taker);
     List<String> propose = new ArrayList<>(List.of("members", "propose", url(taker)));
-    added.forEach(node -> propose.add("--add=" + entry(node).await()));
+
+    added.forEach(node -> propose.add("--add=" + entry(node).awaitSuccess().outputFile()));
     removed.forEach(node -> propose.add("--remove=" + key(node)));
-    Commands.Run proposal = commands.start("sequencer", propose);
-    proposal.await();
+    String proposal = commands.start("sequencer", propose).awaitSuccess().output();
     List<Path> copies = new ArrayList<>();
-    List<Commands.Run> approvals = new ArrayList<>();
+    List<Program> approvals = new ArrayList<>();
     for (int node : online.subList(0, quorum(members))) {
-      Path copy = commands.write("change-" + epoch + "-" + node + ".json", proposal.text());
+      Path copy = commands.write("change-" + epoch + "-" + node + ".json", proposal);
       copies.add(copy);
       approvals.add(
           commands.start("sequencer", "members", "approve", copy, "--key=" + keyFile(node)));
     }
-    approvals.forEach(Commands.Run::await);
+    approvals.forEach(Program::awaitSuccess);
     return new Change(epoch, taker, added, removed, copies);
   }
 
   /** Starts {@code members submit}. */
-  Commands.Run submit(Change change) {
+  Program submit(Change change) {
     List<String> submit = new ArrayList<>(List.of("members", "submit", url(change.taker())));
     change.files().forEach(file -> submit.add(file.toString()));
     return commands.start("sequencer", submit);
   }
 
   /** Waits until {@code submit} has succeeded and every running node names the new members. */
-  void complete(Change change, Commands.Run submit) {
-    submit.await();
+  void complete(Change change, Program submit) {
+    submit.awaitSuccess();
     members.removeAll(change.removed());
     members.addAll(change.added());
     Set<String> keys = members.stream().map(this::key).collect(Collectors.toSet());
-    for (int node : running()) {
-      awaitStatus(
-          node,
-          "has the new members",
-          status ->
-              status.path("epoch").longValue() > change.epoch()
-                  && keys.equals(Set.copyOf(status.path("members").findValuesAsText("key"))));
-    }
+    awaitStatus(
+        "has the new members",
+        status ->
+            status.path("epoch").longValue() > change.epoch()
+                && keys.equals(Set.copyOf(status.path("members").findValuesAsText("key"))));
   }
 
   /** Makes a change from beginning to end. */
@@ -181,11 +166,11 @@ final class ChangingNetwork extends LoadedNetwork {
 
   /** Kills former members as soon as the guide allows them to stop. */
   void retire(List<Integer> nodes) {
-    nodes.forEach(load::withdraw);
+    nodes.forEach(this::withdraw);
     long height = height();
     for (int node : nodes) {
       awaitStatus(node, "may leave", status -> status.at("/node/may_leave").booleanValue());
-      if (setup.daCommittee() > 0) {
+      if (daCommittee > 0) {
         members.forEach(member -> awaitPayloads(member, height));
       }
       kill(List.of(node));
@@ -197,9 +182,10 @@ final class ChangingNetwork extends LoadedNetwork {
     return committee.size() * 2 / 3 + 1;
   }
 
-  private void connectGate(int node) {
+  private void prepare(int node, String... options) {
+    configure(node, options);
     if (withGate) {
-      processes.proxy(node).filterPayloads(frame -> gate.passes(node, frame));
+      proxy(node).filterPayloads(frame -> gate.passes(node, frame));
     }
   }
 
@@ -209,13 +195,15 @@ final class ChangingNetwork extends LoadedNetwork {
         : processes.state(node).resolve("key.pem");
   }
 
-  private Commands.Run entry(int node) {
+  private Program entry(int node) {
     return entries.computeIfAbsent(node, n -> commands.start("keygen", "--member", keyFile(n)));
   }
 
   private String key(int node) {
     JsonNode key =
-        running().contains(node) ? status(node).at("/node/key") : entry(node).json().path("key");
+        running().contains(node)
+            ? status(node).at("/node/key")
+            : Commands.json(entry(node)).path("key");
     return key.asText();
   }
 

@@ -2,78 +2,53 @@ package io.hotshot4j.examples.chaos.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** Runs the operator's commands through their launchers, with their output in numbered files. */
 final class Commands implements AutoCloseable {
-
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Path bin;
   private final Path directory;
   private final List<Program> started = new CopyOnWriteArrayList<>();
 
-  Commands(Path bin, Path directory) {
-    this.bin = bin;
+  Commands(Path directory) {
     this.directory = directory;
   }
 
-  /** A command that has been started, and the file with its standard output. */
-  record Run(Program program, Path output) {
-    /** Waits for the command to succeed, and returns the file. */
-    Path await() {
-      int code = program.awaitEnd();
-      if (code != 0) {
-        throw new ScenarioException(
-            program.name() + " exited with " + code + ":\n" + text() + program.log());
-      }
-      return output;
-    }
+  /** Waits for a command to succeed, and returns the JSON that it has printed. */
+  static JsonNode json(Program command) {
 
-    JsonNode json() {
-      try {
-        return JSON.readTree(await().toFile());
-      } catch (IOException e) {
-        throw new ScenarioException(program.name() + " printed no JSON: " + e.getMessage(), e);
-      }
-    }
-
-    String text() {
-      try {
-        return Files.readString(output);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    try {
+      return JSON.readTree(command.awaitSuccess().output());
+    } catch (IOException e) {
+      throw new ScenarioException(command.name() + " printed no JSON: " + e.getMessage(), e);
     }
   }
 
-  Run start(String launcher, Object... arguments) {
+  Program start(String launcher, Object... arguments) {
     return start(launcher, Stream.of(arguments).map(Object::toString).toList());
   }
 
   /** Starts a launcher, or the program at an absolute path. */
-  Run start(String launcher, List<String> arguments) {
-    String name = "command-" + (started.size() + 1);
-    Path output = directory.resolve(name + ".out");
-    List<String> command = new ArrayList<>(List.of(bin.resolve(launcher).toString()));
-    command.addAll(arguments);
+  Program start(String launcher, List<String> arguments) {
+    Path file = directory.resolve("command-" + (started.size() + 1));
+    List<String> command = new ArrayList<>(arguments);
+    command.add(0, Program.launchers().resolve(launcher).toString());
+    String name = launcher + " " + String.join(" ", arguments);
     Program program =
-        new Program(
-            launcher + " " + String.join(" ", arguments),
-            directory.resolve(name + ".log"),
-            Optional.of(output),
-            command);
+        new Program(name, Path.of(file + ".log"), Path.of(file + ".out"), () -> command);
     started.add(program);
     program.start();
-    return new Run(program, output);
+    return program;
   }
 
   /** Writes a file for a command to read. */
@@ -87,6 +62,6 @@ final class Commands implements AutoCloseable {
 
   @Override
   public void close() {
-    started.forEach(Program::stopIfAlive);
+    started.forEach(Program::close);
   }
 }

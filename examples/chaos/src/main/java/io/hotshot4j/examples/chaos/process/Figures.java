@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Prints the figures of a scenario, and collects those that exceed their limits. */
-final class Figures {
+public final class Figures {
   private final Consumer<String> out;
   private final List<String> faults = new ArrayList<>();
 
-  Figures(Consumer<String> out) {
+  public Figures(Consumer<String> out) {
     this.out = out;
   }
 
@@ -32,7 +32,7 @@ final class Figures {
     faults.add(text);
   }
 
-  List<String> faults() {
+  public List<String> faults() {
     return List.copyOf(faults);
   }
 }

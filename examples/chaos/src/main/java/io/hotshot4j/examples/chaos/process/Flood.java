@@ -5,12 +5,17 @@ import static io.hotshot4j.examples.chaos.process.MemberPaths.DIRECT;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
-import java.io.IOException;
-import java.net.URI;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Hosts;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /** Connections that must be refused, at the mesh port of member 1 of a network on loopback. */
 final class Flood {
@@ -33,11 +38,6 @@ final class Flood {
   private final Stages stages;
   private final Program victim;
   private final Memory before;
-
-  private interface Wave {
-    /** Returns how long each refusal took. */
-    List<Duration> run() throws IOException;
-  }
 
   /** In MiB. The heap includes garbage. */
   private record Memory(long heap, long buffers, long resident) {
@@ -65,18 +65,18 @@ final class Flood {
     this.before = memory();
   }
 
-  static void run(TransportSetup setup, Figures report) {
-    try (Stages stages = new Stages(setup, Hosts.LOOPBACK, report)) {
-      int port = FreePorts.next();
+  static void run(Setup setup) {
+    try (Stages stages = new Stages(setup, Hosts.LOOPBACK)) {
+      int port = ProcessNetwork.freePort();
       stages.processes.configure(VICTIM, List.of("--peer-port=" + port));
-      stages.processes.cdn().start();
+
       stages.start(DIRECT);
       Intruders intruders = new Intruders(port);
       Genesis genesis = genesis(stages.processes.api(VICTIM));
       // Otherwise the CDN server would hide the loss of a direct path.
       stages.processes.cdn().kill();
       Flood flood = new Flood(stages);
-      report.line("node 1 before: " + flood.before + "; the CDN server is killed");
+      stages.report.line("node 1 before: " + flood.before + "; the CDN server is killed");
       flood.wave(SILENT + " silent connections", SILENT_LIMIT, () -> intruders.silent(SILENT));
       flood.wave(
           SILENT_IN_TLS + " silent after the TLS handshake",
@@ -92,24 +92,16 @@ final class Flood {
           "a peer whose key is no member",
           REFUSAL_LIMIT,
           () -> List.of(NonMember.knock(genesis, port, Stages.SHORT)));
-      report.line("node 1 after: " + flood.memory());
-      stages.check();
+      stages.report.line("node 1 after: " + flood.memory());
+      stages.conclude();
     }
   }
 
-  private void wave(String what, Duration limit, Wave wave) {
+  /** Runs a wave, which returns how long each refusal took. */
+  private void wave(String what, Duration limit, Callable<List<Duration>> wave) {
     long refusedBefore = refused();
-    CompletableFuture<List<Duration>> lives = new CompletableFuture<>();
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                lives.complete(wave.run());
-              } catch (IOException | RuntimeException e) {
-                lives.completeExceptionally(e);
-              }
-            },
-            "chaos-flood");
+    FutureTask<List<Duration>> lives = new FutureTask<>(wave);
+    Thread thread = new Thread(lives, "chaos-flood");
     thread.setDaemon(true);
     thread.start();
     Memory peak = before;
@@ -121,8 +113,8 @@ final class Flood {
     } while (!lives.isDone());
     List<Duration> times;
     try {
-      times = lives.join().stream().sorted().toList();
-    } catch (CompletionException e) {
+      times = lives.get().stream().sorted().toList();
+    } catch (ExecutionException | InterruptedException e) {
       throw new ScenarioException(what + ": " + e.getMessage(), e);
     }
     stages.end(what, "");
@@ -144,12 +136,12 @@ final class Flood {
 
   private long refused() {
     return (long)
-        stages.processes.api(VICTIM).metrics().sum("hotshot_mesh_refused_connections_total");
+        Metrics.of(stages.processes.api(VICTIM)).sum("hotshot_mesh_refused_connections_total");
   }
 
   private Memory memory() {
-    stages.network.requireAlive(VICTIM);
-    Metrics metrics = stages.processes.api(VICTIM).metrics();
+    victim.await("node 1 is alive", () -> true);
+    Metrics metrics = Metrics.of(stages.processes.api(VICTIM));
     return new Memory(
         (long) metrics.sum("jvm_memory_used_bytes", "area=\"heap\"") >> 20,
         (long) metrics.sum("jvm_buffer_memory_used_bytes", "id=\"direct\"") >> 20,
@@ -158,7 +150,7 @@ final class Flood {
 
   private static Genesis genesis(NodeApi api) {
     Hash hash = Hash.parse(api.required("/v0/members/status").path("genesis").asText());
-    try (HotShotClient client = HotShotClient.connect(hash, List.of(URI.create(api.url())))) {
+    try (HotShotClient client = HotShotClient.connect(hash, List.of(api.url()))) {
       return client.genesis();
     }
   }

@@ -5,6 +5,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ScenarioException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,9 +21,9 @@ final class Followers {
   private final ChangingNetwork network;
   private final Figures report;
 
-  Followers(ChangingNetwork network, Figures report) {
+  Followers(ChangingNetwork network) {
     this.network = network;
-    this.report = report;
+    this.report = network.report;
   }
 
   /**
@@ -29,13 +32,14 @@ final class Followers {
   void client(int node) {
     JsonNode status = network.status(node);
     long height = network.processes.api(node).required("/v0/status/block-height").longValue();
-    Set<String> missing = new HashSet<>(network.load.accepted().keySet());
+    Set<String> missing = new HashSet<>();
+    network.load.accepted().keySet().forEach(each -> missing.add(each.hash));
     int accepted = missing.size();
     long until = 0;
-    List<URI> nodes = List.of(URI.create(network.processes.api(node).url()));
+    List<URI> nodes = List.of(network.processes.api(node).url());
     try (HotShotClient client =
             HotShotClient.connect(Hash.parse(status.path("genesis").asText()), nodes);
-        NamespaceStream stream = client.stream(SteadyLoad.NAMESPACE, 0)) {
+        NamespaceStream stream = client.stream(Load.NAMESPACE, 0)) {
       long end = System.nanoTime() + Eventually.LIMIT.toNanos();
       while (until <= height || !missing.isEmpty()) {
         Optional<NamespaceBlocks> blocks = stream.next(Duration.ofSeconds(1));
@@ -66,20 +70,14 @@ final class Followers {
   /** Has {@code verify} check a node's proof for each of these blocks. */
   void verify(int node, List<Long> heights) {
     NodeApi api = network.processes.api(node);
+    String genesis = "--genesis=" + network.genesis();
     for (long height : heights) {
-      Path leaf =
-          network.commands.write(
-              "leaf-" + height + ".json",
-              api.required("/v0/availability/leaf/" + height).toString());
+      String json = api.required("/v0/availability/leaf/" + height).toString();
+      Path leaf = network.commands.write("leaf-" + height + ".json", json);
       network
           .commands
-          .start(
-              "verify",
-              "--genesis=" + network.genesis(),
-              "--url=" + api.url(),
-              "--height=" + height,
-              leaf)
-          .await();
+          .start("verify", genesis, "--url=" + api.url(), "--height=" + height, leaf)
+          .awaitSuccess();
     }
     report.line("verify accepted the blocks at heights " + heights);
   }

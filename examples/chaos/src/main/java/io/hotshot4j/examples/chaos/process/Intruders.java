@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.transport.tcp.internal.tls.TlsContext;
 import java.io.IOException;
 import java.net.InetAddress;

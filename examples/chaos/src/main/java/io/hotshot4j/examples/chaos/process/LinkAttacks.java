@@ -3,8 +3,10 @@ package io.hotshot4j.examples.chaos.process;
 import io.hotshot4j.examples.chaos.proxy.ChaosProxy;
 import io.hotshot4j.examples.chaos.proxy.Conditions;
 import io.hotshot4j.examples.chaos.proxy.Direction;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.ScenarioException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,23 +17,22 @@ import java.util.function.Consumer;
  * Each attack waits until it has shown its effect, checks what the rest does meanwhile, heals, and
  * ends with every node deciding again.
  */
-public final class LinkAttacks {
+final class LinkAttacks {
   /** Reconnecting waits 50 ms at least, soon seconds: far more attempts than this are a storm. */
   private static final int MOST_ATTEMPTS_PER_SECOND = 12;
 
   private final Trial trial;
   private final ProcessNetwork network;
-  private final Consumer<Row> report;
+  private final Attacks attacks;
 
-  /** On a trial with proxies; {@code report} is told each row. */
-  public LinkAttacks(Trial trial, Consumer<Row> report) {
-    this.trial = trial;
-    this.network = trial.network();
-    this.report = report;
+  LinkAttacks(Attacks attacks) {
+    this.attacks = attacks;
+    this.trial = attacks.trial;
+    this.network = trial.processes;
   }
 
   /** Everything takes longer, for all. */
-  public void delay(Duration least, Duration more) {
+  void delay(Duration least, Duration more) {
     List<Integer> hit = network.members();
     on(hit, proxy -> proxy.conditions(Conditions.NONE.withDelay(least, more)));
     trial.awaitProgress("with delays");
@@ -39,23 +40,23 @@ public final class LinkAttacks {
   }
 
   /** One node has hardly any bandwidth. */
-  public void throttle(long bytesPerSecond) {
-    List<Integer> hit = trial.anyOf(1);
+  void throttle(long bytesPerSecond) {
+    List<Integer> hit = attacks.anyOf(1);
     on(hit, proxy -> proxy.conditions(Conditions.NONE.withRate(bytesPerSecond)));
-    awaitRest("with throttled " + hit, hit);
+    trial.awaitProgress("with throttled " + hit, attacks.rest(hit));
     heal("throttle to " + bytesPerSecond + " bytes/s", hit, "progresses");
   }
 
   /** Nothing passes for some nodes, and nothing is lost. */
-  public void stall(int count) {
-    List<Integer> hit = trial.anyOf(count);
+  void stall(int count) {
+    List<Integer> hit = attacks.anyOf(count);
     on(hit, proxy -> proxy.conditions(Conditions.NONE.withStall(true)));
-    String meanwhile = meanwhile("with stalled " + hit, hit);
+    String meanwhile = attacks.meanwhile("with stalled " + hit, hit);
     heal("stall", hit, meanwhile);
   }
 
   /** Every connection is ended, again and again. */
-  public void cut(int times, boolean reset) {
+  void cut(int times, boolean reset) {
     List<Integer> hit = network.members();
     for (int i = 0; i < times; i++) {
       on(hit, proxy -> proxy.cut(reset));
@@ -65,11 +66,11 @@ public final class LinkAttacks {
   }
 
   /** Both ways are swallowed and nobody is told; the silence has to be noticed. */
-  public void halfOpen(int count) {
-    List<Integer> hit = trial.anyOf(count);
+  void halfOpen(int count) {
+    List<Integer> hit = attacks.anyOf(count);
     Map<Integer, Integer> before = accepted(hit);
     on(hit, proxy -> proxy.conditions(Conditions.NONE.withSwallow(true)));
-    String meanwhile = meanwhile("with half-open " + hit, hit);
+    String meanwhile = attacks.meanwhile("with half-open " + hit, hit);
     awaitNewConnections(before, "half-open");
     for (int node : hit) {
       Eventually.until(
@@ -80,11 +81,11 @@ public final class LinkAttacks {
   }
 
   /** One way is swallowed, the other is not. */
-  public void oneWay(Direction direction) {
-    List<Integer> hit = trial.anyOf(1);
+  void oneWay(Direction direction) {
+    List<Integer> hit = attacks.anyOf(1);
     Map<Integer, Integer> before = accepted(hit);
     on(hit, proxy -> proxy.conditions(direction, Conditions.NONE.withSwallow(true)));
-    awaitRest("with one direction of " + hit + " dropped", hit);
+    trial.awaitProgress("with one direction of " + hit + " dropped", attacks.rest(hit));
     awaitNewConnections(before, "one-way");
     String lost = direction == Direction.TO_SERVER ? "to the CDN" : "from the CDN";
     heal("drop all traffic " + lost, hit, "progresses");
@@ -95,31 +96,31 @@ public final class LinkAttacks {
    * transaction on its way between nodes may become another one, see {@link
    * io.hotshot4j.examples.chaos.history.History#allowStrangers}.
    */
-  public void corrupt(double perByte) {
-    List<Integer> hit = trial.anyOf(1);
+  void corrupt(double perByte) {
+    List<Integer> hit = attacks.anyOf(1);
     Map<Integer, Integer> before = accepted(hit);
-    trial.history().allowStrangers();
+    trial.history.allowStrangers();
     on(hit, proxy -> proxy.conditions(Conditions.NONE.withCorruption(perByte)));
     awaitNewConnections(before, "corrupted");
-    awaitRest("with corrupted " + hit, hit);
+    trial.awaitProgress("with corrupted " + hit, attacks.rest(hit));
     heal("corruption, " + perByte + " per byte", hit, "progresses");
   }
 
   /** Connections are accepted and closed at once; the node must not hammer. */
-  public void acceptThenClose() {
-    List<Integer> hit = trial.anyOf(1);
+  void acceptThenClose() {
+    List<Integer> hit = attacks.anyOf(1);
     Map<Integer, Integer> before = accepted(hit);
     long begin = System.nanoTime();
     on(hit, proxy -> proxy.shortLives(Duration.ZERO, false));
     on(hit, proxy -> proxy.cut(false));
     awaitNewConnections(before, "closed");
-    awaitRest("with refused " + hit, hit);
+    trial.awaitProgress("with refused " + hit, attacks.rest(hit));
     requireFewAttempts(before, System.nanoTime() - begin);
     heal("accept, then close", hit, "progresses");
   }
 
   /** All connections of all nodes break within moments, for a while. */
-  public void storm(Duration longestLife, Duration time) {
+  void storm(Duration longestLife, Duration time) {
     List<Integer> hit = network.members();
     long files = network.cdn().openFiles();
     long end = System.nanoTime() + time.toNanos();
@@ -135,13 +136,13 @@ public final class LinkAttacks {
   }
 
   private void on(List<Integer> nodes, Consumer<ChaosProxy> action) {
-    trial.hit(nodes);
-    nodes.forEach(node -> action.accept(network.proxy(node)));
+    attacks.hit(nodes);
+    nodes.forEach(node -> action.accept(trial.proxy(node)));
   }
 
   private Map<Integer, Integer> accepted(List<Integer> nodes) {
     Map<Integer, Integer> accepted = new TreeMap<>();
-    nodes.forEach(node -> accepted.put(node, network.proxy(node).accepted()));
+    nodes.forEach(node -> accepted.put(node, trial.proxy(node).accepted()));
     return accepted;
   }
 
@@ -150,14 +151,14 @@ public final class LinkAttacks {
         (node, count) ->
             Eventually.until(
                 "node " + node + " replaces its " + what + " connection",
-                () -> network.proxy(node).accepted() > count));
+                () -> trial.proxy(node).accepted() > count));
   }
 
   private void requireFewAttempts(Map<Integer, Integer> before, long nanos) {
     long most = 10 + MOST_ATTEMPTS_PER_SECOND * nanos / 1_000_000_000L;
     before.forEach(
         (node, count) -> {
-          int attempts = network.proxy(node).accepted() - count;
+          int attempts = trial.proxy(node).accepted() - count;
           if (attempts > most) {
             throw new ScenarioException(
                 "node " + node + " made too many connection attempts: " + attempts);
@@ -165,24 +166,9 @@ public final class LinkAttacks {
         });
   }
 
-  private String meanwhile(String when, List<Integer> hit) {
-    if (network.members().size() - hit.size() < network.quorum()) {
-      trial.awaitStandstill(when);
-      return "halts";
-    }
-    awaitRest(when, hit);
-    return "progresses";
-  }
-
-  private void awaitRest(String when, List<Integer> hit) {
-    List<Integer> rest = new ArrayList<>(network.running());
-    rest.removeAll(hit);
-    trial.awaitProgress(when, rest);
-  }
-
   private void heal(String what, List<Integer> hit, String meanwhile) {
-    network.members().forEach(node -> network.proxy(node).heal());
+    network.members().forEach(node -> trial.proxy(node).heal());
     Duration resumed = trial.awaitProgress("after " + what + " of " + hit);
-    report.accept(trial.row(what, hit, List.of(), meanwhile, resumed));
+    attacks.done(what, hit, meanwhile, resumed);
   }
 }

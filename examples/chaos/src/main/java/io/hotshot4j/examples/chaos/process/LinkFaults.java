@@ -3,6 +3,7 @@ package io.hotshot4j.examples.chaos.process;
 import static io.hotshot4j.examples.chaos.process.MemberPaths.CDN;
 import static io.hotshot4j.examples.chaos.process.MemberPaths.DIRECT;
 
+import io.hotshot4j.harness.Eventually;
 import java.time.Duration;
 import java.util.List;
 
@@ -29,13 +30,13 @@ final class LinkFaults {
     this.stages = stages;
   }
 
-  static void run(TransportSetup setup, Figures report) {
-    try (Namespaces hosts = new Namespaces(setup.bin(), setup.directory());
-        Stages stages = new Stages(setup, hosts, report)) {
+  static void run(Setup setup) {
+    try (Namespaces hosts = new Namespaces(setup.directory());
+        Stages stages = new Stages(setup, hosts)) {
       hosts.create(stages.processes.members());
-      stages.processes.cdn().start();
+
       stages.start(DIRECT);
-      stages.stop(STOPPED, true);
+      stages.kill(List.of(STOPPED));
       stages.hold("node 4 is stopped", Stages.SHORT, DIRECT);
       LinkFaults faults = new LinkFaults(hosts, stages);
       faults.cut();
@@ -44,7 +45,7 @@ final class LinkFaults {
       stages.bringBack(List.of(STOPPED));
       stages.until("node 4 returns", DIRECT);
       faults.move();
-      stages.check();
+      stages.conclude();
     }
   }
 
@@ -82,10 +83,10 @@ final class LinkFaults {
 
   /** The node loses all its connections without a word, so its own pause has another limit. */
   private void moveWhileRunning(int node) {
-    stages.network.load.withdraw(node);
+    stages.withdraw(node);
     String address = hosts.move(node);
-    Duration time = Stages.timed(() -> stages.network.awaitDecision(node));
-    stages.network.awaitReady(List.of(node));
+    Duration time = Stages.timed(() -> stages.awaitDecision(node));
+    stages.awaitReady(List.of(node));
     stages.until("node " + node + " moves to " + address + " as it runs", DIRECT);
     stages.report.time(
         "    the node itself",
@@ -96,7 +97,7 @@ final class LinkFaults {
   }
 
   private void restartElsewhere(int node, String remark) {
-    stages.stop(node, true);
+    stages.kill(List.of(node));
     String address = hosts.move(node);
     stages.bringBack(List.of(node));
     stages.until("node " + node + " restarts at " + address + remark, DIRECT);

@@ -1,11 +1,10 @@
 package io.hotshot4j.examples.chaos.process;
 
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 
 /** What can happen to one member while all others are left alone. */
-public enum MemberAttack {
+public enum MemberAttack implements Choice {
   KILL("killed and restarted", 10),
   FREEZE("paused for less than the idle timeout", 3),
   LONG_FREEZE("paused for longer than the idle timeout", 15),
@@ -25,17 +24,12 @@ public enum MemberAttack {
     this.time = Duration.ofSeconds(seconds);
   }
 
-  /** How it is called on a command line. */
-  public String code() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /** What happens to the member. */
+  @Override
   public String description() {
     return description;
   }
 
-  /** What this machine lacks for it. */
+  @Override
   public Optional<String> obstacle() {
     return switch (this) {
       case CLOCK_AHEAD, CLOCK_BEHIND -> FalseClock.obstacle();

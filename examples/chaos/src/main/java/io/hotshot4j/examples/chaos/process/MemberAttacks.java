@@ -2,29 +2,30 @@ package io.hotshot4j.examples.chaos.process;
 
 import io.hotshot4j.examples.chaos.proxy.ChaosProxy;
 import io.hotshot4j.examples.chaos.proxy.Conditions;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Does something to one member, with all others left alone. They go on all the while; afterwards
  * the one that was hit decides with them and is called ready.
  */
-public final class MemberAttacks {
+final class MemberAttacks {
   private static final Duration SLOW = Duration.ofMillis(500);
   private static final Duration NEVER = Duration.ofMinutes(10);
 
   private final Trial trial;
   private final ProcessNetwork network;
-  private final Consumer<Row> report;
+  private final Attacks attacks;
 
-  /** On a trial; {@code report} is told each row. Attacks on links need proxies. */
-  public MemberAttacks(Trial trial, Consumer<Row> report) {
-    this.trial = trial;
-    this.network = trial.network();
-    this.report = report;
+  /** Attacks on links need a trial with proxies. */
+  MemberAttacks(Attacks attacks) {
+    this.attacks = attacks;
+    this.trial = attacks.trial;
+    this.network = trial.processes;
   }
 
   /**
@@ -32,12 +33,12 @@ public final class MemberAttacks {
    *
    * @return the height that all nodes have in common at the end
    */
-  public long run(List<MemberAttack> attacks) {
+  long run(List<MemberAttack> chosen) {
     long height = 0;
-    for (MemberAttack attack : attacks) {
-      new Attacks(trial, 0, report).useTransport(attack.isOnTheProxy());
+    for (MemberAttack attack : chosen) {
+      attacks.useTransport(attack.isOnTheProxy());
       network.members().forEach(node -> run(attack, node, attack.time()));
-      height = trial.check();
+      height = attacks.check();
     }
     return height;
   }
@@ -48,25 +49,23 @@ public final class MemberAttacks {
    * @throws ScenarioException if the network does not do what it must, or if this machine lacks
    *     what the attack needs
    */
-  public void run(MemberAttack attack, int node, Duration time) {
+  void run(MemberAttack attack, int node, Duration time) {
     List<Integer> hit = List.of(node);
-    List<Integer> rest = new ArrayList<>(network.members());
-    rest.removeAll(hit);
     String what = attack.code() + " of node " + node;
-    trial.hit(hit);
+    attacks.hit(hit);
     Runnable cure = begin(attack, node);
     long end = System.nanoTime() + time.toNanos();
-    trial.awaitProgress("during " + what, rest);
+    trial.awaitProgress("during " + what, attacks.rest(hit));
     Eventually.pauseUntil(end);
     long cured = System.nanoTime();
     cure.run();
     trial.awaitProgress("after " + what);
     network.awaitReady(node);
     Duration resumed = Duration.ofNanos(System.nanoTime() - cured);
-    report.accept(trial.row(attack.code(), hit, List.of(), "progresses", resumed));
+    attacks.done(attack.code(), hit, "progresses", resumed);
   }
 
-  /** Returns what puts an end to it. */
+  /** Begins an attack, and returns the action that ends it. */
   private Runnable begin(MemberAttack attack, int node) {
     Program member = network.sequencer(node);
     return switch (attack) {
@@ -80,30 +79,35 @@ public final class MemberAttacks {
       }
       case WIPE -> {
         member.kill();
-        network.wipe(node);
-        trial.history().wiped(node);
+        ProcessNetwork.wipe(network.state(node), network.state(node).resolve("key.pem"));
+        trial.history.wiped(node);
         member.start();
         yield () -> {};
       }
       case CLOCK_AHEAD -> clock(node, "+5m");
       case CLOCK_BEHIND -> clock(node, "-5m");
-      case SLOW_DISK -> network.slowDisk(node, SLOW)::close;
-      case HUNG_DISK -> network.slowDisk(node, NEVER)::close;
+      case SLOW_DISK -> slowDisk(node, SLOW);
+      case HUNG_DISK -> slowDisk(node, NEVER);
       case CUT -> {
-        ChaosProxy proxy = network.proxy(node);
+        ChaosProxy proxy = trial.proxy(node);
         proxy.shortLives(Duration.ZERO, true);
         proxy.cut(true);
         yield proxy::heal;
       }
       case HALF_OPEN -> {
-        ChaosProxy proxy = network.proxy(node);
+        ChaosProxy proxy = trial.proxy(node);
         proxy.conditions(Conditions.NONE.withSwallow(true));
         yield proxy::heal;
       }
     };
   }
 
-  /** With its false clock the member takes part, or nothing would have been tried. */
+  private Runnable slowDisk(int node, Duration delay) {
+    Path log = network.directory().resolve("strace-" + node + ".log");
+    return new SlowDisk(network.sequencer(node), delay, log)::close;
+  }
+
+  /** The member must become ready with its false clock, or the attack would test nothing. */
   private Runnable clock(int node, String offset) {
     Program member = network.sequencer(node);
     member.kill();
@@ -111,7 +115,7 @@ public final class MemberAttacks {
     network.awaitReady(node);
     return () -> {
       member.kill();
-      member.start(Map.of());
+      member.start();
     };
   }
 }

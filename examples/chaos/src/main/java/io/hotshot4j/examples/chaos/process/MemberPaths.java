@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,7 +31,7 @@ final class MemberPaths {
   Map<String, List<String>> among(Collection<Integer> members) {
     Map<String, List<String>> pairs = new TreeMap<>();
     for (int from : members) {
-      Metrics metrics = network.api(from).metrics();
+      Metrics metrics = Metrics.of(network.api(from));
       for (int to : members) {
         if (to != from) {
           pairs.computeIfAbsent(path(metrics, to), path -> new ArrayList<>()).add(from + ">" + to);
@@ -46,14 +48,14 @@ final class MemberPaths {
 
   /** Waits until they do. */
   void await(String path, Collection<Integer> members) {
-    try {
-      Eventually.until(
-          "nodes " + members + " reach each other by the path '" + path + "'",
-          POLL_MILLIS,
-          () -> areAll(path, members));
-    } catch (ScenarioException e) {
-      throw new ScenarioException(e.getMessage() + "; " + describe(members), e);
-    }
+    Eventually.until(
+        "nodes " + members + " reach each other by the path '" + path + "'",
+        () -> {
+          boolean isMet = areAll(path, members);
+          Eventually.pause(isMet ? 0 : POLL_MILLIS); // Reading metrics is costly.
+          return isMet;
+        },
+        () -> describe(members));
   }
 
   /** The paths among these members, in words. */

@@ -1,10 +1,17 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ScenarioException;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** One response of {@code /metrics}, in the Prometheus text format. */
 record Metrics(String text) {
+  /** Waits for a node's metrics. */
+  static Metrics of(NodeApi api) {
+    return new Metrics(api.requiredText("/metrics"));
+  }
+
   /** The values of a metric's series that have all these labels, each as {@code name="value"}. */
   List<Double> values(String name, String... labels) {
     return text.lines()

@@ -1,6 +1,10 @@
 package io.hotshot4j.examples.chaos.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Hosts;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,7 +42,7 @@ final class Namespaces implements Hosts, AutoCloseable {
     String end();
   }
 
-  Namespaces(Path bin, Path directory) {
+  Namespaces(Path directory) {
     if (!Sandbox.isInside()) {
       throw new IllegalStateException("refusing to change the network of the host");
     }
@@ -47,7 +51,7 @@ final class Namespaces implements Hosts, AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    this.commands = new Commands(bin, this.directory);
+    this.commands = new Commands(this.directory);
   }
 
   void create(List<Integer> members) {
@@ -114,14 +118,7 @@ final class Namespaces implements Hosts, AutoCloseable {
             directory.resolve("delay.log"),
             List.of(Sandbox.tool("python3"), "-c", script(), TUN, "" + time.toMillis()));
     forwarder.start();
-    Eventually.until(
-        "the packet forwarder starts",
-        () -> {
-          if (!forwarder.isAlive()) {
-            throw new ScenarioException("the packet forwarder has exited:\n" + forwarder.log());
-          }
-          return forwarder.log().contains("ready");
-        });
+    forwarder.awaitLog("ready");
     List<String> rules =
         List.of(
             "iif to%s to %s table %s".formatted(one, address(other), TUN_TABLE),
@@ -194,14 +191,14 @@ final class Namespaces implements Hosts, AutoCloseable {
   }
 
   private void run(String command, Object... values) {
-    start(command, values).await();
+    start(command, values).awaitSuccess();
   }
 
   private JsonNode json(String command, Object... values) {
-    return start(command, values).json();
+    return Commands.json(start(command, values));
   }
 
-  private Commands.Run start(String command, Object... values) {
+  private Program start(String command, Object... values) {
     List<String> words = new ArrayList<>(List.of(command.formatted(values).split(" ")));
     return commands.start(Sandbox.tool(words.remove(0)), words);
   }

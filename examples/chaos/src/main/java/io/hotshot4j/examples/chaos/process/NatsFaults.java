@@ -2,12 +2,18 @@ package io.hotshot4j.examples.chaos.process;
 
 import static io.hotshot4j.examples.chaos.process.MemberPaths.NATS;
 
-import java.net.http.HttpClient;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.harness.Hosts;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -15,8 +21,16 @@ import java.util.stream.IntStream;
  * Members with no CDN server talk through a cluster of three NATS servers, which are killed in
  * turn.
  */
-final class NatsFaults implements AutoCloseable {
+final class NatsFaults {
   private static final int SERVERS = 3;
+
+  private static final Hosts WITHOUT_CDN =
+      new Hosts() {
+        @Override
+        public Optional<String> cdn() {
+          return Optional.empty();
+        }
+      };
 
   private final List<Server> servers = new ArrayList<>();
 
@@ -26,13 +40,13 @@ final class NatsFaults implements AutoCloseable {
     }
   }
 
-  private NatsFaults(Path program, Path directory) {
-    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    List<String> routes = IntStream.range(0, SERVERS).mapToObj(i -> url(FreePorts.next())).toList();
+  private NatsFaults(Path program, ProcessNetwork network) {
+    List<String> routes =
+        IntStream.range(0, SERVERS).mapToObj(i -> url(ProcessNetwork.freePort())).toList();
     for (int i = 1; i <= SERVERS; i++) {
       String name = "nats-server-" + i;
-      int port = FreePorts.next();
-      int monitor = FreePorts.next();
+      int port = ProcessNetwork.freePort();
+      int monitor = ProcessNetwork.freePort();
       List<String> command =
           List.of(
               program.toString(),
@@ -42,11 +56,7 @@ final class NatsFaults implements AutoCloseable {
               "--cluster_name=faults",
               "--cluster=" + routes.get(i - 1),
               "--routes=" + String.join(",", routes));
-      servers.add(
-          new Server(
-              new Program(name, directory.resolve(name + ".log"), command),
-              port,
-              new NodeApi(http, i, monitor)));
+      servers.add(new Server(network.program(name, () -> command), port, new NodeApi(i, monitor)));
     }
   }
 
@@ -56,10 +66,9 @@ final class NatsFaults implements AutoCloseable {
         : Optional.of("nats-server is neither on the PATH nor in /usr/sbin (package nats-server)");
   }
 
-  static void run(TransportSetup setup, Figures report) {
-    try (NatsFaults cluster = new NatsFaults(program().orElseThrow(), setup.directory());
-        Stages stages = new Stages(setup, Hosts.WITHOUT_CDN, report)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "shutdown-nats"));
+  static void run(Setup setup) {
+    try (Stages stages = new Stages(setup, WITHOUT_CDN)) {
+      NatsFaults cluster = new NatsFaults(program().orElseThrow(), stages.processes);
       cluster.servers.forEach(server -> server.program().start());
       cluster.awaitRoutes();
       cluster.configure(stages);
@@ -67,7 +76,7 @@ final class NatsFaults implements AutoCloseable {
       // The second kill hits clients that have already moved once, or a server that took them in.
       cluster.killBusiest(stages);
       cluster.killBusiest(stages);
-      stages.check();
+      stages.conclude();
     }
   }
 
@@ -80,19 +89,19 @@ final class NatsFaults implements AutoCloseable {
   }
 
   private void configure(Stages stages) {
-    Commands commands = stages.network.commands;
+    Commands commands = stages.commands;
     List<Integer> members = stages.processes.members();
     List<Path> keys =
         members.stream()
             .map(node -> stages.setup.directory().resolve("key-" + node + ".pem"))
             .toList();
-    List<Commands.Run> entries =
+    List<Program> entries =
         keys.stream().map(key -> commands.start("keygen", "--member", key)).toList();
     Path genesis =
         commands.write(
             "genesis.json",
             entries.stream()
-                .map(entry -> entry.json().toString())
+                .map(entry -> Commands.json(entry).toString())
                 .collect(Collectors.joining(",", "{\"chainId\":7,\"members\":[", "]}")));
     String urls =
         servers.stream().map(server -> url(server.port())).collect(Collectors.joining(","));
@@ -124,24 +133,12 @@ final class NatsFaults implements AutoCloseable {
   }
 
   private void awaitRoutes() {
+    Predicate<JsonNode> isJoined = state -> state.path("remotes").intValue() == SERVERS - 1;
     for (Server server : servers) {
-      Eventually.until(
-          server.program().name() + " joins the cluster",
-          () -> {
-            if (!server.program().isAlive()) {
-              throw new ScenarioException("nats-server has exited:\n" + server.program().log());
-            }
-            return server
-                .monitor()
-                .body("/varz")
-                .filter(state -> state.path("remotes").intValue() == SERVERS - 1)
-                .isPresent();
-          });
+      Program program = server.program();
+      program.await(
+          program.name() + " joins the cluster",
+          () -> server.monitor().body("/varz").filter(isJoined).isPresent());
     }
-  }
-
-  @Override
-  public void close() {
-    servers.forEach(server -> server.program().stopIfAlive());
   }
 }

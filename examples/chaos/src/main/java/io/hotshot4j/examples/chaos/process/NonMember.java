@@ -2,6 +2,8 @@ package io.hotshot4j.examples.chaos.process;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;

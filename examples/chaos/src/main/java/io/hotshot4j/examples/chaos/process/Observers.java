@@ -1,96 +1,59 @@
 package io.hotshot4j.examples.chaos.process;
 
-import io.hotshot4j.examples.chaos.history.History;
-import io.hotshot4j.examples.chaos.history.Transactions;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sequencers that are no members and have nothing: each comes, asks for all blocks there are,
- * submits transactions, sees them decided, goes without a word, and is followed by another one.
+ * Sequencers that are not members and have no state. Each joins, fetches all blocks, submits
+ * transactions, sees them decided, is killed, and is followed by another one.
  */
-final class Observers implements AutoCloseable {
+final class Observers {
   private static final int TRANSACTIONS = 20;
   private static final int LONGEST_STAY_MILLIS = 10_000;
 
-  private final ProcessNetwork network;
-  private final History history;
-  private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean leaving;
+  private final Trial trial;
+  private final AtomicInteger visits = new AtomicInteger();
 
-  Observers(ProcessNetwork network, History history, long seed, int count) {
-    this.network = network;
-    this.history = history;
+  Observers(Trial trial) {
+    this.trial = trial;
+  }
+
+  /** Keeps this many observers coming, until the trial's clients finish. */
+  void start(int count, long seed) {
     for (int i = 1; i <= count; i++) {
-      String name = "observer-" + Long.toHexString(seed & 0xffffff) + "-" + i;
       Random random = new Random(seed + i);
-      Thread thread = new Thread(() -> run(name, random), "chaos-" + name);
-      thread.setDaemon(true);
-      threads.add(thread);
-    }
-    threads.forEach(Thread::start);
-  }
-
-  /** Nobody comes any more; returns when the last one is gone. */
-  void leave() {
-    leaving = true;
-    Eventually.ended(threads, "exits");
-  }
-
-  /** Ends them; their processes go with the network. */
-  @Override
-  public void close() {
-    leaving = true;
-    threads.forEach(Thread::interrupt);
-  }
-
-  private void run(String name, Random random) {
-    try {
-      for (int visit = 1; !leaving; visit++) {
-        visit(name + "-" + visit, random);
-      }
-    } catch (RuntimeException e) {
-      history.complain(name + ": " + e.getMessage());
+      trial.clients.repeat("observer-" + i, 0, () -> !trial.clients.isFinishing() && visit(random));
     }
   }
 
-  private void visit(String name, Random random) {
-    long height = history.height();
-    ProcessNetwork.Observer observer = network.observer(name);
+  private boolean visit(Random random) {
+    String name = "observer-" + visits.incrementAndGet();
+    long height = trial.height();
+    ProcessNetwork.Node observer = trial.processes.other(name, Path.of("memory"));
     NodeApi api = observer.api();
-    observer.program().start();
-    try {
-      Eventually.until(
+    try (Program program = observer.program()) {
+      program.start();
+      program.await(
           name + " has all blocks up to height " + height, () -> api.height().orElse(-1) >= height);
-      List<String> hashes = new ArrayList<>();
+      List<Submission> accepted = new ArrayList<>();
       for (int i = 1; i <= TRANSACTIONS; i++) {
-        hashes.add(submit(api, name + "-" + i));
+        Submission next = new Submission(trial.history, name + "-" + i, 0, 0);
+        program.await(name + " accepts a transaction", () -> next.submit(api));
+        accepted.add(next);
       }
-      for (String hash : hashes) {
-        Eventually.until(
-            "a transaction that " + name + " accepted is decided",
-            () -> api.transaction(hash).filter(NodeApi.Answer::isOk).isPresent());
-      }
-      long end =
-          System.nanoTime() + Duration.ofMillis(random.nextInt(LONGEST_STAY_MILLIS)).toNanos();
-      while (!leaving && System.nanoTime() < end) {
-        Eventually.pause(100);
-      }
-    } finally {
-      observer.program().kill();
+      accepted.forEach(
+          each -> program.await(name + " decides what it accepted", () -> each.isDecided(api)));
+      long end = System.nanoTime() + random.nextInt(LONGEST_STAY_MILLIS) * 1_000_000L;
+      Eventually.until(
+          name + " leaves", () -> trial.clients.isFinishing() || System.nanoTime() > end);
     }
-  }
-
-  private String submit(NodeApi api, String what) {
-    byte[] payload = what.getBytes(StandardCharsets.US_ASCII);
-    String hash = Transactions.hash(0, payload);
-    history.submitting(hash, what);
-    Eventually.until(
-        what + " is accepted",
-        () -> api.submit(0, payload).filter(NodeApi.Answer::isOk).isPresent());
-    return hash;
+    return false;
   }
 }

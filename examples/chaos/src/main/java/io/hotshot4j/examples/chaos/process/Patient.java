@@ -2,8 +2,7 @@ package io.hotshot4j.examples.chaos.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.chaos.history.History;
-import io.hotshot4j.examples.chaos.history.Transactions;
-import java.nio.charset.StandardCharsets;
+import io.hotshot4j.harness.NodeApi;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -15,9 +14,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A client of one member that never insists: it submits a transaction to that member now and then,
- * once, waits until the member says that it is decided, and measures how long all this takes. Only
- * what a member had accepted before it was killed goes to it again.
+ * Measures the pauses at one member. It submits a transaction to that member now and then, once,
+ * and waits until the member reports it as decided. It submits again only what the member had
+ * accepted before it was killed.
  */
 final class Patient {
   private static final long SUBMIT_NANOS = Duration.ofMillis(500).toNanos();
@@ -31,7 +30,6 @@ final class Patient {
   private final Supplier<OptionalLong> processNow;
   private final LongSupplier nanoTime;
   private final History history;
-  private final int node;
   private final String name;
   private final List<Waiting> waiting = new ArrayList<>();
   private Optional<Waiting> next = Optional.empty();
@@ -70,7 +68,6 @@ final class Patient {
     this.processNow = process;
     this.nanoTime = nanoTime;
     this.history = history;
-    this.node = own.node();
     this.name = name;
     this.submitted = nanoTime.getAsLong() - SUBMIT_NANOS;
     this.forgiven = submitted;
@@ -79,14 +76,12 @@ final class Patient {
   private record Answer(String text, String form, long begin) {}
 
   private static final class Waiting {
-    private final byte[] payload;
-    private final String hash;
+    private final Submission transaction;
     private long accepted;
     private boolean isForgotten;
 
-    Waiting(byte[] payload) {
-      this.payload = payload;
-      this.hash = Transactions.hash(0, payload);
+    Waiting(Submission transaction) {
+      this.transaction = transaction;
     }
   }
 
@@ -105,13 +100,9 @@ final class Patient {
       submit(api);
     }
     Optional<NodeApi.Answer> readiness = api.get("/readyz");
-    // Who never answers has been silent since it was asked.
+    // A node that does not respond has been silent since the request.
     long told = readiness.isPresent() ? nanoTime.getAsLong() : asked;
-    long total =
-        api.get("/v0/node/transactions/count")
-            .filter(NodeApi.Answer::isOk)
-            .map(answer -> answer.body().longValue())
-            .orElse(count);
+    long total = api.body("/v0/node/transactions/count").map(JsonNode::longValue).orElse(count);
     long now = nanoTime.getAsLong();
     boolean decided = count >= 0 && total > count;
     count = total;
@@ -150,7 +141,7 @@ final class Patient {
       answers.clear();
       answers.add(new Answer(last.text, last.form, now));
     }
-    Seen seen = new Seen(node, pause.take(), slowest, unready.take(), idle.take(), said);
+    Seen seen = new Seen(own.node(), pause.take(), slowest, unready.take(), idle.take(), said);
     slowest = Duration.ZERO;
     return seen;
   }
@@ -176,28 +167,18 @@ final class Patient {
       return;
     }
     submitted = now;
-    Waiting transaction = next.orElseGet(this::make);
-    next = Optional.of(transaction);
-    api.submit(0, transaction.payload)
-        .filter(NodeApi.Answer::isOk)
-        .ifPresent(
-            answer -> {
-              history.acknowledged(node, transaction.hash, answer.body().asText());
-              next = Optional.empty();
-              transaction.accepted = nanoTime.getAsLong();
-              transaction.isForgotten = false;
-              waiting.add(transaction);
-              synchronized (this) {
-                pause.since(transaction.accepted);
-              }
-            });
-  }
-
-  private Waiting make() {
-    String what = name + "-" + ++made;
-    Waiting transaction = new Waiting(what.getBytes(StandardCharsets.US_ASCII));
-    history.submitting(transaction.hash, what);
-    return transaction;
+    Waiting each =
+        next.orElseGet(() -> new Waiting(new Submission(history, name + "-" + ++made, 0, 0)));
+    next = Optional.of(each);
+    if (each.transaction.submit(api)) {
+      next = Optional.empty();
+      each.accepted = nanoTime.getAsLong();
+      each.isForgotten = false;
+      waiting.add(each);
+      synchronized (this) {
+        pause.since(each.accepted);
+      }
+    }
   }
 
   private synchronized void record(
@@ -238,10 +219,9 @@ final class Patient {
   private void ask(NodeApi api) {
     for (Iterator<Waiting> all = waiting.iterator(); all.hasNext(); ) {
       Waiting each = all.next();
-      Optional<NodeApi.Answer> place = api.transaction(each.hash).filter(NodeApi.Answer::isOk);
+      boolean isDecided = each.transaction.isDecided(api);
       long time = nanoTime.getAsLong() - each.accepted;
-      if (place.isPresent()) {
-        history.decided(node, each.hash, NodeApi.place(place.get().body()));
+      if (isDecided) {
         all.remove();
         if (!each.isForgotten && each.accepted - forgiven >= 0) {
           synchronized (this) {

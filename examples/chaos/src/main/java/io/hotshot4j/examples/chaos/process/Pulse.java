@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.chaos.process;
 
-import io.hotshot4j.examples.chaos.history.History;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -14,26 +14,21 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Whether a network lives, as clients see it: one {@link Patient} for each member, on a thread of
- * its own. From one attack to the next it takes down what the sound members and the hit ones did.
+ * Measures liveness as clients see it, with one {@link Patient} for each member. Between two
+ * attacks it keeps the figures of the healthy members apart from those of the attacked ones.
  */
-final class Pulse implements AutoCloseable {
+final class Pulse {
   private static final long ROUND_MILLIS = 100;
 
   private final ProcessNetwork network;
-  private final History history;
   private final Duration limit;
   private final Map<Integer, Patient> patients = new TreeMap<>();
-  private final List<Thread> threads = new ArrayList<>();
   private final Set<Integer> hit = new TreeSet<>();
-  private volatile boolean draining;
-  private volatile boolean closed;
 
-  /** Begins; {@code limit} is for the longest pause. */
-  Pulse(ProcessNetwork network, History history, long seed, Duration limit) {
-    this.network = network;
-    this.history = history;
-    this.limit = limit;
+  /** Measures until the trial's clients finish. */
+  Pulse(Trial trial, long seed) {
+    this.network = trial.processes;
+    this.limit = trial.setup.longestPause();
     for (int node : network.members()) {
       String name = "patient-" + Long.toHexString(seed & 0xffffff) + "-" + node;
       Patient patient =
@@ -42,14 +37,11 @@ final class Pulse implements AutoCloseable {
               () -> network.api(network.running().stream().findFirst().orElse(node)),
               () -> network.sequencer(node).pid(),
               System::nanoTime,
-              history,
+              trial.history,
               name);
       patients.put(node, patient);
-      Thread thread = new Thread(() -> run(patient, name), "chaos-" + name);
-      thread.setDaemon(true);
-      threads.add(thread);
+      trial.clients.repeat(name, ROUND_MILLIS, () -> patient.look(trial.clients.isFinishing()));
     }
-    threads.forEach(Thread::start);
     markDead();
   }
 
@@ -85,18 +77,6 @@ final class Pulse implements AutoCloseable {
     return vitals;
   }
 
-  /** Submits nothing new; returns when everything is decided. */
-  void drain() {
-    draining = true;
-    Eventually.ended(threads, "has all its transactions decided");
-  }
-
-  @Override
-  public void close() {
-    closed = true;
-    threads.forEach(Thread::interrupt);
-  }
-
   private void markDead() {
     hit.addAll(network.members());
     hit.removeAll(network.running());
@@ -108,18 +88,5 @@ final class Pulse implements AutoCloseable {
 
   private static Duration longest(List<Seen> seen, Function<Seen, Duration> what) {
     return seen.stream().map(what).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
-  }
-
-  private void run(Patient patient, String name) {
-    try {
-      while (!closed && (patient.look(draining) || !draining)) {
-        Eventually.pause(ROUND_MILLIS);
-      }
-    } catch (ScenarioException e) {
-      // Interrupted by close.
-    } catch (RuntimeException e) {
-      // A defect of the client must not look like a quiet network.
-      history.complain(name + " failed: " + e);
-    }
   }
 }

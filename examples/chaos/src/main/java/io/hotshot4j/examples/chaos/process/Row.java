@@ -15,7 +15,7 @@ import java.util.Locale;
  * @param height reached then
  * @param vitals what clients saw all the while
  */
-public record Row(
+record Row(
     String what,
     List<Integer> hit,
     List<Integer> dead,
@@ -26,7 +26,7 @@ public record Row(
   private static final String FORMAT = "%-34s %-14s %-8s %-12s %8s %7s %7s %7s %7s";
 
   /** The heading over lines. */
-  public static String heading() {
+  static String heading() {
     return String.format(
         Locale.ROOT,
         FORMAT,
@@ -42,7 +42,7 @@ public record Row(
   }
 
   /** A line of a table. */
-  public String line() {
+  String line() {
     return String.format(
         Locale.ROOT,
         FORMAT,
@@ -58,15 +58,10 @@ public record Row(
   }
 
   /** What was not as it must be, each with what was done. */
-  public List<String> faults() {
+  List<String> faults() {
     return vitals.faults().stream()
         .map(fault -> what + " of " + names(hit) + ": " + fault)
         .toList();
-  }
-
-  /** What {@code /readyz} of those that were hit said, a line for each. */
-  public List<String> answers() {
-    return vitals.answers();
   }
 
   /** Without a quorum of sound members there is nothing to measure. */

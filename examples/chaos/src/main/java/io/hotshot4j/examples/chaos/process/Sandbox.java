@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,15 +13,10 @@ import java.util.List;
  * @param idle longest time of "ready" without a decision while an accepted transaction waited
  * @param said what {@code /readyz} answered, one after the other, each with its time
  */
-public record Seen(
+record Seen(
     int node,
     Duration pause,
     Duration slowest,
     Duration unready,
     Duration idle,
-    List<String> said) {
-  /** Copies. */
-  public Seen {
-    said = List.copyOf(said);
-  }
-}
+    List<String> said) {}

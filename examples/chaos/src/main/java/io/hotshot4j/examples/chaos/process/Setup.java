@@ -4,23 +4,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * What a trial is made with.
+ * The settings that all scenarios have.
  *
- * @param bin directory of the launchers
  * @param directory for state and logs
- * @param size number of members
- * @param seed decides everything random
- * @param withProxies whether each node reaches the CDN server through a proxy of its own
- * @param isQuick whether it decides sooner than with the default options
- * @param observers sequencers that are no members and come and go all the while
- * @param limit longest time without a decision while a transaction waits and a quorum is sound
+ * @param seed chooses the transactions and the nodes
+ * @param rate transactions per second, at most
+ * @param isQuick whether the network decides sooner than with the default options
+ * @param longestPause limit on the time between two decisions while a quorum is healthy
+ * @param report receives the figures
  */
 public record Setup(
-    Path bin,
-    Path directory,
-    int size,
-    long seed,
-    boolean withProxies,
-    boolean isQuick,
-    int observers,
-    Duration limit) {}
+    Path directory, long seed, int rate, boolean isQuick, Duration longestPause, Figures report) {}

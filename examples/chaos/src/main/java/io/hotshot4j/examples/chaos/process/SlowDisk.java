@@ -1,7 +1,11 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,10 +16,6 @@ final class SlowDisk implements AutoCloseable {
 
   private final Program strace;
 
-  private SlowDisk(Program strace) {
-    this.strace = strace;
-  }
-
   static Optional<String> obstacle() {
     return Program.isInstalled("strace")
         ? Optional.empty()
@@ -23,49 +23,20 @@ final class SlowDisk implements AutoCloseable {
   }
 
   /**
-   * From now until {@link #close} each sync takes so much longer.
+   * Delays each sync until {@link #close}.
    *
-   * @throws ScenarioException if strace may not watch the process
+   * @param only the files to which this is limited, if any; they need not exist yet
+   * @throws ScenarioException if strace may not attach to the process
    */
-  static SlowDisk begin(Program process, Duration delay, Path log) {
-    return begin(process, delay, log, List.of());
-  }
-
-  /** The same for the syncs of one file, which need not exist yet. */
-  static SlowDisk ofFile(Program process, Path file, Duration delay, Path log) {
-    return begin(process, delay, log, List.of("-P", file.toAbsolutePath().toString()));
-  }
-
-  private static SlowDisk begin(Program process, Duration delay, Path log, List<String> only) {
+  SlowDisk(Program process, Duration delay, Path log, Path... only) {
     long pid = process.pid().orElseThrow(() -> new ScenarioException("the process has exited"));
-    Program strace =
-        new Program(
-            "strace",
-            log,
-            Stream.concat(
-                    Stream.of(
-                        "strace",
-                        "-f",
-                        "-p",
-                        "" + pid,
-                        "-o",
-                        log + ".calls",
-                        "-e",
-                        "trace=" + CALLS,
-                        "-e",
-                        "inject=" + CALLS + ":delay_enter=" + delay.toMillis() * 1000),
-                    only.stream())
-                .toList());
+    List<String> command = new ArrayList<>(List.of("strace", "-f", "-p", "" + pid));
+    command.addAll(List.of("-o", log + ".calls", "-e", "trace=" + CALLS));
+    command.addAll(List.of("-e", "inject=" + CALLS + ":delay_enter=" + delay.toMillis() * 1000));
+    Stream.of(only).forEach(file -> command.addAll(List.of("-P", "" + file.toAbsolutePath())));
+    strace = new Program("strace of " + process.name(), log, command);
     strace.start();
-    Eventually.until(
-        "strace attaches to " + process.name() + ": " + strace.log(),
-        () -> {
-          if (!strace.isAlive()) {
-            throw new ScenarioException("strace cannot attach: " + strace.log());
-          }
-          return strace.log().contains("attached");
-        });
-    return new SlowDisk(strace);
+    strace.awaitLog("attached");
   }
 
   /** Kills strace, which may ignore SIGTERM after the process was killed in a delayed call. */
@@ -76,6 +47,6 @@ final class SlowDisk implements AutoCloseable {
   /** The disk is as fast as before. */
   @Override
   public void close() {
-    strace.stop();
+    strace.stop(Eventually.LIMIT);
   }
 }

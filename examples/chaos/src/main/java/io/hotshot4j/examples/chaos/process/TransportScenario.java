@@ -1,13 +1,11 @@
 package io.hotshot4j.examples.chaos.process;
 
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** The scenarios in which the transport is disturbed. Each starts a network of its own. */
-public enum TransportScenario {
+public enum TransportScenario implements Choice {
   CDN_KILL("the CDN server dies; all members restart without it", 1),
   NATS_KILL("one of three NATS servers is killed; needs nats-server", 5),
   LINKS("a link is cut and slowed; members move; needs root", 5),
@@ -22,12 +20,7 @@ public enum TransportScenario {
     this.pauseSeconds = pauseSeconds;
   }
 
-  /** Its name on a command line. */
-  public String code() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /** What happens in it. */
+  @Override
   public String description() {
     return description;
   }
@@ -37,7 +30,7 @@ public enum TransportScenario {
     return Duration.ofSeconds(pauseSeconds);
   }
 
-  /** What this machine lacks for it. */
+  @Override
   public Optional<String> obstacle() {
     return switch (this) {
       case NATS_KILL -> NatsFaults.obstacle();
@@ -47,21 +40,18 @@ public enum TransportScenario {
   }
 
   /**
-   * Runs the scenario, and prints its figures to {@code out}. {@link #LINKS} runs only in a {@link
-   * Sandbox}.
+   * Runs the scenario, and reports its figures. {@link #LINKS} runs only in a {@link Sandbox}.
    *
-   * @return the figures that exceed their limits
-   * @throws ScenarioException if the network fails in another way
+   * @param earlierLaunchers for {@link #UPGRADE}, those of the release to upgrade from
+   * @throws ScenarioException if the network fails in another way than by exceeding a limit
    */
-  public List<String> run(TransportSetup setup, Consumer<String> out) {
-    Figures report = new Figures(out);
+  public void run(Setup setup, Optional<Path> earlierLaunchers) {
     switch (this) {
-      case CDN_KILL -> CdnFaults.kill(setup, report);
-      case NATS_KILL -> NatsFaults.run(setup, report);
-      case LINKS -> LinkFaults.run(setup, report);
-      case FLOOD -> Flood.run(setup, report);
-      case UPGRADE -> CdnFaults.upgrade(setup, report);
+      case CDN_KILL -> CdnFaults.kill(setup);
+      case NATS_KILL -> NatsFaults.run(setup);
+      case LINKS -> LinkFaults.run(setup);
+      case FLOOD -> Flood.run(setup);
+      case UPGRADE -> CdnFaults.upgrade(setup, earlierLaunchers.orElseThrow());
     }
-    return report.faults();
   }
 }

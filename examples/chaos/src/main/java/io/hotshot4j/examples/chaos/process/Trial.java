@@ -1,147 +1,209 @@
 package io.hotshot4j.examples.chaos.process;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.examples.chaos.history.ChainBlock;
 import io.hotshot4j.examples.chaos.history.History;
 import io.hotshot4j.examples.chaos.history.HistoryChecker;
 import io.hotshot4j.examples.chaos.history.NodeChain;
+import io.hotshot4j.examples.chaos.proxy.ChaosProxy;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Hosts;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.ScenarioException;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A network under load and under watch, to which things are done. Everything is judged by what the
- * public API answers. One thread drives it.
+ * A network of processes under load, which must lose nothing that it accepts. It is judged only by
+ * the responses of the public API. One thread drives it.
  */
-public final class Trial implements AutoCloseable {
-  /** How long nothing may happen before a network counts as standing still. */
+class Trial implements AutoCloseable {
+  /** A request that takes longer counts as unanswered. */
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** How long no height may change before a network counts as halted. */
   private static final long STILL_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
-   * Blocks that may still appear after a quorum was lost: what is on its way decides one or two
-   * more, and a node that gets little time tells late what was decided before.
+   * Blocks that may still appear after a quorum was lost: messages in flight decide one or two
+   * more, and a node that gets little processor time reports earlier decisions late.
    */
   private static final int LEFT_OVER_BLOCKS = 10;
 
-  private final Setup setup;
-  private final ProcessNetwork network;
-  private final History history = new History();
-  private final Random random;
-  private Clients clients;
-  private Watchers watchers;
-  private Observers observers;
-  private Pulse pulse;
+  final Setup setup;
+  final Figures report;
+  final ProcessNetwork processes;
+  final Commands commands;
+  final History history = new History();
+  final Workers clients = new Workers(history);
+  final Load load;
+  final Watchers watchers;
 
-  private Trial(Setup setup, ProcessNetwork network) {
+  private final boolean hasCdn;
+  private final boolean retries;
+  private final Workers readers = new Workers(history);
+  private final Map<Integer, ChaosProxy> proxies = new ConcurrentHashMap<>();
+  private final SortedSet<Integer> running = new TreeSet<>();
+
+  /**
+   * Creates a network without starting it.
+   *
+   * @param retries whether clients retry until each transaction is decided. They then also call
+   *     nodes that are down, and every node must serve the whole chain.
+   */
+  Trial(Setup setup, int size, Hosts hosts, boolean retries, String... cdnOptions) {
     this.setup = setup;
-    this.network = network;
-    this.random = new Random(setup.seed());
-    this.clients = new Clients(network, history, setup.seed());
-    this.watchers = new Watchers(network, history, setup.seed());
-    this.observers = new Observers(network, history, setup.seed(), setup.observers());
-    this.pulse = new Pulse(network, history, setup.seed(), setup.limit());
-  }
-
-  /** Starts a network; returns when it decides transactions. */
-  public static Trial start(Setup setup) {
-    ProcessNetwork network =
-        new ProcessNetwork(
-            setup.bin(),
-            setup.directory(),
-            setup.size(),
-            setup.withProxies() ? Math.abs(setup.seed() % 1_000_000) : -1,
-            setup.isQuick() ? ProcessNetwork.QUICK : List.of(),
-            List.of());
-    try {
-      network.start();
-      Trial trial = new Trial(setup, network);
-      trial.awaitProgress("after startup");
-      trial.pulse.next();
-      return trial;
-    } catch (RuntimeException e) {
-      // Processes must not outlive a failed start.
-      network.close();
-      throw e;
-    }
-  }
-
-  /** The network. */
-  public ProcessNetwork network() {
-    return network;
-  }
-
-  /** What was seen so far. */
-  public History history() {
-    return history;
-  }
-
-  /** Some of the nodes that run, drawn by the seed. */
-  public List<Integer> anyOf(int count) {
-    List<Integer> nodes = new ArrayList<>(network.running());
-    Collections.shuffle(nodes, random);
-    return nodes.subList(0, count).stream().sorted().toList();
-  }
-
-  /** Something is done to some nodes: they need not be sound until the next row. */
-  public void hit(Collection<Integer> nodes) {
-    pulse.hit(nodes);
-  }
-
-  /** What was done is over; says how clients saw it. */
-  Row row(String what, List<Integer> hit, List<Integer> dead, String meanwhile, Duration resumed) {
-    // A node that was hit counts as healthy from here on, so it must have recovered fully.
-    network.running().forEach(network::awaitReady);
-    return new Row(what, hit, dead, meanwhile, resumed, history.height(), pulse.next());
-  }
-
-  /** Kill -9 of some nodes at once. */
-  public void kill(Collection<Integer> nodes) {
-    hit(nodes);
-    nodes.forEach(node -> network.sequencer(node).signalKill());
-    nodes.forEach(node -> network.sequencer(node).awaitEnd());
-  }
-
-  /** Starts nodes again. */
-  public void restart(Collection<Integer> nodes) {
-    nodes.forEach(node -> network.sequencer(node).start());
+    this.report = setup.report();
+    this.hasCdn = hosts.cdn().isPresent();
+    this.retries = retries;
+    List<String> options = setup.isQuick() ? ProcessNetwork.quick(cdnOptions) : List.of(cdnOptions);
+    this.processes = new ProcessNetwork(setup.directory(), size, hosts, TIMEOUT, options);
+    this.commands = new Commands(setup.directory());
+    this.load = new Load(processes, history, clients);
+    this.watchers = new Watchers(processes, history, readers, retries);
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close, "shutdown"));
   }
 
   /**
-   * Returns once every running node has decided two more blocks than any had before, and clients
-   * have seen a further transaction decided; says how long that took.
+   * Gives each node a proxy to the CDN server, and no other path, which would bypass its faults.
    */
-  public Duration awaitProgress(String when) {
-    return awaitProgress(when, network.running());
+  void useProxies() {
+    processes.route(node -> proxy(node).port());
+    processes.cdnOnly(true);
+  }
+
+  /** Returns the proxy between a node and the CDN server; see {@link #useProxies}. */
+  ChaosProxy proxy(int node) {
+    return proxies.computeIfAbsent(node, this::startProxy);
+  }
+
+  /** Starts any CDN server, the founders and the load; returns when transactions are decided. */
+  void start() {
+    if (hasCdn) {
+      processes.cdn().start();
+    }
+    bringBack(processes.members());
+    startLoad(setup.seed());
+    if (retries) {
+      awaitProgress("after startup");
+    } else {
+      awaitDecision(1);
+    }
+    watchers.takePause();
+  }
+
+  /** Starts the load, also after {@link #check}. */
+  void startLoad(long seed) {
+    processes.members().forEach(node -> watchers.watch(node, seed));
+    load.start(seed, setup.rate(), retries);
+  }
+
+  /** Returns the nodes that have been launched and not killed. */
+  List<Integer> running() {
+    return List.copyOf(running);
+  }
+
+  /** Returns the greatest height that any node has reported. */
+  long height() {
+    return history.height();
+  }
+
+  /** Starts the processes of nodes and returns at once. */
+  void launch(Collection<Integer> nodes) {
+    nodes.forEach(node -> processes.sequencer(node).start());
+    running.addAll(nodes);
+  }
+
+  /** Waits until nodes are ready and have caught up, and sends them load. */
+  void awaitReady(Collection<Integer> nodes) {
+    long height = height();
+    for (int node : nodes) {
+      processes.awaitReady(node);
+      processes.awaitHeight(node, height);
+      load.serve(node);
+      watchers.watch(node, setup.seed());
+    }
+  }
+
+  /** Starts nodes, and returns when they have caught up. */
+  void bringBack(Collection<Integer> nodes) {
+    launch(nodes);
+    awaitReady(nodes);
+  }
+
+  /** Sends no requests to a node until {@link #awaitReady}, unless clients retry. */
+  void withdraw(int node) {
+    if (!retries) {
+      watchers.ignore(node);
+      load.withdraw(node);
+    }
+  }
+
+  /** Stops a node with SIGTERM, and waits for its exit. */
+  void stop(int node) {
+    withdraw(node);
+    processes.sequencer(node).stop(Eventually.LIMIT);
+    running.remove(node);
+  }
+
+  /** Sends SIGKILL to nodes at once, while they receive load. */
+  void signalKill(Collection<Integer> nodes) {
+    nodes.forEach(node -> processes.sequencer(node).signalKill());
+    running.removeAll(nodes);
+    nodes.forEach(this::withdraw);
+  }
+
+  /** The same, and waits for their exit. */
+  void kill(Collection<Integer> nodes) {
+    signalKill(nodes);
+    nodes.forEach(node -> processes.sequencer(node).awaitEnd());
+  }
+
+  /** Submits a transaction to a node and waits until that node has decided it. */
+  void awaitDecision(int node) {
+    Submission accepted =
+        Eventually.value("node " + node + " accepts a transaction", () -> load.submitOnce(node, 0));
+    awaitTransaction(node, accepted, node);
+  }
+
+  /**
+   * Waits until every member that is alive and not paused has decided two more blocks than any had
+   * before, and retrying clients have seen another transaction decided. Returns how long that took.
+   */
+  Duration awaitProgress(String when) {
+    return awaitProgress(when, processes.running());
   }
 
   /** The same for some nodes. */
-  public Duration awaitProgress(String when, Collection<Integer> nodes) {
+  Duration awaitProgress(String when, Collection<Integer> nodes) {
     long begin = System.nanoTime();
-    long height = history.height();
+    long height = height();
     int decided = history.decided();
-    for (int node : nodes) {
-      Eventually.until(
-          when + ": node " + node + " passes height " + (height + 1),
-          () -> {
-            requireAlive(node);
-            return network.api(node).height().orElse(0) > height + 1;
-          });
+    try {
+      nodes.forEach(node -> processes.awaitHeight(node, height + 2));
+      Eventually.until("another transaction is decided", () -> history.decided() > decided);
+      requireNone(history.complaints());
+    } catch (ScenarioException e) {
+      throw new ScenarioException(when + ": " + e.getMessage(), e);
     }
-    Eventually.until(when + ": another transaction is decided", () -> history.decided() > decided);
-    requireNoComplaint(when);
     return Duration.ofNanos(System.nanoTime() - begin);
   }
 
   /**
-   * Returns once no running node has decided anything for a while although transactions wait.
+   * Waits until no node has decided anything for a while, although transactions are pending.
    *
-   * @throws ScenarioException if more is decided than was on its way
+   * @throws ScenarioException if more is decided than was in flight
    */
-  public void awaitStandstill(String when) {
-    long before = history.height();
+  void awaitStandstill(String when) {
+    long before = height();
     Map<Integer, Long> last = heights();
     long since = System.nanoTime();
     long end = since + Eventually.LIMIT.toNanos();
@@ -152,83 +214,106 @@ public final class Trial implements AutoCloseable {
         last = now;
         since = System.nanoTime();
       }
-      requireFew(when, before, now);
+      long after = now.values().stream().mapToLong(Long::longValue).max().orElse(0);
+      if (after > before + LEFT_OVER_BLOCKS) {
+        throw new ScenarioException(
+            when
+                + ": without a quorum the network advanced from height "
+                + before
+                + " to "
+                + after);
+      }
       if (System.nanoTime() > end) {
         throw new ScenarioException(when + ": the network did not halt: " + now);
       }
     }
   }
 
-  private void requireFew(String when, long before, Map<Integer, Long> now) {
-    long after = now.values().stream().mapToLong(Long::longValue).max().orElse(0);
-    if (after > before + LEFT_OVER_BLOCKS) {
-      throw new ScenarioException(
-          when + ": without a quorum the network advanced from height " + before + " to " + after);
-    }
+  /** Waits until a node has the blocks up to a height, with their payloads. */
+  void awaitPayloads(int node, long height) {
+    processes.awaitHeight(node, height);
+    NodeApi api = processes.api(node);
+    Eventually.until(
+        "node " + node + " has the payloads up to height " + height,
+        () ->
+            api.required("/v0/node/sync-status").at("/missing_payloads/0").asLong(Long.MAX_VALUE)
+                > height);
   }
 
-  private Map<Integer, Long> heights() {
-    Map<Integer, Long> heights = new TreeMap<>();
-    for (int node : network.running()) {
-      network.api(node).height().ifPresent(height -> heights.put(node, height));
-    }
-    return heights;
-  }
-
-  /** Fails if what was seen so far contradicts itself. */
-  public void requireNoComplaint(String when) {
-    List<String> complaints = history.complaints();
-    if (!complaints.isEmpty()) {
-      throw new ScenarioException(when + ": " + String.join("\n", complaints));
-    }
+  /** Returns whether a node has the chain from the genesis, rather than from a snapshot. */
+  boolean hasAllBlocks(int node) {
+    return processes.api(node).awaitAnswer("/v0/availability/leaf/1").isOk();
   }
 
   /**
-   * Ends the load, waits for every transaction and every running node, compares all chains with
-   * each other and with what was seen, and begins the load again.
+   * Ends the load, waits for every accepted transaction, and compares the running nodes' chains
+   * with each other and with what clients saw.
    *
    * @return the height that all nodes have in common
    * @throws ScenarioException naming everything that is wrong
    */
-  public long check() {
-    observers.leave();
-    clients.drain();
-    pulse.drain();
-    watchers.close();
-    long height = history.height();
-    List<Integer> nodes = network.running();
-    for (int node : nodes) {
-      Eventually.until(
-          "node " + node + " reaches height " + height,
-          () -> network.api(node).height().orElse(0) >= height);
+  long check() {
+    clients.finish();
+    watchers.finish();
+    List<Integer> complete =
+        running.stream().filter(node -> retries || hasAllBlocks(node)).toList();
+    load.accepted().forEach((each, by) -> awaitTransaction(complete.get(0), each, by));
+    long height = height();
+    for (int node : running) {
+      awaitPayloads(node, height);
+      JsonNode last = processes.api(node).required("/v0/availability/block/" + height);
+      history.block(node, height, ChainBlock.digest(last));
     }
-    List<NodeChain> chains = network.chains(nodes, height);
-    List<String> complaints = HistoryChecker.check(history, chains, true);
-    if (!complaints.isEmpty()) {
-      throw new ScenarioException(String.join("\n", complaints));
-    }
-    clients = new Clients(network, history, random.nextLong());
-    watchers = new Watchers(network, history, random.nextLong());
-    observers = new Observers(network, history, random.nextLong(), setup.observers());
-    pulse = new Pulse(network, history, random.nextLong(), setup.limit());
+    List<NodeChain> chains =
+        complete.parallelStream().map(node -> NodeChain.read(processes.api(node), height)).toList();
+    requireNone(HistoryChecker.check(history, chains, retries));
     return height;
   }
 
-  private void requireAlive(int node) {
-    if (!network.sequencer(node).isAlive()) {
-      throw new ScenarioException("node " + node + " has exited:\n" + network.tail(node));
-    }
+  /** Ends a scenario without retries with {@link #check}, and reports what was checked. */
+  void conclude() {
+    long height = check();
+    report.line(
+        "each of %s accepted transactions is decided once; nodes %s agree up to height %s"
+            .formatted(load.accepted().size(), running, height));
   }
 
   @Override
   public void close() {
     clients.close();
-    pulse.close();
-    observers.close();
+    readers.close();
+    commands.close();
+    processes.close();
+    proxies.values().forEach(ChaosProxy::close);
+  }
+
+  private void awaitTransaction(int node, Submission transaction, int acceptedBy) {
+    Eventually.until(
+        "node %s decides transaction %s, which node %s accepted"
+            .formatted(node, transaction.hash, acceptedBy),
+        () -> transaction.isDecided(processes.api(node)));
+  }
+
+  private Map<Integer, Long> heights() {
+    Map<Integer, Long> heights = new TreeMap<>();
+    for (int node : processes.running()) {
+      processes.api(node).height().ifPresent(height -> heights.put(node, height));
+    }
+    return heights;
+  }
+
+  private ChaosProxy startProxy(int node) {
     try {
-      watchers.close();
-    } finally {
-      network.close();
+      long seed = Math.abs(setup.seed() % 1_000_000) + node;
+      return ChaosProxy.start(ProcessNetwork.freePort(), "127.0.0.1", processes.cdnPort(), seed);
+    } catch (IOException e) {
+      throw new ScenarioException("cannot start a proxy: " + e.getMessage(), e);
+    }
+  }
+
+  private static void requireNone(List<String> complaints) {
+    if (!complaints.isEmpty()) {
+      throw new ScenarioException(String.join("\n", complaints));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.ScenarioException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +17,9 @@ final class VersionSwitch {
   private final ChangingNetwork network;
   private final Figures report;
 
-  VersionSwitch(ChangingNetwork network, Figures report) {
+  VersionSwitch(ChangingNetwork network) {
     this.network = network;
-    this.report = report;
+    this.report = network.report;
   }
 
   /** Switches, kills one member and then all, and verifies the chain. */
@@ -30,24 +31,22 @@ final class VersionSwitch {
     report.time(
         "switch to version 2",
         "longest pause",
-        network.load.takePause(),
+        network.watchers.takePause(),
         network.setup.longestPause(),
         "since the last member was back");
 
     List<Integer> one = members.subList(0, 1);
     network.kill(one);
     requireCommitVotes("after kill -9 of one");
-    restart(one);
-    new ChangeParts(network, report).requireVoteOf(one.get(0));
-
+    network.bringBack(one);
+    new ChangeParts(network).requireVoteOf(one.get(0));
     network.kill(members);
     long killedAt = network.height();
-    restart(members);
+    network.bringBack(members);
     requireCommitVotes("after kill -9 of all");
-
-    Followers followers = new Followers(network, report);
+    Followers followers = new Followers(network);
     followers.verify(one.get(0), List.of(first - 1, first, killedAt, killedAt + 1));
-    if (network.setup.daCommittee() == 0) {
+    if (network.daCommittee == 0) {
       followers.client(one.get(0));
     }
   }
@@ -61,14 +60,12 @@ final class VersionSwitch {
     if (metrics(node).sum(BY_COMMIT_VOTES) != 0) {
       throw new ScenarioException("node " + node + " has decided by commit votes in version 1");
     }
-    network.load.withdraw(node);
-    network.processes.sequencer(node).stop();
+    network.stop(node);
     network.configure(node, VERSION_2, COMMIT_VOTES);
     network.launch(List.of(node));
     // The API responds before the engine starts, and so before the member can consent.
-    Eventually.value(
-        "node " + node + " responds", () -> network.processes.api(node).get("/readyz"));
-    Duration pause = network.load.takePause();
+    network.processes.api(node).awaitAnswer("/readyz");
+    Duration pause = network.watchers.takePause();
     network.awaitReady(List.of(node));
     network.awaitDecision(node);
     report.line(
@@ -78,10 +75,8 @@ final class VersionSwitch {
 
   /** Waits until every node runs version 2, and returns the first height of that epoch. */
   long awaitVersion2() {
-    for (int node : network.running()) {
-      network.awaitStatus(
-          node, "runs version 2", status -> status.path("protocol_version").intValue() == 2);
-    }
+    network.awaitStatus(
+        "runs version 2", status -> status.path("protocol_version").intValue() == 2);
     int node = network.members().get(0);
     long first = network.status(node).path("first_height").longValue();
     network.awaitDecision(node);
@@ -98,7 +93,7 @@ final class VersionSwitch {
     for (int i = 0; i < nodes.size(); i++) {
       int node = nodes.get(i);
       long from = (long) before.get(i).sum(HEIGHT);
-      network.awaitHeight(node, from + SAMPLE_BLOCKS);
+      network.processes.awaitHeight(node, from + SAMPLE_BLOCKS);
       Metrics after = metrics(node);
       long blocks = (long) after.sum(HEIGHT) - from;
       long fast = (long) (after.sum(BY_COMMIT_VOTES) - before.get(i).sum(BY_COMMIT_VOTES));
@@ -113,13 +108,7 @@ final class VersionSwitch {
         "%s, commit certificates decided %s blocks on nodes %s".formatted(when, shares, nodes));
   }
 
-  private void restart(List<Integer> killed) {
-    network.awaitExit(killed);
-    network.launch(killed);
-    network.awaitReady(killed);
-  }
-
   private Metrics metrics(int node) {
-    return network.processes.api(node).metrics();
+    return Metrics.of(network.processes.api(node));
   }
 }

@@ -18,7 +18,7 @@ import java.util.List;
  * @param hit what the others saw
  * @param limit for the pause
  */
-public record Vitals(
+record Vitals(
     boolean hasQuorum,
     Duration pause,
     Duration slowest,
@@ -26,13 +26,8 @@ public record Vitals(
     Duration idle,
     List<Seen> hit,
     Duration limit) {
-  /** Copies. */
-  public Vitals {
-    hit = List.copyOf(hit);
-  }
-
   /** What was not as it must be. */
-  public List<String> faults() {
+  List<String> faults() {
     List<String> faults = new ArrayList<>();
     if (hasQuorum && pause.compareTo(limit) > 0) {
       faults.add("healthy members decided nothing for " + Row.seconds(pause));
@@ -48,7 +43,7 @@ public record Vitals(
   }
 
   /** What {@code /readyz} of the members that were hit said. */
-  public List<String> answers() {
+  List<String> answers() {
     return hit.stream()
         .map(seen -> "  node " + seen.node() + " /readyz: " + String.join("; ", seen.said()))
         .toList();

@@ -3,61 +3,109 @@ package io.hotshot4j.examples.chaos.process;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.chaos.history.ChainBlock;
 import io.hotshot4j.examples.chaos.history.History;
-import java.util.ArrayList;
-import java.util.List;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** One reader per node that asks for heights and blocks all the time. */
-final class Watchers implements AutoCloseable {
+/** One reader per node, which records its heights and times the pauses between decisions. */
+final class Watchers {
   private static final long ROUND_MILLIS = 100;
   private static final long YOUNG_NANOS = 10_000_000_000L;
   private static final String BLOCK = "/v0/availability/block/";
 
   private final ProcessNetwork network;
   private final History history;
-  private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean closed;
+  private final Workers workers;
+  private final boolean readsBlocks;
 
-  Watchers(ProcessNetwork network, History history, long seed) {
+  /** The nodes that have a thread. History needs the readings of one node in order. */
+  private final Set<Integer> threads = new HashSet<>();
+
+  private final Map<Integer, Progress> watched = new ConcurrentHashMap<>();
+  private final Progress overall = new Progress();
+
+  /** The pauses in which a height does not rise. */
+  private static final class Progress {
+    private final Stretch pause = new Stretch();
+    private long height;
+
+    synchronized void onHeight(long reported) {
+      if (reported > height) {
+        height = reported;
+        long now = System.nanoTime();
+        pause.end(now);
+        pause.since(now);
+      }
+    }
+
+    synchronized Duration take() {
+      pause.look(System.nanoTime());
+      return pause.take();
+    }
+  }
+
+  /** With {@code readsBlocks}, every node must also serve every block up to its height. */
+  Watchers(ProcessNetwork network, History history, Workers workers, boolean readsBlocks) {
     this.network = network;
     this.history = history;
-    for (int node : network.members()) {
+    this.workers = workers;
+    this.readsBlocks = readsBlocks;
+  }
+
+  /** Reads from a node from now on. */
+  void watch(int node, long seed) {
+    watched.putIfAbsent(node, new Progress());
+    if (threads.add(node)) {
       Random random = new Random(seed - node);
-      Thread thread = new Thread(() -> run(node, random), "chaos-watcher-" + node);
-      thread.setDaemon(true);
-      threads.add(thread);
+      workers.repeat("watcher-" + node, ROUND_MILLIS, () -> round(node, random));
     }
-    threads.forEach(Thread::start);
+  }
+
+  void ignore(int node) {
+    watched.remove(node);
+  }
+
+  /** Returns the longest time between two decisions since the last call, up to now. */
+  Duration takePause() {
+    return overall.take();
+  }
+
+  /** The same for each watched node, whatever the others have decided meanwhile. */
+  Duration takeLongestPauseOfANode() {
+    return watched.values().stream()
+        .map(Progress::take)
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
   }
 
   /** Returns when the last reading is recorded. */
-  @Override
-  public void close() {
-    closed = true;
-    Eventually.ended(threads, "exits");
+  void finish() {
+    workers.finish();
+    threads.clear();
   }
 
-  private void run(int node, Random random) {
-    try {
-      while (!closed) {
-        OptionalLong height = network.api(node).height();
-        // A node that does not know its network yet says 0, too, and has no block.
-        if (height.orElse(0) > 0) {
-          history.height(node, height.getAsLong());
-          // What a member serves in its first moments is read even if another one still boots.
-          if (!network.isBooting() || isYoung(node)) {
-            read(node, height.getAsLong());
-            read(node, (long) (random.nextDouble() * height.getAsLong()));
-          }
-        }
-        Eventually.pause(ROUND_MILLIS);
+  private boolean round(int node, Random random) {
+    Progress progress = watched.get(node);
+    long height = progress == null ? 0 : network.api(node).height().orElse(0);
+    // A node that does not know its network yet reports 0, and has no block.
+    if (progress != null && height > 0) {
+      history.height(node, height);
+      overall.onHeight(height);
+      progress.onHeight(height);
+      // What a member serves in its first moments is read even if another one still boots.
+      if (readsBlocks && (!network.isBooting() || isYoung(node))) {
+        read(node, height);
+        read(node, (long) (random.nextDouble() * height));
       }
-    } catch (RuntimeException e) {
-      // A defect of the reader must not look like a network without contradictions.
-      history.complain("the reader of node " + node + " failed: " + e);
     }
+    return false;
   }
 
   private boolean isYoung(int node) {
@@ -65,23 +113,17 @@ final class Watchers implements AutoCloseable {
   }
 
   private void read(int node, long height) {
-    Optional<NodeApi.Answer> answer = network.api(node).get(BLOCK + height);
-    if (answer.isEmpty()) {
-      return;
+    NodeApi api = network.api(node);
+    Optional<NodeApi.Answer> answer = api.get(BLOCK + height);
+    int status = answer.map(NodeApi.Answer::status).orElse(0);
+    if (status == 404) {
+      history.missing(node, height);
+    } else if (status == 200) {
+      JsonNode block = answer.orElseThrow().body();
+      history.block(node, height, ChainBlock.digest(block));
+      String hash = block.path("hash").asText();
+      api.body(BLOCK + "hash/" + hash)
+          .ifPresent(again -> history.block(node, hash, ChainBlock.digest(again)));
     }
-    if (!answer.get().isOk()) {
-      if (answer.get().status() == 404) {
-        history.missing(node, height);
-      }
-      return;
-    }
-    JsonNode block = answer.get().body();
-    history.block(node, height, ChainBlock.digest(block));
-    String hash = block.path("hash").asText();
-    network
-        .api(node)
-        .get(BLOCK + "hash/" + hash)
-        .filter(NodeApi.Answer::isOk)
-        .ifPresent(again -> history.block(node, hash, ChainBlock.digest(again.body())));
   }
 }

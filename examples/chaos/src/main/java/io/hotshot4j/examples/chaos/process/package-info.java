@@ -1,7 +1,6 @@
 /**
- * Networks of real processes: starting, killing, pausing, loading and watching them. One thread
- * drives a network; clients and watchers have daemon threads of their own, which end with {@code
- * close}.
+ * Scenarios with networks of real processes. Each runs on a {@code Trial}, which one thread drives.
+ * Clients and watchers have daemon threads, which end with the trial.
  */
 @NullMarked
 package io.hotshot4j.examples.chaos.process;

@@ -1,8 +1,6 @@
 package io.hotshot4j.examples.chaos.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
+import io.hotshot4j.harness.GuideCommands;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,24 +8,11 @@ import org.junit.jupiter.api.Test;
 class GuideCommandsTest {
   @Test
   void optionsAreParsed() throws Exception {
-    for (List<String> call : calls("chaos-proxy")) {
+    for (List<String> call : GuideCommands.of("chaos-proxy")) {
       ChaosProxyProgram.commandLine().parseArgs(call.toArray(String[]::new));
     }
-    for (List<String> call : calls("restart-matrix")) {
+    for (List<String> call : GuideCommands.of("restart-matrix")) {
       RestartMatrixProgram.commandLine().parseArgs(call.toArray(String[]::new));
     }
-  }
-
-  private static List<List<String>> calls(String program) throws Exception {
-    Process script =
-        new ProcessBuilder("../../hotshot-impl/testing/checks/guide-commands", program)
-            .redirectErrorStream(true)
-            .start();
-    List<String> lines = script.inputReader().lines().toList();
-    assertEquals(0, script.waitFor(), lines::toString);
-    assertFalse(lines.isEmpty(), "no guide calls " + program);
-    return lines.stream()
-        .map(line -> line.isEmpty() ? List.<String>of() : List.of(line.split("\t")))
-        .toList();
   }
 }

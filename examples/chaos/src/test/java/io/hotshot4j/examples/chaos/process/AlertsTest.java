@@ -7,7 +7,11 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.chaos.process.Prometheus.Alert;
 import io.hotshot4j.examples.chaos.proxy.ChaosProxy;
 import io.hotshot4j.examples.chaos.proxy.Conditions;
-import java.net.http.HttpClient;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,8 +58,8 @@ class AlertsTest {
   private static final int AHEAD = 20;
 
   private final Set<String> fired = new TreeSet<>();
-  private final int observerPort = FreePorts.next();
-  private final int metricsPort = FreePorts.next();
+  private final int observerPort = ProcessNetwork.freePort();
+  private final int metricsPort = ProcessNetwork.freePort();
   private final List<AutoCloseable> open = new ArrayList<>();
   private Path directory = Path.of(".");
   private ProcessNetwork network;
@@ -69,19 +73,16 @@ class AlertsTest {
     Assumptions.assumeTrue(Prometheus.obstacle().isEmpty(), () -> "" + Prometheus.obstacle());
     Assumptions.assumeTrue(SmallDisk.isPossible(), "the host does not support mount namespaces");
     directory = temporary;
-    List<String> cdn =
-        Stream.concat(ProcessNetwork.QUICK.stream(), Stream.of("--metrics-port=" + metricsPort))
-            .toList();
-    network = new ProcessNetwork(Launch.BIN, directory, MEMBERS, -1, cdn, List.of());
+    network = Launch.quickNetwork(directory, MEMBERS, "--metrics-port=" + metricsPort);
     open.add(network);
     line = ChaosProxy.start(0, "127.0.0.1", network.cdnPort(), 1);
     open.add(line);
     disk = new SmallDisk(directory.resolve("small"));
     observer = observer("observer", network.cdnPort(), directory.resolve("small"));
-    open.add(observer::stopIfAlive);
+    open.add(observer);
     network.start(WITH_VERSION_3);
     observer.start(); // Not sooner: the first four that connect are the members.
-    NodeApi api = new NodeApi(HttpClient.newHttpClient(), MEMBERS + 1, observerPort);
+    NodeApi api = new NodeApi(MEMBERS + 1, observerPort);
     Eventually.until("the observer is ready", api::isReady);
     Thread load = new Thread(this::submit, "alerts-load");
     load.setDaemon(true);
@@ -108,7 +109,7 @@ class AlertsTest {
   private Program observer(String name, int cdnPort, Path storage) {
     List<String> command =
         List.of(
-            Launch.BIN.resolve("sequencer").toString(),
+            Program.launchers().resolve("sequencer").toString(),
             "--port=" + observerPort,
             "--host=127.0.0.1",
             "--cdn-url=tcp://127.0.0.1:" + cdnPort,
@@ -197,7 +198,7 @@ class AlertsTest {
     Eventually.until("a long chain", () -> prometheus.value("max(hotshot_height_applied)") >= 500);
     line.conditions(Conditions.NONE.withRate(20_000));
     Program late = observer("late", line.port(), directory.resolve("late"));
-    open.add(late::stopIfAlive);
+    open.add(late);
     late.start();
     await("HotShotNodeLags", isAbout("instance", "127.0.0.1:" + observerPort));
   }

@@ -4,17 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.chaos.process.NodeApi.Answer;
-import java.io.IOException;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.NodeApi.Answer;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,16 +30,10 @@ class DispersalTest {
    * kept nothing but its share gets the payload from the shares of the six.
    */
   @Test
-  void payloadsOutliveTheCommitteeThatKeptThem(@TempDir Path directory) throws IOException {
+  void payloadsOutliveTheCommitteeThatKeptThem(@TempDir Path directory) {
     try (ProcessNetwork network =
-        new ProcessNetwork(
-            Launch.BIN,
-            directory,
-            MEMBERS,
-            -1,
-            Stream.concat(ProcessNetwork.QUICK.stream(), Stream.of("--da-committee=" + COMMITTEE))
-                .toList(),
-            List.of("--retrieval=false"))) {
+        Launch.quickNetwork(directory, MEMBERS, "--da-committee=" + COMMITTEE)) {
+      network.members().forEach(node -> network.configure(node, List.of("--retrieval=false")));
       network.start();
       List<Integer> committee = new ArrayList<>(network.members());
       committee.removeIf(node -> index(network, node) >= COMMITTEE);
@@ -55,10 +47,10 @@ class DispersalTest {
       List<JsonNode> decided = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
         String hash = submit(network, i % 2 == 0 ? other : keeper, i);
-        decided.add(awaitTransaction(network, keeper, hash));
+        decided.add(network.api(keeper).awaitTransaction(hash));
       }
       long last = decided.get(3).path("block_height").longValue();
-      awaitHeight(network, other, last);
+      network.awaitHeight(other, last);
       // What it has led itself it has.
       long height = sync(network, other).at("/missing_payloads/0").asLong();
       assertTrue(height > 0, "it lacks a payload: " + sync(network, other));
@@ -68,20 +60,22 @@ class DispersalTest {
       JsonNode original = network.api(keeper).get(payload(height)).orElseThrow().body();
 
       for (int node : committee) {
-        network.sequencer(node).stopIfAlive();
-        delete(network.state(node));
+        network.sequencer(node).close();
+        ProcessNetwork.wipe(network.state(node));
       }
       network.sequencer(other).kill();
-      network.restart(other, List.of());
+      network.start(other);
       // A member that retrieves nothing proposes what was decided again, and payloads come in any
       // order: where a transaction stands first is known when all are there.
       Eventually.until(
-          "node " + other + " has all payloads, log:\n" + network.tail(other),
+          "node " + other + " has all payloads, log:\n" + network.sequencer(other).tail(),
           () -> sync(network, other).path("missing_payloads").toString().equals("[]"));
       for (JsonNode transaction : decided) {
         assertEquals(
             transaction.path("block_height"),
-            awaitTransaction(network, other, transaction.path("hash").asText())
+            network
+                .api(other)
+                .awaitTransaction(transaction.path("hash").asText())
                 .path("block_height"));
       }
       assertTrue(
@@ -95,42 +89,19 @@ class DispersalTest {
   }
 
   private static JsonNode sync(ProcessNetwork network, int node) {
-    return Eventually.value(
-            "node " + node + " tells its state",
-            () -> network.api(node).get("/v0/node/sync-status"))
-        .body();
+    return network.api(node).awaitAnswer("/v0/node/sync-status").body();
   }
 
   /** The index of a node among the members, from its log. */
   private static int index(ProcessNetwork network, int node) {
     Matcher matcher =
         Pattern.compile("network started: member (\\d+) of").matcher(network.sequencer(node).log());
-    assertTrue(matcher.find(), network.tail(node));
+    assertTrue(matcher.find(), network.sequencer(node).tail());
     return Integer.parseInt(matcher.group(1));
-  }
-
-  private static void awaitHeight(ProcessNetwork network, int node, long height) {
-    Eventually.until(
-        "node " + node + " is at height " + height,
-        () -> network.api(node).height().orElse(-1) >= height);
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 
   private static String submit(ProcessNetwork network, int node, int number) {
     byte[] payload = ("transaction " + number).repeat(1000).getBytes(StandardCharsets.UTF_8);
     return network.api(node).submit(1, payload).filter(Answer::isOk).orElseThrow().body().asText();
-  }
-
-  private static JsonNode awaitTransaction(ProcessNetwork network, int node, String hash) {
-    return Eventually.value(
-        "node " + node + " knows " + hash + ", log:\n" + network.tail(node),
-        () -> network.api(node).transaction(hash).filter(Answer::isOk).map(Answer::body));
   }
 }

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.examples.chaos.history.Transactions;
+import io.hotshot4j.harness.NodeApi;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -30,8 +30,7 @@ final class FakeNode implements AutoCloseable {
   }
 
   NodeApi api() {
-    return new NodeApi(
-        HttpClient.newHttpClient(), 1, server.getAddress().getPort(), Duration.ofMinutes(1));
+    return new NodeApi(1, "127.0.0.1", server.getAddress().getPort(), Duration.ofMinutes(1));
   }
 
   synchronized void decide() {

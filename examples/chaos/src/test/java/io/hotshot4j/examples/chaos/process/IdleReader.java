@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.Eventually;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

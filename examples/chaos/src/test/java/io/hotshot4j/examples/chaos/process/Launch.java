@@ -2,6 +2,9 @@ package io.hotshot4j.examples.chaos.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotshot4j.harness.Hosts;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.ScenarioException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,8 +15,6 @@ import org.junit.jupiter.api.Assumptions;
 
 /** A trial for the length of a test class; shows what was done when something is wrong. */
 final class Launch {
-  static final Path BIN = Path.of("..", "bin").toAbsolutePath().normalize();
-
   /** Processors that others use, too, add much to the few seconds that a pause may last. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
@@ -23,11 +24,19 @@ final class Launch {
   private Optional<Attacks> attacks = Optional.empty();
   private boolean failed;
 
+  /** Creates a network with quick timing and no load, without starting it. */
+  static ProcessNetwork quickNetwork(Path directory, int size, String... cdnOptions) {
+    return new ProcessNetwork(
+        directory, size, Hosts.LOOPBACK, Trial.TIMEOUT, ProcessNetwork.quick(cdnOptions));
+  }
+
   void start(Path directory, int size, boolean withProxies) {
-    Trial started =
-        Trial.start(new Setup(BIN, directory, size, seed, withProxies, true, 0, LONGEST_PAUSE));
-    trial = Optional.of(started);
-    attacks = Optional.of(new Attacks(started, seed, rows::add));
+    Setup setup = new Setup(directory, seed, 50, true, LONGEST_PAUSE, new Figures(line -> {}));
+    trial = Optional.of(new Trial(setup, size, Hosts.LOOPBACK, true));
+    if (withProxies) {
+      trial().useProxies();
+    }
+    attacks = Optional.of(new Attacks(trial(), 0, rows::add));
   }
 
   Trial trial() {
@@ -47,7 +56,7 @@ final class Launch {
     failed = true;
     try {
       step.accept(attacks.orElseThrow());
-      trial().check();
+      attacks.orElseThrow().check();
       assertEquals(
           List.of(), rows.stream().flatMap(row -> row.faults().stream()).toList(), table());
     } catch (ScenarioException e) {
@@ -58,12 +67,12 @@ final class Launch {
 
   /** The same for attacks on connections. */
   void links(Consumer<LinkAttacks> step) {
-    step(attacks -> step.accept(new LinkAttacks(trial(), rows::add)));
+    step(attacks -> step.accept(new LinkAttacks(attacks)));
   }
 
   /** The same for an attack on one member. */
   void member(MemberAttack attack, int node, Duration time) {
-    step(attacks -> new MemberAttacks(trial(), rows::add).run(attack, node, time));
+    step(attacks -> new MemberAttacks(attacks).run(attack, node, time));
   }
 
   void close() {
@@ -76,7 +85,7 @@ final class Launch {
   String table() {
     List<String> lines = new ArrayList<>(List.of("seed " + seed, Row.heading()));
     rows.forEach(row -> lines.add(row.line()));
-    trial.ifPresent(t -> lines.add(t.history().summary()));
+    trial.ifPresent(t -> lines.add(t.history.summary()));
     return String.join("\n", lines);
   }
 }

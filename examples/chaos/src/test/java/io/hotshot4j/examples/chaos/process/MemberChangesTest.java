@@ -27,26 +27,26 @@ class MemberChangesTest {
     long seed = Long.getLong("chaos.seed", System.nanoTime() & 0xffffff);
     Figures figures = new Figures(System.out::println);
     figures.line("seed " + seed);
-    var setup = new ChangeSetup(Launch.BIN, directory, seed, true, 0, 10, LIMIT, LIMIT);
-    try (ChangingNetwork network = new ChangingNetwork(setup, true, List.of())) {
+    var setup = new Setup(directory, seed, 10, true, LIMIT, figures);
+    try (ChangingNetwork network = new ChangingNetwork(setup, 0, true, List.of())) {
       network.start();
-      ChangeParts parts = new ChangeParts(network, figures);
+      ChangeParts parts = new ChangeParts(network);
       parts.grow();
       parts.dropFounders();
 
       // Each kill replaces a key. Founder 1 has been offline since epoch 3 began.
-      BoundaryKills kills = new BoundaryKills(network, figures);
+      BoundaryKills kills = new BoundaryKills(network, LIMIT);
       kills.run(BoundaryStep.BEGUN, false);
       parts.bringBack(1);
-      new Followers(network, figures).client(1);
+      new Followers(network).client(1);
       network.retire(List.of(1));
 
       kills.run(BoundaryStep.CERTIFIED, true, VersionSwitch.VERSION_2, VersionSwitch.COMMIT_VOTES);
-      VersionSwitch version = new VersionSwitch(network, figures);
+      VersionSwitch version = new VersionSwitch(network);
       long first = version.awaitVersion2();
       version.requireCommitVotes("after the switch");
-      new Followers(network, figures).verify(network.members().get(0), List.of(first));
-      figures.line(network.check());
+      new Followers(network).verify(network.members().get(0), List.of(first));
+      network.conclude();
     }
     assertEquals(List.of(), figures.faults());
   }

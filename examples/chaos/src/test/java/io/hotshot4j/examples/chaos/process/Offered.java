@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

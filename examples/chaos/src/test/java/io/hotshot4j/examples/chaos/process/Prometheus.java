@@ -2,6 +2,9 @@ package io.hotshot4j.examples.chaos.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -36,7 +39,7 @@ final class Prometheus implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpClient http = HttpClient.newHttpClient();
-  private final int port = FreePorts.next();
+  private final int port = ProcessNetwork.freePort();
   private final Program program;
   private final Set<String> names = new TreeSet<>();
 
@@ -166,6 +169,6 @@ final class Prometheus implements AutoCloseable {
 
   @Override
   public void close() {
-    program.stopIfAlive();
+    program.close();
   }
 }

@@ -3,6 +3,11 @@ package io.hotshot4j.examples.chaos.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -127,14 +132,11 @@ class RestartMatrixTest {
   void c13_aSecondProcessOnAStateDirectoryIsRefused() {
     launch.step(
         attacks -> {
-          ProcessNetwork network = launch.trial().network();
-          Program second = network.stranger("second", network.state(2));
-          try {
+          ProcessNetwork network = launch.trial().processes;
+          try (Program second = network.other("second", network.state(2)).program()) {
             second.start();
             assertEquals(1, second.awaitEnd());
             assertTrue(second.log().contains("is in use by another sequencer"), second.log());
-          } finally {
-            second.stopIfAlive();
           }
           launch.trial().awaitProgress("after a second process was refused");
         });
@@ -148,26 +150,26 @@ class RestartMatrixTest {
    */
   @Test
   @Order(11)
-  void c13_aSecondSequencerWithTheSameKeyWaits() {
+  void c13_aSecondSequencerWithTheSameKeyWaits() throws IOException {
+    ProcessNetwork network = launch.trial().processes;
+    Path state = Files.createDirectory(network.directory().resolve("copy-of-3"));
+    Files.copy(network.state(3).resolve("key.pem"), state.resolve("key.pem"));
     launch.step(
         attacks -> {
           Trial trial = launch.trial();
-          ProcessNetwork network = trial.network();
-          Program copy = network.stranger("copy", network.copyOfKey(3));
-          try {
+          try (Program copy = network.other("copy", state).program()) {
             copy.start();
             Eventually.until(
                 "the copy is told why it waits", () -> copy.log().contains("this key is in use"));
             trial.awaitProgress("with a copy of a key");
             assertTrue(network.api(3).isReady());
-            trial.kill(List.of(3));
+            attacks.kill(List.of(3));
             Eventually.until(
                 "the copy signs", () -> copy.log().contains("signs again in views above"));
             trial.awaitProgress("with the copy in its place");
-          } finally {
-            copy.stopIfAlive();
           }
-          network.restart(3, List.of("--rejoin"));
+          network.configure(3, List.of("--rejoin"));
+          trial.launch(List.of(3));
           network.awaitReady(3);
           trial.awaitProgress("with the owner of the key back");
         });

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.harness.Program;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

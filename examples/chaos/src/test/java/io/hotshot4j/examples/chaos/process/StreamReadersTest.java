@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.chaos.history.Transactions;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +57,7 @@ class StreamReadersTest {
   /** Compiled as well as an operator's, unlike other networks here. */
   @BeforeEach
   void begin(@TempDir Path directory) {
-    network = new ProcessNetwork(Launch.BIN, directory, 4, -1, ProcessNetwork.QUICK, List.of());
+    network = Launch.quickNetwork(directory, 4);
     network.start(Map.of("HOTSHOT4J_JAVA_OPTS", ""));
   }
 

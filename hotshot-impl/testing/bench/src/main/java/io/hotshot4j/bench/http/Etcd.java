@@ -3,11 +3,13 @@ package io.hotshot4j.bench.http;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.Workspace;
+import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Three etcd members with default settings, which sync every write. */
 public final class Etcd implements AutoCloseable {
@@ -15,7 +17,7 @@ public final class Etcd implements AutoCloseable {
 
   private final Workspace workspace = new Workspace();
   private final List<Child> members = new ArrayList<>();
-  private final List<Integer> ports = OperatingSystem.freePorts(2 * MEMBERS);
+  private final List<Integer> ports = Stream.generate(FreePorts::next).limit(2 * MEMBERS).toList();
 
   /** Starts the members, and waits until they are healthy. */
   public Etcd() throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package io.hotshot4j.bench.http;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.Workspace;
+import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A CDN server and four durable sequencers, started by the launchers that users run. */
 public final class Sequencers implements AutoCloseable {
@@ -19,7 +21,7 @@ public final class Sequencers implements AutoCloseable {
 
   private final Path bin;
   private final Workspace workspace = new Workspace();
-  private final List<Integer> ports = OperatingSystem.freePorts(MEMBERS + 1);
+  private final List<Integer> ports = Stream.generate(FreePorts::next).limit(MEMBERS + 1).toList();
 
   private final List<Api> apis = ports.subList(0, MEMBERS).stream().map(Api::new).toList();
 

@@ -2,13 +2,9 @@ package io.hotshot4j.bench.load;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /** The operating system's own accounting, from {@code /proc}. */
 public final class OperatingSystem {
@@ -46,19 +42,6 @@ public final class OperatingSystem {
         .mapToDouble(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024 / 1e6)
         .findFirst()
         .orElse(0);
-  }
-
-  /** Returns distinct loopback ports on which nothing listens now. */
-  public static List<Integer> freePorts(int count) {
-    Set<Integer> ports = new LinkedHashSet<>();
-    while (ports.size() < count) {
-      try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        ports.add(socket.getLocalPort());
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot find a free port", e);
-      }
-    }
-    return List.copyOf(ports);
   }
 
   private static String read(Path path) {

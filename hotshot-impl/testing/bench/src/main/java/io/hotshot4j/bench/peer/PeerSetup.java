@@ -1,16 +1,16 @@
 package io.hotshot4j.bench.peer;
 
-import java.io.Closeable;
+import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one replica has to know.
@@ -63,26 +63,18 @@ public record PeerSetup(
   }
 
   /** Ports that nobody holds now, neither TCP nor UDP. */
-  static List<Integer> freePorts(int count) throws IOException {
-    List<Closeable> held = new ArrayList<>();
-    List<Integer> ports = new ArrayList<>();
+  static List<Integer> freePorts(int count) {
+    return Stream.generate(FreePorts::next).filter(PeerSetup::isFreeForUdp).limit(count).toList();
+  }
+
+  private static boolean isFreeForUdp(int port) {
     try {
-      while (ports.size() < count) {
-        // Below those that the system hands out: it could give one away before its replica starts.
-        int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
-        try {
-          held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
-          held.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
-          ports.add(port);
-        } catch (java.net.BindException e) {
-          // Taken; another one is tried.
-        }
-      }
-    } finally {
-      for (Closeable socket : held) {
-        socket.close();
-      }
+      new DatagramSocket(port, InetAddress.getLoopbackAddress()).close();
+      return true;
+    } catch (BindException e) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return ports;
   }
 }
