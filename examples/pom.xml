@@ -28,7 +28,6 @@
   </dependencyManagement>
 
   <modules>
-    <module>chaos</module>
     <module>common</module>
     <module>contracts</module>
     <module>evm-node</module>

@@ -50,6 +50,7 @@
       <activation><property><name>!publish</name></property></activation>
       <modules>
         <module>testing/bench</module>
+        <module>testing/chaos</module>
         <module>testing/checks</module>
         <module>testing/explore</module>
         <module>testing/fuzz</module>

@@ -12,6 +12,14 @@ use_module() {
   package=io.hotshot4j.examples.$(echo "$module" | tr -d -)
 }
 
+# Selects the fault injection tools, which are not among the examples.
+use_chaos() {
+  use_module chaos
+  jar=$root/hotshot-impl/testing/chaos/target/hotshot-chaos.jar
+  classpath=$jar
+  package=io.hotshot4j.chaos
+}
+
 # Shortens the start of a module that extends the sequencer. The archive matches only a class path that begins
 # with the sequencer's, so it is used only if the module was built with the same sequencer.
 use_sequencer_archive() {

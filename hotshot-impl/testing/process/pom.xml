@@ -13,6 +13,10 @@
   <name>hotshot-process</name>
   <description>Starts programs, finds free ports and waits for conditions, for tests and drills. Not published.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -1,8 +1,0 @@
-/**
- * The programs {@code chaos-proxy}, {@code restart-matrix}, {@code member-changes} and {@code
- * transport-faults}.
- */
-@NullMarked
-package io.hotshot4j.examples.chaos.cli;
-
-import org.jspecify.annotations.NullMarked;

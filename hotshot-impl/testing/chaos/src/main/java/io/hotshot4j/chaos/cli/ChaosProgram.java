@@ -1,0 +1,63 @@
+package io.hotshot4j.chaos.cli;
+
+import io.hotshot4j.harness.ScenarioException;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options, output and error messages that all programs share. */
+abstract class ChaosProgram implements Callable<Integer> {
+  @Spec private @Nullable CommandSpec spec;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help and exit.")
+  private boolean help;
+
+  @Option(
+      names = "--seed",
+      defaultValue = "1",
+      paramLabel = "NUMBER",
+      description = "Seed of all random choices. [default: 1]")
+  long seed;
+
+  /** Returns a command line that reports the user's and the network's failures in one line. */
+  CommandLine withFooter(Stream<String> footer) {
+    CommandLine line = new CommandLine(this);
+    line.getCommandSpec().usageMessage().footer(footer.toArray(String[]::new));
+    return line.setParameterExceptionHandler(
+            (error, arguments) -> fail(line, error.getMessage() + "; see --help", 2))
+        .setExecutionExceptionHandler(
+            (failure, command, parsed) -> {
+              int status = failure instanceof IllegalArgumentException ? 2 : 1;
+              fail(line, String.valueOf(failure.getMessage()), status);
+              if (status == 1
+                  && !(failure instanceof ScenarioException || failure instanceof IOException)) {
+                failure.printStackTrace(line.getErr());
+              }
+              return status;
+            });
+  }
+
+  CommandLine line() {
+    return Objects.requireNonNull(spec).commandLine();
+  }
+
+  void say(String text) {
+    line().getOut().println(text);
+    line().getOut().flush();
+  }
+
+  private static int fail(CommandLine line, String text, int status) {
+    line.getErr().println(line.getCommandName() + ": " + text);
+    line.getErr().flush();
+    return status;
+  }
+}

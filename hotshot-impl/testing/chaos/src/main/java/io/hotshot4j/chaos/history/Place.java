@@ -1,0 +1,20 @@
+package io.hotshot4j.chaos.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/**
+ * Where a node says a transaction is.
+ *
+ * @param height of its block
+ * @param block the block's hash
+ * @param index in the block
+ */
+public record Place(long height, String block, int index) {
+  /** Reads a node's response about a transaction. */
+  public static Place of(JsonNode transaction) {
+    return new Place(
+        transaction.path("block_height").longValue(),
+        transaction.path("block_hash").asText(),
+        transaction.path("index").intValue());
+  }
+}
