@@ -7,9 +7,13 @@ import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.common.log.LogOutput;
 import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -218,6 +222,26 @@ public final class Converters {
       }
       throw new TypeConversionException(
           "'" + value + "' is not a size from 10K to 100G, such as 100M");
+    }
+  }
+
+  /** Runs a parser whose {@link IllegalArgumentException} says what is allowed. */
+  public static <T> T parsed(String value, Function<String, T> parser) {
+    try {
+      return parser.apply(value.strip());
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Returns the value as a URL if it is an HTTP or HTTPS one with a host and a valid port. */
+  public static Optional<URI> httpUrl(String value) {
+    try {
+      return Optional.of(new URI(value.strip()))
+          .filter(url -> String.valueOf(url.getScheme()).matches("https?"))
+          .filter(url -> url.getHost() != null && url.getPort() <= 65_535);
+    } catch (URISyntaxException e) {
+      return Optional.empty();
     }
   }
 

@@ -2,11 +2,9 @@ package io.hotshot4j.examples.common.file;
 
 import io.hotshot4j.support.internal.file.Mounts;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
 /** Creates directories. */
@@ -27,15 +25,6 @@ public final class Directories {
       Mounts.SYSTEM.requireMounted(directory);
     }
     create(directory);
-  }
-
-  /** Makes the names in a directory durable. Windows has no way to do that. */
-  public static void sync(Path directory) throws IOException {
-    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-        channel.force(true);
-      }
-    }
   }
 
   /** Returns whether a sequencer or an L2 adaptor keeps its state in a directory. */

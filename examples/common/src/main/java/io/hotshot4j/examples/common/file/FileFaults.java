@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Optional;
 
 /** Finds the cause of a file error, for which Java often reports only a class name and a path. */
 public final class FileFaults {
@@ -36,14 +35,9 @@ public final class FileFaults {
     return message;
   }
 
-  /** Returns a dangling link or a file that is in the way of a path, if there is one. */
-  public static Optional<String> obstacle(Path path) {
-    return Mounts.obstacle(path);
-  }
-
   private static String describe(FileSystemException fault) {
     Path path = Path.of(fault.getFile()).toAbsolutePath();
-    return obstacle(path)
+    return Mounts.obstacle(path)
         .orElseGet(
             () -> {
               if (fault instanceof AccessDeniedException) {

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.evmnode.cli;
 
 import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.evmnode.demo.Chain;
@@ -28,32 +28,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Tests or measures an EVM chain with real execution clients. */
 @Command(
     name = "evm-drill",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     abbreviateSynopsis = true,
-    versionProvider = Version.class,
     description =
         "Runs an EVM chain of four members with transactions from viem and ethers. It kills a client"
             + " and a member, adds a fifth member, kills everything at once, and compares all"
             + " blocks on all clients. Uses EthereumJS unless you name your own clients."
             + " Requires Node.js 20 or later.")
-public final class EvmDrillProgram implements Callable<Integer> {
+public final class EvmDrillProgram extends Program {
   private static final int MAX_BLOCKS = 10_000;
-
-  @Spec private @Nullable CommandSpec spec;
 
   @Option(
       names = "--blocks",
@@ -158,7 +151,7 @@ public final class EvmDrillProgram implements Callable<Integer> {
     require(fork == null || fork.matches("cancun|prague"), "--fork must be cancun or prague");
     require(fork == null || own == null, "--evm-genesis sets the fork, so omit --fork");
     return DemoSteps.run(
-        spec,
+        program(),
         (unused, bin, state) -> {
           try {
             runIn(bin, state, Optional.ofNullable(own).map(this::check));
@@ -237,9 +230,5 @@ public final class EvmDrillProgram implements Callable<Integer> {
     if (!condition) {
       throw new ParameterException(program(), message);
     }
-  }
-
-  private CommandLine program() {
-    return Objects.requireNonNull(spec).commandLine();
   }
 }

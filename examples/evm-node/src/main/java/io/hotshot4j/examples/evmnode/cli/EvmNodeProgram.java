@@ -2,12 +2,12 @@ package io.hotshot4j.examples.evmnode.cli;
 
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.evmnode.node.EngineExecution;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
 import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
 import io.hotshot4j.examples.evmnode.settlement.SettlementPrograms;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
+import io.hotshot4j.examples.sequencer.cli.MemberKey;
 import io.hotshot4j.examples.sequencer.cli.NodeProgram;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
@@ -23,10 +23,8 @@ import picocli.CommandLine.Mixin;
 /** Runs one member of an EVM chain until it is told to stop. */
 @Command(
     name = EvmNodeProgram.NAME,
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpAutoWidth = true,
-    versionProvider = Version.class,
     description =
         "Runs a node of an EVM chain, which drives an execution client through the Engine API."
             + " Wallets talk to that client. A new node needs --genesis, and --peers, --cdn-url or"
@@ -83,7 +81,7 @@ public final class EvmNodeProgram extends NodeProgram {
       case "fee-key" ->
           Optional.of(
               Programs.commandLine(
-                  new FeeKeyProgram(environment), FeeKeyProgram.VARIABLES, environment));
+                  new FeeKeyProgram(environment), MemberKey.VARIABLES, environment));
       default -> SettlementPrograms.subcommand(name, environment);
     };
   }

@@ -5,8 +5,8 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.text.StrictJson;
 import io.hotshot4j.examples.sequencer.cli.GenesisVersion;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
@@ -19,31 +19,22 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the genesis of a new EVM chain. */
 @Command(
     name = "evm-node genesis",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
-    versionProvider = Version.class,
     description =
         "Prints the genesis file of a new EVM chain. It names the members, in the given order, and"
             + " the hash of block 0 of a running execution client. Give the same file to every"
             + " node.")
-final class GenesisProgram implements Callable<Integer> {
+final class GenesisProgram extends Program {
   private static final int MAX_ENTRY_BYTES = 4096;
 
-  @Spec private @Nullable CommandSpec spec;
   @Mixin private ClientArguments client = new ClientArguments();
 
   @Option(
@@ -62,20 +53,19 @@ final class GenesisProgram implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    CommandLine program = Objects.requireNonNull(spec).commandLine();
-    Genesis members = members(program).withProtocolVersion(protocolVersion);
+    Genesis members = members().withProtocolVersion(protocolVersion);
     try (EngineClient engine = client.builder().build()) {
       Genesis genesis =
           ExecutedChain.of(members, Programs.expecting(engine::genesisHash, EngineException.class));
-      program.getOut().print(GenesisFile.format(genesis));
-      if (program.getOut().checkError()) {
+      program().getOut().print(GenesisFile.format(genesis));
+      if (program().getOut().checkError()) {
         throw new ProgramException("cannot write the genesis to standard output");
       }
       return 0;
     }
   }
 
-  private Genesis members(CommandLine program) {
+  private Genesis members() {
     List<String> entries = new ArrayList<>();
     Map<PublicKey, Path> seen = new HashMap<>();
     for (Path file : files) {
@@ -99,10 +89,7 @@ final class GenesisProgram implements Callable<Integer> {
             "%s and %s have the same key: list each member once".formatted(before, file));
       }
       if (single.application().isEmpty()) {
-        program
-            .getErr()
-            .printf("warning: %s has no 'ethereum' field, so that member's fees are lost%n", file)
-            .flush();
+        tell("warning: %s has no 'ethereum' field, so that member's fees are lost".formatted(file));
       }
     }
     return Programs.expecting(() -> parse(entries));

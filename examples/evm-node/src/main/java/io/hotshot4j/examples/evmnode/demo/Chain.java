@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
@@ -88,7 +89,7 @@ public final class Chain {
 
   /** Starts the wallet of the funded account, which the caller must close. */
   public Wallet openWallet() {
-    return Workspace.attempt(() -> new Wallet(space, clients.fundedKey()));
+    return Demo.attempt(() -> new Wallet(space, clients.fundedKey()));
   }
 
   /** Waits until all members are ready and their clients have finalized a block. */
@@ -145,7 +146,7 @@ public final class Chain {
         runsClients ? Optional.of(EthereumJs.service(space, clients, number)) : Optional.empty();
     client.ifPresent(Service::start);
     KeyPair pair = Ed25519.generate();
-    Workspace.attempt(
+    Demo.attempt(
         () -> {
           KeyFiles.write(key(number), pair, Optional.empty());
           return Files.writeString(

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.evmnode.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +68,7 @@ public final class Wallet implements AutoCloseable {
             action,
             "argument",
             argument);
-    JsonNode answer = Workspace.attempt(() -> exchange(request));
+    JsonNode answer = Demo.attempt(() -> exchange(request));
     if (answer.has("error")) {
       throw new DemoException(
           "'%s' of %s failed on client %s: %s"

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.evmnode.demo;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
@@ -43,7 +42,7 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
       Demo demo, Path bin, Path cache, Path directory, Optional<Integer> port) {
     int first = demo.begin(port, (Chain.FOUNDERS + 1) * PORTS.size());
     demo.say("installing EthereumJS, viem and ethers (first run only) ...");
-    return attempt(
+    return Demo.attempt(
         () -> {
           Path packages = Tools.packages(cache, Workspace.class, false);
           delete(directory);
@@ -69,12 +68,11 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
 
   /** Writes a new file that only its owner can read. */
   Path write(String name, String text) {
-    try {
-      NewFile.write(file(name), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
-      return file(name);
-    } catch (IOException e) {
-      throw new DemoException(String.valueOf(e.getMessage()), e);
-    }
+    return Demo.attempt(
+        () -> {
+          NewFile.write(file(name), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+          return file(name);
+        });
   }
 
   /** Runs a command of {@code evm-node} and returns its output. */
@@ -82,7 +80,7 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
     List<String> command = new ArrayList<>(List.of(bin.resolve("evm-node").toString()));
     command.addAll(arguments);
     Path errors = demo.log("command");
-    return attempt(
+    return Demo.attempt(
         () -> {
           Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
           process.getOutputStream().close();
@@ -94,21 +92,5 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
           }
           return output;
         });
-  }
-
-  interface Step<T> {
-    T run() throws IOException, InterruptedException;
-  }
-
-  /** Runs a step, and turns its failure into one for the user. */
-  static <T> T attempt(Step<T> step) {
-    try {
-      return step.run();
-    } catch (IOException e) {
-      throw new DemoException(FileFaults.explain(e), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new DemoException("interrupted", e);
-    }
   }
 }

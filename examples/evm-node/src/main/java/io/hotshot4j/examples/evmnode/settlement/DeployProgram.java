@@ -52,7 +52,7 @@ final class DeployProgram extends Subcommand {
     Genesis genesis =
         Programs.expecting(() -> GenesisFile.read(genesisFile), SequencerException.class);
     Membership first = firstEpoch(genesis);
-    note(
+    tell(
         "Deploying 2 contracts for genesis %s, from epoch %s on."
             .formatted(genesis.hash(), first.epoch()));
     EthereumAddress lightClient = deployment.lightClient(first, nodes);

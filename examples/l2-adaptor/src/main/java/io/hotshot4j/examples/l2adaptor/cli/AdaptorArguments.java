@@ -7,6 +7,7 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Storage;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.sequencer.cli.NodeConverters;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
@@ -86,7 +87,7 @@ final class AdaptorArguments {
   @Option(
       names = "--checkpoint",
       paramLabel = "HEIGHT:HASH",
-      converter = Values.EndingBlock.class,
+      converter = NodeConverters.ToCheckpoint.class,
       description = CHECKPOINT_HELP)
   @Nullable Checkpoint checkpoint;
 

@@ -119,20 +119,20 @@ final class DeployProgram extends Subcommand {
     if (stage.activation().isPresent()) {
       Activation activation = stage.activation().get();
       chosen.requireSame(activation, OTHER_TERMS);
-      note("The rollup has " + TermsArguments.describe(activation) + ".");
+      tell("The rollup has " + TermsArguments.describe(activation) + ".");
       if (!activation.terms().equals(wanted)) {
-        note(
+        tell(
             "These terms are from an earlier activation in this namespace. If they are not yours,"
                 + " deploy again with another --namespace or a --first-height above that height.");
       }
     } else if (stage.used()) {
-      note(
+      tell(
           "The namespace already has transactions, so the rollup keeps rules 1. To move it to"
               + " rules 2, run "
               + upgrade
               + ".");
     } else {
-      note(
+      tell(
           "HotShot is still far from height %d, so rules 2 are not active. Once it is there, run %s."
               .formatted(firstHeight, upgrade));
     }

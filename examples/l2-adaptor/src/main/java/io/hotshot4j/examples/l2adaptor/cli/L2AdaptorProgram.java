@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -27,10 +26,8 @@ import picocli.CommandLine.Mixin;
 /** Runs an adaptor until it is told to stop. */
 @Command(
     name = "l2-adaptor",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpAutoWidth = true,
-    versionProvider = Version.class,
     description =
         "Serves JSON-RPC for a rollup that HotShot sequences. Accepts transactions from "
             + "wallets, feeds them to the rollup node in the decided order and, with "
@@ -43,7 +40,7 @@ import picocli.CommandLine.Mixin;
       "  rebuild    Feed a rollup node from a phase 1 contract, without HotShot.",
       "  operator   Show or replace the operator of a phase 1 contract."
     })
-public final class L2AdaptorProgram implements Callable<Integer> {
+public final class L2AdaptorProgram extends Program {
   private static final Logger LOG = LoggerFactory.getLogger(L2AdaptorProgram.class);
   private static final Map<String, Function<Map<String, String>, Subcommand>> SUBCOMMANDS =
       Map.of(

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
+import io.hotshot4j.examples.sequencer.cli.NodeConverters;
 import io.hotshot4j.light.Checkpoint;
 import java.net.URI;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class NetworkArguments {
   @Option(
       names = "--checkpoint",
       paramLabel = "HEIGHT:HASH",
-      converter = Values.EndingBlock.class,
+      converter = NodeConverters.ToCheckpoint.class,
       description = AdaptorArguments.CHECKPOINT_HELP)
   private @Nullable Checkpoint checkpoint;
 

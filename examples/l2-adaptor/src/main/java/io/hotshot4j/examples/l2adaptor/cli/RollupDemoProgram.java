@@ -1,32 +1,24 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.l2adaptor.demo.RollupDemo;
 import io.hotshot4j.examples.sequencer.cli.DemoOptions;
 import io.hotshot4j.examples.sequencer.cli.DemoSteps;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Starts, shows and stops the demo of a rollup. */
 @Command(
     name = "demo --rollup",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
-    versionProvider = Version.class,
     description =
         "Starts an L1, a HotShot network, a rollup node and an adaptor as local processes, "
             + "and traces a wallet's transfer to L1. Requires Node.js 20 or later.")
-public final class RollupDemoProgram implements Callable<Integer> {
-  @Spec private @Nullable CommandSpec spec;
-
+public final class RollupDemoProgram extends Program {
   @Option(names = "--rollup", required = true, description = "Run the rollup demo.")
   private boolean rollup;
 
@@ -58,7 +50,7 @@ public final class RollupDemoProgram implements Callable<Integer> {
       throw new ProgramException("--phase is " + phase + "; must be 1 or 2");
     }
     return DemoSteps.start(
-        spec,
+        program(),
         background,
         (demo, bin, state) ->
             new RollupDemo(demo, bin, state.resolve("tools"), phase).up(options.port()));

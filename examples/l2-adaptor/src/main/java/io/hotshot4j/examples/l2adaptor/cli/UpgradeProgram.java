@@ -90,7 +90,7 @@ final class UpgradeProgram extends Subcommand {
       throw new ProgramException(
           "the rollup begins at height " + facts.start() + "; try again when HotShot is there");
     }
-    note(WARNING);
+    tell(WARNING);
     if (!confirmed) {
       throw new ProgramException(
           "nothing was changed; add --yes to upgrade with fee recipient %s and block time %ds"

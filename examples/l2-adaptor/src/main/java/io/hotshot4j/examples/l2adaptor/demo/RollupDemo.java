@@ -12,7 +12,6 @@ import io.hotshot4j.examples.l2adaptor.setup.Activator;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.FixedBlocks;
 import io.hotshot4j.examples.sequencer.demo.Demo;
-import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -59,32 +58,13 @@ public final class RollupDemo {
   /** Starts everything and shows a transfer; returns when it stands on L1. */
   public void up(Optional<Integer> port) {
     demo.say("installing an EVM node and a wallet library (first run only) ...");
-    try {
-      Wallet wallet = Wallet.in(cache);
-      Path anvil = Tools.anvil(cache);
-      demo.whole(
-          () -> {
-            try {
-              start(anvil, wallet, port);
-            } catch (IOException e) {
-              throw new DemoException(String.valueOf(e.getMessage()), e);
-            } catch (InterruptedException e) {
-              throw interrupted(e);
-            }
-          });
-    } catch (IOException e) {
-      throw new DemoException(String.valueOf(e.getMessage()), e);
-    } catch (InterruptedException e) {
-      throw interrupted(e);
-    }
+    Wallet wallet = Demo.attempt(() -> Wallet.in(cache));
+    Path anvil = Demo.attempt(() -> Tools.anvil(cache));
+    demo.whole(() -> Demo.attempt(() -> start(anvil, wallet, port)));
   }
 
-  private static DemoException interrupted(InterruptedException e) {
-    Thread.currentThread().interrupt();
-    return new DemoException("interrupted", e);
-  }
-
-  private void start(Path anvil, Wallet wallet, Optional<Integer> port)
+  /** Returns the adaptor's URL. */
+  private URI start(Path anvil, Wallet wallet, Optional<Integer> port)
       throws IOException, InterruptedException {
     int first = demo.network("demo-rollup", port, 3);
     node("l1", first, anvil, List.of("--block-time", "2"));
@@ -123,6 +103,7 @@ public final class RollupDemo {
             + "; the accounts of '"
             + MNEMONIC
             + "' are funded");
+    return adaptor;
   }
 
   private JsonRpc node(String name, int port, Path anvil, List<String> options) {

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import java.nio.file.Files;
@@ -14,8 +13,6 @@ import picocli.CommandLine.Parameters;
 /** Copies a node's state to a file. */
 @Command(
     name = "sequencer backup",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Writes the chain and the genesis of a state directory to a checksummed file. The sequencer"
             + " may be running. The safety record is not included, so a restored member rejoins: it"

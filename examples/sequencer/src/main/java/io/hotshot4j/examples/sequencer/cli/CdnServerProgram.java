@@ -4,9 +4,9 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.http.PortFault;
 import io.hotshot4j.examples.sequencer.metrics.CdnMeters;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,15 +27,13 @@ import picocli.CommandLine.Mixin;
 /** Runs the CDN server until it is told to stop. */
 @Command(
     name = "cdn-server",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpAutoWidth = true,
-    versionProvider = Version.class,
     description =
         "Runs the CDN server, which sends the network configuration to every node, gives the start"
             + " signal and relays messages. Write durations as 10s, 5m or 1ms. An option overrides"
             + " its environment variable.")
-public final class CdnServerProgram implements Callable<Integer> {
+public final class CdnServerProgram extends Program {
   private static final Logger LOG = LoggerFactory.getLogger(CdnServerProgram.class);
 
   @Mixin private CdnServerArguments arguments = new CdnServerArguments();

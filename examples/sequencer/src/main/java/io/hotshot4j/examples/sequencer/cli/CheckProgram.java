@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.cli.Version;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +10,6 @@ import picocli.CommandLine.Parameters;
 /** Verifies a stored chain. */
 @Command(
     name = "sequencer check",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Verifies the whole chain in a state directory against its genesis: checksums, changes of members,"
             + " certificates, parent links, payloads and block Merkle roots. The sequencer may be"

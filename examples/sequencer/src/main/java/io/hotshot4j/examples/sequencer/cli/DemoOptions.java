@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.cli.Converters;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,8 @@ public final class DemoOptions {
 
     @Override
     public Integer call() {
-      return DemoSteps.run(spec, (demo, bin, state) -> demo.status());
+      return DemoSteps.run(
+          Objects.requireNonNull(spec).commandLine(), (demo, bin, state) -> demo.status());
     }
   }
 
@@ -42,7 +44,8 @@ public final class DemoOptions {
 
     @Override
     public Integer call() {
-      return DemoSteps.run(spec, (demo, bin, state) -> demo.down());
+      return DemoSteps.run(
+          Objects.requireNonNull(spec).commandLine(), (demo, bin, state) -> demo.down());
     }
   }
 }

@@ -1,29 +1,21 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Starts, shows and stops the demo. */
 @Command(
     name = "demo",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Starts a CDN server and five sequencers as local processes, submits sample transactions"
             + " and runs until you press Ctrl-C.",
     footer = {"", "Other demos, each with its own --help: demo --rollup, demo --evm"})
-public final class DemoProgram implements Callable<Integer> {
-  @Spec private @Nullable CommandSpec spec;
-
+public final class DemoProgram extends Program {
   @Option(
       names = "--background",
       description = "Leave the network running in the background once transactions are decided.")
@@ -48,7 +40,7 @@ public final class DemoProgram implements Callable<Integer> {
   @Override
   public Integer call() {
     return DemoSteps.start(
-        spec,
+        program(),
         background,
         (demo, bin, state) -> {
           if (commitVotes) {

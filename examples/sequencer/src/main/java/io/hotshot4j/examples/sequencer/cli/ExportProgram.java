@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.node.chain.ChainReport;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Parameters;
 /** Writes a chain to a file that others can check. */
 @Command(
     name = "sequencer export",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Writes the decided blocks of a state directory, with their certificates, to a file that"
             + " any new node of the network can import. The sequencer may be running.")

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.chain.ChainReport;
@@ -13,16 +12,12 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Creates a new node's state from an exported chain. */
 @Command(
     name = "sequencer import",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Verifies every block of an exported chain and creates a state directory from it, or"
             + " extends an earlier import. A sequencer started on that directory fetches only the"
@@ -50,22 +45,11 @@ final class ImportProgram extends StateProgram {
   @Option(
       names = "--checkpoint",
       paramLabel = "HEIGHT:HASH",
-      converter = ToCheckpoint.class,
+      converter = NodeConverters.ToCheckpoint.class,
       description =
           "Last block of an epoch that the chain must contain, from a source that you trust. It"
               + " protects against a chain that former members have forged.")
   private @Nullable Checkpoint checkpoint;
-
-  static final class ToCheckpoint implements ITypeConverter<Checkpoint> {
-    @Override
-    public Checkpoint convert(String value) {
-      try {
-        return Checkpoint.parse(value);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
-    }
-  }
 
   ImportProgram(InputStream standardInput) {
     this.standardInput = standardInput;

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.state.Inspection;
 import io.hotshot4j.examples.sequencer.state.Inspector;
 import java.nio.file.Path;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Parameters;
 /** Summarizes a state directory. */
 @Command(
     name = "sequencer inspect",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Summarizes a state directory: network, key, blocks, safety record, pending transactions"
             + " and file sizes. Changes nothing. The sequencer may be running.")

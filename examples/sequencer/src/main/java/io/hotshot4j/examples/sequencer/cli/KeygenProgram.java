@@ -6,37 +6,31 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Passwords;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.node.members.Seat;
 import java.io.Console;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Generates a key pair, writes the private key to a file and prints the public key. */
 @Command(
     name = "keygen",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Generates an Ed25519 key, writes it to FILE (PKCS#8 in PEM, readable only by its owner)"
             + " and prints the public key. Never overwrites an existing file.")
-public final class KeygenProgram implements Callable<Integer> {
+public final class KeygenProgram extends Program {
   /** The environment variable that holds the password. */
   static final String PASSWORD_VARIABLE = "ESPRESSO_KEYGEN_PASSWORD";
 
@@ -45,8 +39,6 @@ public final class KeygenProgram implements Callable<Integer> {
       Map.of("--password-file", "ESPRESSO_KEYGEN_PASSWORD_FILE");
 
   private final Map<String, String> environment;
-
-  @Spec private @Nullable CommandSpec spec;
 
   @Parameters(paramLabel = "FILE", description = "File to write.")
   private @Nullable Path file;
@@ -93,9 +85,7 @@ public final class KeygenProgram implements Callable<Integer> {
           asMember && Files.exists(target)
               ? KeyFiles.read(target, password)
               : make(target, password);
-      PrintWriter out = java.util.Objects.requireNonNull(spec).commandLine().getOut();
-      out.println(asMember ? ChangeFile.format(Seat.of(pair)) : pair.publicKey());
-      out.flush();
+      say(asMember ? ChangeFile.format(Seat.of(pair)) : pair.publicKey().toString());
       return 0;
     } catch (KeyFileException e) {
       throw new ProgramException(String.valueOf(e.getMessage()), e);
@@ -129,11 +119,9 @@ public final class KeygenProgram implements Callable<Integer> {
   }
 
   private void warn() {
-    PrintWriter err = java.util.Objects.requireNonNull(spec).commandLine().getErr();
-    err.println(
+    tell(
         "keygen: the password begins or ends with white space, which is part of the password:"
             + " remove it, or give the sequencer exactly the same password");
-    err.flush();
   }
 
   private Optional<char[]> password() {

@@ -1,27 +1,20 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Dispatches the commands that change a network's members. */
 @Command(
     name = "sequencer members",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     customSynopsis = "sequencer members COMMAND [OPTIONS]",
     description =
         "Changes the members of a running network. A change needs the approval of members with"
@@ -34,9 +27,7 @@ import picocli.CommandLine.Spec;
       "  submit     hand an approved change to a member, and wait for the new epoch",
       "  status     show the epoch, its members and a change that is due"
     })
-final class MembersProgram implements Callable<Integer> {
-  @Spec private @Nullable CommandSpec spec;
-
+final class MembersProgram extends Program {
   @Parameters(hidden = true)
   private List<String> words = new ArrayList<>();
 
@@ -62,7 +53,7 @@ final class MembersProgram implements Callable<Integer> {
       case "approve" ->
           Optional.of(
               Programs.commandLine(
-                  new ApproveProgram(environment), ApproveProgram.VARIABLES, environment));
+                  new ApproveProgram(environment), MemberKey.VARIABLES, environment));
       case "submit" ->
           Optional.of(Programs.commandLine(new SubmitProgram(), Map.of(), environment));
       case "status" ->
@@ -74,7 +65,7 @@ final class MembersProgram implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(),
+        program(),
         (words.isEmpty() ? "missing command" : "unknown command '" + words.get(0) + "'")
             + ": expected propose, approve, submit or status");
   }

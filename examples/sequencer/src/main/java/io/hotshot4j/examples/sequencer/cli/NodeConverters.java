@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
+import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
@@ -13,8 +14,8 @@ import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parsers for the option values that only a sequencer has. */
-final class NodeConverters {
+/** Parsers for the option values about nodes and their network. */
+public final class NodeConverters {
   private NodeConverters() {}
 
   /** How long a thread may stay awake. */
@@ -31,6 +32,14 @@ final class NodeConverters {
     public Integer convert(String value) {
       return (int)
           Converters.number(value, NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT, Integer.MAX_VALUE);
+    }
+  }
+
+  /** The last block of an epoch. */
+  public static final class ToCheckpoint implements ITypeConverter<Checkpoint> {
+    @Override
+    public Checkpoint convert(String value) {
+      return Converters.parsed(value, Checkpoint::parse);
     }
   }
 

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Passwords;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Version;
@@ -14,39 +15,27 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryServer;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options and the life cycle of a program that runs a node. */
-public abstract class NodeProgram implements Callable<Integer> {
+public abstract class NodeProgram extends Program {
   private static final Logger LOG = LoggerFactory.getLogger(SequencerProgram.class);
 
   private final Map<String, String> environment;
 
-  @Spec private @Nullable CommandSpec spec;
   @Mixin private SequencerArguments arguments = new SequencerArguments();
   @Mixin private ServiceArguments service = new ServiceArguments();
 
   /** Creates a program that reads passwords from these environment variables. */
   protected NodeProgram(Map<String, String> environment) {
     this.environment = environment;
-  }
-
-  /** Returns the program's command line. */
-  protected final CommandLine program() {
-    return Objects.requireNonNull(spec).commandLine();
   }
 
   /** Opens the log and prepares the process for a node with these settings. */

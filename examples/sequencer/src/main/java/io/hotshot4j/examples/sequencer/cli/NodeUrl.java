@@ -1,9 +1,8 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.cli.Converters;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -27,20 +26,10 @@ final class NodeUrl {
   static final class Http implements ITypeConverter<URI> {
     @Override
     public URI convert(String value) {
-      try {
-        URI uri = new URI(value.strip());
-        if (Set.of("http", "https").contains(String.valueOf(uri.getScheme()))
-            && uri.getHost() != null
-            && uri.getPort() <= 65_535
-            && uri.getRawQuery() == null
-            && uri.getRawFragment() == null) {
-          return uri;
-        }
-      } catch (URISyntaxException e) {
-        // Said below.
-      }
-      throw new TypeConversionException(
-          "'" + value + "' is not a URL such as http://localhost:50000");
+      String refusal = "'" + value + "' is not a URL such as http://localhost:50000";
+      return Converters.httpUrl(value)
+          .filter(url -> url.getRawQuery() == null && url.getRawFragment() == null)
+          .orElseThrow(() -> new TypeConversionException(refusal));
     }
   }
 }

@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.node.members.Change;
@@ -29,9 +28,7 @@ import picocli.CommandLine.Option;
 /** Prints a change of members that nobody has approved yet. */
 @Command(
     name = "sequencer members propose",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
-    versionProvider = Version.class,
     description =
         "Writes a change of the current members to standard output, and describes it on standard"
             + " error. It replaces any change that is due. Without --add, --remove and --stake, it"

@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.node.chain.Restored;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Parameters;
 /** Creates a state directory from a backup. */
 @Command(
     name = "sequencer restore",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Verifies all checksums of a backup and creates a state directory from it. A member started"
             + " on that directory rejoins, as with --rejoin: it signs nothing until a quorum of"

@@ -299,7 +299,7 @@ final class SequencerArguments {
   @Option(
       names = "--checkpoint",
       paramLabel = "HEIGHT:LEAF",
-      converter = ImportProgram.ToCheckpoint.class,
+      converter = NodeConverters.ToCheckpoint.class,
       description =
           "Block that the chain must contain, as 'sequencer members status' prints it on a node"
               + " that you trust. It protects a new node from a chain that former members have"

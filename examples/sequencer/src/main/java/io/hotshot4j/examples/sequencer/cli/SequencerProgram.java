@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import java.util.List;
@@ -12,10 +11,8 @@ import picocli.CommandLine.Command;
 /** Runs one sequencer until it is told to stop. */
 @Command(
     name = "sequencer",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpAutoWidth = true,
-    versionProvider = Version.class,
     description =
         "Runs a sequencer node, which joins the network and serves the HTTP API. It needs"
             + " --cdn-url, or --genesis with --peers or --nats-url. The timing options, from"

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.LogLevel;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.state.SequencerChain;
@@ -14,16 +15,11 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The base class of the commands that do one job and exit. */
-abstract class StateProgram implements Callable<Integer> {
-  @Spec private @Nullable CommandSpec spec;
-
+abstract class StateProgram extends Program {
   /** Does the job and says what came of it; failures are for the user. */
   abstract void run();
 
@@ -44,22 +40,9 @@ abstract class StateProgram implements Callable<Integer> {
     return 0;
   }
 
-  final void say(String line) {
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    out.println(line);
-    out.flush();
-  }
-
-  /** On standard error, as results may go to standard output. */
-  final void tell(String line) {
-    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
-    err.println(line);
-    err.flush();
-  }
-
   /** Returns the tools for a state directory, which print their progress. */
   final ChainTools tools(@Nullable Path directory) {
-    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+    PrintWriter err = program().getErr();
     return SequencerChain.tools(Objects.requireNonNull(directory))
         .progress(new ProgressLines(err, System::nanoTime));
   }

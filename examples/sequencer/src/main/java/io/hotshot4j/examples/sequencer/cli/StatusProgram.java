@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.node.members.Roster;
@@ -15,8 +14,6 @@ import picocli.CommandLine.Mixin;
 /** Prints a network's members and the state of their change. */
 @Command(
     name = "sequencer members status",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Shows the epoch, its members, a change that is due and who is not ready for it, and whether"
             + " the node may leave. GET /v0/members/status returns the same as JSON.")

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Durations;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeFile;
 import java.nio.file.Path;
@@ -18,9 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Hands an approved change to a node, and follows it until it has taken effect. */
 @Command(
     name = "sequencer members submit",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
-    versionProvider = Version.class,
     description =
         "Hands an approved change to a current member and waits until the new epoch has begun."
             + " Hands it in again if that node restarts. Stopping this command does not withdraw"

@@ -8,8 +8,8 @@ import io.hotshot4j.client.EpochEnds;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.verify.DocumentException;
 import io.hotshot4j.examples.sequencer.verify.ProofChecker;
@@ -21,7 +21,6 @@ import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,20 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Verifies a downloaded API response. */
 @Command(
     name = "verify",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     exitCodeOnExecutionException = 2,
     description =
         "Verifies a downloaded HTTP API response that contains a proof, trusting only a genesis"
@@ -58,7 +52,7 @@ import picocli.CommandLine.Spec;
       "1:the response is not proven; the reason is printed",
       "2:nothing was checked: invalid option, unreadable file or unsupported document"
     })
-public final class VerifyProgram implements Callable<Integer> {
+public final class VerifyProgram extends Program {
   private static final int MAX_LENGTH = 64 << 20;
 
   /** Options and their environment variables. */
@@ -75,8 +69,6 @@ public final class VerifyProgram implements Callable<Integer> {
           "--transaction", "ESPRESSO_VERIFY_TRANSACTION");
 
   private final InputStream standardInput;
-
-  @Spec private @Nullable CommandSpec spec;
 
   @Parameters(
       paramLabel = "FILE",
@@ -180,9 +172,7 @@ public final class VerifyProgram implements Callable<Integer> {
         objection(document)
             .map(reason -> new Verdict(false, reason))
             .orElseGet(() -> new ProofChecker(network, finality).check(document, ofBlock, encoded));
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    out.println((verdict.proven() ? "PROVEN: " : "NOT PROVEN: ") + verdict.text());
-    out.flush();
+    say((verdict.proven() ? "PROVEN: " : "NOT PROVEN: ") + verdict.text());
     return verdict.proven() ? 0 : 1;
   }
 
@@ -218,9 +208,7 @@ public final class VerifyProgram implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ProgramException("--url: " + e.getMessage(), e);
     }
-    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
-    problems.forEach(problem -> err.println("warning: " + problem));
-    err.flush();
+    problems.forEach(problem -> tell("warning: " + problem));
   }
 
   /** Why a document is not about what was asked for. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.demo;
 
+import io.hotshot4j.examples.common.file.FileFaults;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -70,6 +71,24 @@ public final class Demo {
           network("demo", port, 0);
           showTransactions(sequencers());
         });
+  }
+
+  /** A step that uses files or processes. */
+  public interface Step<T> {
+    /** Runs the step and returns its result. */
+    T run() throws IOException, InterruptedException;
+  }
+
+  /** Runs a step, and turns its failure into one for the user. */
+  public static <T> T attempt(Step<T> step) {
+    try {
+      return step.run();
+    } catch (IOException e) {
+      throw new DemoException(FileFaults.explain(e), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new DemoException("interrupted", e);
+    }
   }
 
   /** Runs a step, and stops all processes if it fails. */

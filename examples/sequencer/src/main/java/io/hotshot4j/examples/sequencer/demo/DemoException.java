@@ -1,7 +1,9 @@
 package io.hotshot4j.examples.sequencer.demo;
 
+import io.hotshot4j.examples.common.ProgramException;
+
 /** Thrown when the demo cannot continue. The message is meant for the user. */
-public final class DemoException extends RuntimeException {
+public final class DemoException extends ProgramException {
   private static final long serialVersionUID = 1L;
 
   /** Creates an exception with a message. */

@@ -1,0 +1,51 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import com.google.common.collect.Maps;
+import io.hotshot4j.crypto.KeyFileException;
+import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Passwords;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of a command that needs a member's private key. */
+public final class MemberKey {
+  /** Options and their environment variables, which are those of the member's node. */
+  public static final Map<String, String> VARIABLES =
+      Maps.filterKeys(SequencerArguments.VARIABLES, option -> option.startsWith("--key"));
+
+  @Option(
+      names = "--key",
+      required = true,
+      paramLabel = "KEY",
+      description = "Private key file of the member. Required.")
+  private @Nullable Path key;
+
+  @Option(
+      names = "--key-password-file",
+      paramLabel = "FILE",
+      description =
+          "File with the password of an encrypted key. Alternatively, set "
+              + SequencerArguments.PASSWORD_VARIABLE
+              + " to the password.")
+  private @Nullable Path passwordFile;
+
+  /** Reads the key, or throws a {@link ProgramException}. */
+  public KeyPair read(Map<String, String> environment) {
+    Optional<char[]> password =
+        Passwords.find(passwordFile, SequencerArguments.PASSWORD_VARIABLE, environment);
+    try {
+      return KeyFiles.read(Objects.requireNonNull(key), password);
+    } catch (KeyFileException e) {
+      throw new ProgramException(String.valueOf(e.getMessage()), e);
+    } finally {
+      password.ifPresent(characters -> Arrays.fill(characters, '\0'));
+    }
+  }
+}
