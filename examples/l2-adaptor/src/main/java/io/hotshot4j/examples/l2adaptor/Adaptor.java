@@ -48,15 +48,10 @@ public final class Adaptor implements AutoCloseable {
   private final RpcServer server;
 
   /**
-   * Starts an adaptor.
+   * Starts an adaptor that refuses any chain without the checkpoint, if there is one.
    *
    * @throws IllegalArgumentException with a message for the operator if a component cannot start
    */
-  public Adaptor(AdaptorSettings settings) {
-    this(settings, Optional.empty());
-  }
-
-  /** Starts an adaptor that refuses any chain without the checkpoint, if there is one. */
   public Adaptor(AdaptorSettings settings, Optional<Checkpoint> checkpoint) {
     try {
       Hash genesis =

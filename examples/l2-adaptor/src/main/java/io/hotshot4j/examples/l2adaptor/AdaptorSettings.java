@@ -5,7 +5,6 @@ import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.settlement.internal.l1.WriterSettings;
-import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.net.URI;
 import java.nio.file.Path;
@@ -48,36 +47,5 @@ public record AdaptorSettings(
   /** Copies the list. */
   public AdaptorSettings {
     sequencers = List.copyOf(sequencers);
-  }
-
-  /** Creates settings with no token, the writer's contract and the default terms. */
-  public AdaptorSettings(
-      Optional<String> host,
-      int port,
-      TrustedProxies trustedProxies,
-      List<URI> sequencers,
-      Optional<Hash> genesis,
-      URI rollup,
-      Optional<Long> namespace,
-      Optional<Path> storage,
-      Optional<WriterSettings> writer,
-      Optional<EthereumKey> key) {
-    this(
-        host,
-        port,
-        trustedProxies,
-        sequencers,
-        Optional.empty(),
-        genesis,
-        rollup,
-        namespace,
-        storage,
-        writer,
-        key,
-        writer.map(how -> new ContractSettings(how.contract(), how.providers(), how.interval())),
-        Optional.empty(),
-        new Terms(
-            key.map(EthereumKey::address).orElse(EthereumAddress.ZERO),
-            Terms.DEFAULT_BLOCK_SECONDS));
   }
 }

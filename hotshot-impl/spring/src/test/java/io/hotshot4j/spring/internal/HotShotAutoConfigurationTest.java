@@ -51,6 +51,13 @@ class HotShotAutoConfigurationTest {
     return context;
   }
 
+  private static NodeCustomizer onlyMember(PublicKey key) {
+    return builder ->
+        builder
+            .genesis(Genesis.of(Committee.ofEqualStake(List.of(key))))
+            .transport(node -> MemoryNetwork.create().endpoint(node.id()));
+  }
+
   @Test
   void startsNothingWithoutAStateMachine() {
     try (var context = start(Map.of())) {
@@ -62,15 +69,10 @@ class HotShotAutoConfigurationTest {
   @Tag("slow")
   void aCustomizedNodeRunsUntilTheContextCloses() {
     PublicKey key = Home.of(directory).withPassword("a, b".toCharArray()).publicKey();
-    NodeCustomizer customizer =
-        builder ->
-            builder
-                .genesis(Genesis.of(Committee.ofEqualStake(List.of(key))))
-                .transport(node -> MemoryNetwork.create().endpoint(node.id()));
     Map<String, Object> properties =
         Map.of("hotshot.home", directory.toString(), "hotshot.password", "a, b");
     NodeHealth health;
-    try (var context = start(properties, COUNTER, Backend.memory(), customizer)) {
+    try (var context = start(properties, COUNTER, Backend.memory(), onlyMember(key))) {
       health = context.getBean(NodeHealth.class);
       assertEquals(1L, health.node().execute(Transaction.ofUtf8("tick")).join().result());
       assertEquals("UP", health.health().getStatus().getCode());
@@ -103,14 +105,9 @@ class HotShotAutoConfigurationTest {
   @Tag("slow")
   void theOnlyMemberOfAnExistingNetworkDoesNotBootstrapIt() {
     PublicKey key = Home.of(directory).publicKey();
-    NodeCustomizer customizer =
-        builder ->
-            builder
-                .genesis(Genesis.of(Committee.ofEqualStake(List.of(key))))
-                .transport(node -> MemoryNetwork.create().endpoint(node.id()));
     Map<String, Object> properties =
         Map.of("hotshot.home", directory.toString(), "hotshot.start-mode", "existing");
-    try (var context = start(properties, COUNTER, Backend.memory(), customizer)) {
+    try (var context = start(properties, COUNTER, Backend.memory(), onlyMember(key))) {
       String detail = context.getBean(NodeHealth.class).node().readiness().detail();
       assertTrue(detail.contains("no peer has shown a chain"), detail);
     }

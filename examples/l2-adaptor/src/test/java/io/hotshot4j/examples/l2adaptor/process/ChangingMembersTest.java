@@ -11,9 +11,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
-import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
@@ -85,7 +83,7 @@ class ChangingMembersTest {
                   .isTrue());
 
       try (HotShotClient client = HotShotClient.of(genesis, urls);
-          Adaptor adaptor = new Adaptor(settings(genesis, urls, l1, l2, rollup))) {
+          Adaptor adaptor = adaptor(genesis, urls, l1, l2, rollup)) {
         assertTrue(adaptor.port() > 0);
         Eventually.retryUntil(
             "both ends without a batch", () -> read(l1, lightClient, "newest()") == 3);
@@ -147,17 +145,12 @@ class ChangingMembersTest {
     }
   }
 
-  private static AdaptorSettings settings(
+  private static Adaptor adaptor(
       Genesis genesis, List<URI> urls, Anvil l1, Anvil l2, EthereumAddress rollup) {
-    return new AdaptorSettings(
-        Optional.of("127.0.0.1"),
-        0,
-        TrustedProxies.NONE,
+    return Adaptors.start(
+        genesis,
         urls,
-        Optional.of(genesis.hash()),
-        l2.address(),
-        Optional.empty(),
-        Optional.empty(),
+        l2,
         Optional.of(
             new WriterSettings(
                 List.of(l1.address()),

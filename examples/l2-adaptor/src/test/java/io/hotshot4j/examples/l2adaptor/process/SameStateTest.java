@@ -9,9 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
-import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.Approval;
@@ -205,18 +203,7 @@ class SameStateTest {
   }
 
   private Adaptor adaptor(int node, Anvil rollup) {
-    return new Adaptor(
-        new AdaptorSettings(
-            Optional.of("127.0.0.1"),
-            0,
-            TrustedProxies.NONE,
-            hotshot.addresses(node),
-            Optional.of(hotshot.genesis().hash()),
-            rollup.address(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty()));
+    return Adaptors.start(hotshot.genesis(), hotshot.addresses(node), rollup);
   }
 
   private static JsonNode head(Anvil node) throws IOException {

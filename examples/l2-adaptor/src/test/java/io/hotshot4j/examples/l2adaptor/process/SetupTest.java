@@ -379,7 +379,8 @@ class SetupTest {
                 key,
                 Optional.of(new ContractSettings(rollup, providers, INTERVAL)),
                 Optional.empty(),
-                new Terms(EthereumAddress.ZERO, 1))));
+                new Terms(EthereumAddress.ZERO, 1)),
+            Optional.empty()));
   }
 
   private static SignedTransaction transfer(long chain, long nonce, int length) {

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
-import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
@@ -20,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,18 +55,7 @@ class WalletsTest {
   }
 
   private static Adaptor adaptor(HotshotNetwork hotshot, Anvil rollup) {
-    return new Adaptor(
-        new AdaptorSettings(
-            Optional.of("127.0.0.1"),
-            0,
-            TrustedProxies.NONE,
-            hotshot.addresses(0),
-            Optional.of(hotshot.genesis().hash()),
-            rollup.address(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty()));
+    return Adaptors.start(hotshot.genesis(), hotshot.addresses(0), rollup);
   }
 
   private static String withScript(String library, String url) throws Exception {

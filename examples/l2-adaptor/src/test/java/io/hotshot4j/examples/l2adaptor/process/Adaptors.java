@@ -1,0 +1,49 @@
+package io.hotshot4j.examples.l2adaptor.process;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.l2adaptor.Adaptor;
+import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
+import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts adaptors on free loopback ports, with the default terms and their state in memory. */
+final class Adaptors {
+  private Adaptors() {}
+
+  static Adaptor start(Genesis genesis, List<URI> sequencers, Anvil rollup) {
+    return start(genesis, sequencers, rollup, Optional.empty(), Optional.empty());
+  }
+
+  static Adaptor start(
+      Genesis genesis,
+      List<URI> sequencers,
+      Anvil rollup,
+      Optional<WriterSettings> writer,
+      Optional<EthereumKey> key) {
+    EthereumAddress recipient = key.map(EthereumKey::address).orElse(EthereumAddress.ZERO);
+    return new Adaptor(
+        new AdaptorSettings(
+            Optional.of("127.0.0.1"),
+            0,
+            TrustedProxies.NONE,
+            sequencers,
+            Optional.empty(),
+            Optional.of(genesis.hash()),
+            rollup.address(),
+            Optional.empty(),
+            Optional.empty(),
+            writer,
+            key,
+            writer.map(it -> new ContractSettings(it.contract(), it.providers(), it.interval())),
+            Optional.empty(),
+            new Terms(recipient, Terms.DEFAULT_BLOCK_SECONDS)),
+        Optional.empty());
+  }
+}
