@@ -116,7 +116,11 @@ public class SequencerApplication implements DispersedApplication {
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock block) {
-    return CompletableFuture.completedStage(verdict(block));
+    String orderError = NamespaceTree.orderError(block.payload());
+    return CompletableFuture.completedStage(
+        orderError.isEmpty()
+            ? headerVerdict(block.block(), block.parentState())
+            : Verdict.reject(orderError));
   }
 
   @Override
@@ -152,14 +156,6 @@ public class SequencerApplication implements DispersedApplication {
     if (block.height().value() == decided.size() + 1) {
       decided = decided.append(block.leaf().parent());
     }
-  }
-
-  private Verdict verdict(ProposedBlock proposed) {
-    String orderError = NamespaceTree.orderError(proposed.payload());
-    if (!orderError.isEmpty()) {
-      return Verdict.reject(orderError);
-    }
-    return headerVerdict(proposed.block(), proposed.parentState());
   }
 
   /** What can be said without the payload. */

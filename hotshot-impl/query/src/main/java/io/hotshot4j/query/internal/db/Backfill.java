@@ -8,7 +8,6 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.internal.db.ChainWriter.Grown;
 import io.hotshot4j.query.internal.db.ChainWriter.TreeNode;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,11 +171,7 @@ public final class Backfill {
       return state;
     }
     // The block of the snapshot is there already, but without its proof and payload.
-    try (PreparedStatement delete =
-        connection.prepareStatement("DELETE FROM blocks WHERE height = ?")) {
-      delete.setLong(1, state.oldest() - 1);
-      delete.executeUpdate();
-    }
+    Sql.update(connection, "DELETE FROM blocks WHERE height = ?", state.oldest() - 1);
     for (DecidedBlock block : blocks) {
       Bytes proof = block.proof().write(new CanonicalWriter(1024)).toBytes();
       database.payloads.insert(connection, block.block(), Optional.of(proof), block.payload());
@@ -267,6 +262,6 @@ public final class Backfill {
   }
 
   private static long number(Connection connection, String setting) throws SQLException {
-    return Schema.setting(connection, setting).map(Long::parseLong).orElse(0L);
+    return Schema.number(connection, setting).orElse(0L);
   }
 }

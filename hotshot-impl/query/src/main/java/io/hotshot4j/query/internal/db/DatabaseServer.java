@@ -6,8 +6,6 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import io.hotshot4j.query.QueryException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
@@ -74,21 +72,17 @@ final class DatabaseServer {
   /** Checks the existing tables now, so that the first write or pruning does not fail later. */
   private static void requirePrivileges(DatabaseAddress address, Connection connection)
       throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(MISSING_PRIVILEGE)) {
-      select.setString(1, "{" + String.join(",", Schema.tables()) + "}");
-      try (ResultSet row = select.executeQuery()) {
-        if (row.next()) {
-          throw new QueryException(
-              ("cannot use the query database %s: the role has no %s privilege on table %s (GRANT"
-                      + " SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA %s TO %s)")
-                  .formatted(
-                      address,
-                      row.getString(1),
-                      row.getString(2),
-                      row.getString(3),
-                      row.getString(4)));
-        }
-      }
+    String text =
+        "cannot use the query database %s: the role has no %s privilege on table %s (GRANT"
+            + " SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA %s TO %s)";
+    Sql.Row<String> refusal =
+        row ->
+            text.formatted(
+                address, row.getString(1), row.getString(2), row.getString(3), row.getString(4));
+    String tables = "{" + String.join(",", Schema.tables()) + "}";
+    Optional<String> missing = Sql.first(connection, MISSING_PRIVILEGE, refusal, tables);
+    if (missing.isPresent()) {
+      throw new QueryException(missing.get());
     }
   }
 

@@ -33,8 +33,7 @@ final class EpochEnds {
     if (known.end(Epoch.FIRST).isEmpty()) {
       return;
     }
-    Epoch latest =
-        Schema.setting(connection, LATEST).map(Long::parseLong).map(Epoch::new).orElse(Epoch.FIRST);
+    Epoch latest = Schema.number(connection, LATEST).map(Epoch::new).orElse(Epoch.FIRST);
     for (EpochEnd end : known.ends(latest, Integer.MAX_VALUE)) {
       String encoded = HexFormat.of().formatHex(end.encoded().toByteArray());
       Schema.putSetting(connection, END_OF + end.epoch().value(), encoded);

@@ -115,11 +115,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
         batch().put(Hash.of(last), new TransactionPlace(rows.getLong(2), rows.getInt(3)));
       }
     }
-    try (PreparedStatement delete =
-        connection.prepareStatement("DELETE FROM transactions WHERE hash <= ?")) {
-      delete.setBytes(1, last);
-      delete.executeUpdate();
-    }
+    Sql.update(connection, "DELETE FROM transactions WHERE hash <= ?", last);
     return count;
   }
 
@@ -156,7 +152,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   @Override
   public void clear(Connection connection) throws SQLException {
     batch().clear();
-    Pruning.execute(connection, "DELETE FROM " + journal);
+    Sql.update(connection, "DELETE FROM " + journal);
   }
 
   @Override
@@ -170,11 +166,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
     }
     Optional<byte[]> record = changes.record();
     if (record.isPresent()) {
-      try (PreparedStatement insert = connection.prepareStatement(append)) {
-        insert.setLong(1, changes.recordNumber());
-        insert.setBytes(2, record.get());
-        insert.executeUpdate();
-      }
+      Sql.update(connection, append, changes.recordNumber(), record.get());
     }
     Optional<Manifest> changed = changes.manifest();
     if (changed.isPresent()) {
@@ -202,7 +194,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
     AtOnce.Changes<Manifest> changes =
         connection -> {
           Schema.putSetting(connection, manifest, next.encode());
-          Pruning.execute(connection, "DELETE FROM " + journal + " WHERE id <= ?", journalEnd);
+          Sql.update(connection, "DELETE FROM " + journal + " WHERE id <= ?", journalEnd);
           return next;
         };
     if (isSynced) {

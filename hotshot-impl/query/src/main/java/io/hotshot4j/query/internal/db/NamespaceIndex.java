@@ -16,6 +16,8 @@ final class NamespaceIndex {
           + " SELECT ?, height FROM blocks WHERE height = ? ON CONFLICT DO NOTHING";
   private static final String DELETE =
       "DELETE FROM namespace_blocks WHERE namespace = ? AND height = ?";
+  private static final String SELECT =
+      "SELECT height, entries FROM namespaces WHERE height >= ? AND height < ?";
   private static final String FROM = "namespaces_from";
 
   private NamespaceIndex() {}
@@ -27,16 +29,11 @@ final class NamespaceIndex {
 
   /** Takes out the blocks from a height up to another, exclusive, which are still there. */
   static void forget(Connection connection, long from, long until) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "SELECT height, entries FROM namespaces WHERE height >= ? AND height < ?")) {
-      select.setLong(1, from);
-      select.setLong(2, until);
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          NamespaceTable table = SqlNamespaceReader.decode(Bytes.wrap(rows.getBytes(2)));
-          execute(connection, DELETE, rows.getLong(1), table);
-        }
+    try (PreparedStatement select = connection.prepareStatement(SELECT);
+        ResultSet rows = Sql.bind(select, from, until).executeQuery()) {
+      while (rows.next()) {
+        NamespaceTable table = SqlNamespaceReader.decode(Bytes.wrap(rows.getBytes(2)));
+        execute(connection, DELETE, rows.getLong(1), table);
       }
     }
   }
@@ -45,9 +42,7 @@ final class NamespaceIndex {
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (NamespaceEntry entry : table.entries()) {
-        statement.setLong(1, entry.namespace());
-        statement.setLong(2, height);
-        statement.addBatch();
+        Sql.bind(statement, entry.namespace(), height).addBatch();
       }
       statement.executeBatch();
     }
@@ -60,11 +55,11 @@ final class NamespaceIndex {
    * @param height of the latest block
    */
   static long begin(Connection connection, long height) throws SQLException {
-    Optional<String> from = Schema.setting(connection, FROM);
+    Optional<Long> from = Schema.number(connection, FROM);
     if (from.isEmpty()) {
       keepFrom(connection, height + 1);
     }
-    return from.map(Long::parseLong).orElse(height + 1);
+    return from.orElse(height + 1);
   }
 
   static void keepFrom(Connection connection, long from) throws SQLException {

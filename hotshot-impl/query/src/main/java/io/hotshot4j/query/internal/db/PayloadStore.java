@@ -12,7 +12,6 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Totals;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +31,7 @@ final class PayloadStore {
   /** Up to this size a copy takes one page, and is quicker to read than the log. */
   static final int MOST_COPIED_BYTES = 4096;
 
+  private static final String INSERT = "INSERT INTO payloads (height, content) VALUES (?, ?)";
   private static final String SELECT =
       "SELECT payloads.content, blocks.leaf, blocks.payload_state FROM blocks"
           + " LEFT JOIN payloads ON payloads.height = blocks.height WHERE blocks.height = ?";
@@ -85,8 +85,8 @@ final class PayloadStore {
   /** Stores the payload of a block that is there, unless it has one. */
   void fill(Connection connection, Block block, Payload payload) throws SQLException {
     long height = block.height().value();
-    if (Pruning.execute(connection, "DELETE FROM missing_payloads WHERE height = ?", height) > 0) {
-      Pruning.execute(
+    if (Sql.update(connection, "DELETE FROM missing_payloads WHERE height = ?", height) > 0) {
+      Sql.update(
           connection,
           "UPDATE blocks SET payload_state = ? WHERE height = ?",
           PayloadState.of(block.header(), payload).ordinal(),
@@ -99,12 +99,7 @@ final class PayloadStore {
   private void store(Connection connection, long height, Payload payload, boolean isCopied)
       throws SQLException {
     if (isCopied) {
-      try (PreparedStatement insert =
-          connection.prepareStatement("INSERT INTO payloads (height, content) VALUES (?, ?)")) {
-        insert.setLong(1, height);
-        insert.setBytes(2, payload.encoded().toByteArray());
-        insert.executeUpdate();
-      }
+      Sql.update(connection, INSERT, height, payload.encoded());
     }
     NamespaceTree namespaces = NamespaceTree.of(payload);
     if (namespaces.orderError().isEmpty()) {
@@ -170,12 +165,12 @@ final class PayloadStore {
     return chain
         .first(
             SELECT,
-            statement -> statement.setLong(1, height),
             row ->
                 new Row(
                     SqlChainReader.bytes(row, 1),
                     Hash.of(row.getBytes(2)),
-                    row.getInt(3) == PayloadState.HELD.ordinal()))
+                    row.getInt(3) == PayloadState.HELD.ordinal()),
+            height)
         .flatMap(
             row ->
                 row.content().isEmpty() && row.isHeld()
@@ -195,13 +190,7 @@ final class PayloadStore {
 
   /** Returns the highest block below a height whose payload only the log has. */
   static Optional<Long> lastInLog(SqlChainReader chain, long until) {
-    return chain.first(
-        LAST_IN_LOG,
-        statement -> {
-          statement.setLong(1, until);
-          statement.setInt(2, PayloadState.HELD.ordinal());
-        },
-        row -> row.getLong(1));
+    return chain.first(LAST_IN_LOG, row -> row.getLong(1), until, PayloadState.HELD.ordinal());
   }
 
   static Payload decode(long height, Bytes encoded) {

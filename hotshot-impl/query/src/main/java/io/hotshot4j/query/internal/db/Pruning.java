@@ -29,12 +29,12 @@ final class Pruning {
   static long forget(Connection connection, long oldest, long until) throws SQLException {
     NamespaceIndex.forget(connection, oldest, until);
     for (String table : BY_HEIGHT) {
-      execute(
+      Sql.update(
           connection, "DELETE FROM " + table + " WHERE height >= ? AND height < ?", oldest, until);
     }
     // A subtree is needed as long as one beside it has a block that is kept.
     for (int level = 1; level <= TREE_LEVELS && until >> level > 0; level++) {
-      execute(
+      Sql.update(
           connection,
           "DELETE FROM tree_nodes WHERE level = ? AND position < ?",
           level,
@@ -51,10 +51,10 @@ final class Pruning {
    */
   static void begin(Connection connection, Block at, BlockTree below) throws SQLException {
     for (String table : BY_HEIGHT) {
-      execute(connection, "DELETE FROM " + table + " WHERE height > ?", 0);
+      Sql.update(connection, "DELETE FROM " + table + " WHERE height > ?", 0);
     }
     for (String table : List.of("tree_nodes", "totals", "namespace_blocks")) {
-      execute(connection, "DELETE FROM " + table);
+      Sql.update(connection, "DELETE FROM " + table);
     }
     long height = at.height().value();
     ChainWriter.insert(connection, at, Optional.empty(), PayloadState.MISSING);
@@ -84,10 +84,7 @@ final class Pruning {
             "INSERT INTO tree_nodes (level, position, hash) VALUES (?, ?, ?)"
                 + " ON CONFLICT DO NOTHING")) {
       for (TreeNode node : nodes) {
-        insert.setInt(1, node.level());
-        insert.setLong(2, node.index());
-        insert.setBytes(3, node.root().toByteArray());
-        insert.addBatch();
+        Sql.bind(insert, node.level(), node.index(), node.root()).addBatch();
       }
       return insert.executeBatch();
     }
@@ -95,15 +92,5 @@ final class Pruning {
 
   static void keepOldest(Connection connection, long oldest) throws SQLException {
     Schema.putSetting(connection, OLDEST, Long.toString(oldest));
-  }
-
-  /** Runs a statement, and returns the number of rows that it changed. */
-  static int execute(Connection connection, String sql, long... parameters) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (int i = 0; i < parameters.length; i++) {
-        statement.setLong(i + 1, parameters[i]);
-      }
-      return statement.executeUpdate();
-    }
   }
 }

@@ -3,7 +3,6 @@ package io.hotshot4j.query.internal.db;
 import io.hotshot4j.query.Totals;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
@@ -21,6 +20,7 @@ final class RunningTotals {
           + " ON CONFLICT (level, position) DO UPDATE SET"
           + " transactions = totals.transactions + excluded.transactions,"
           + " payload_bytes = totals.payload_bytes + excluded.payload_bytes";
+  private static final String DELETE = "DELETE FROM totals WHERE level = ? AND position < ?";
   private static final String SUM =
       "SELECT COALESCE(SUM(transactions), 0), COALESCE(SUM(payload_bytes), 0) FROM totals"
           + " WHERE level = ? AND position >= ? AND position < ?";
@@ -34,11 +34,8 @@ final class RunningTotals {
     }
     try (PreparedStatement add = connection.prepareStatement(ADD)) {
       for (int level = 0; level < LEVELS; level++) {
-        add.setLong(1, more.transactions());
-        add.setLong(2, more.payloadBytes());
-        add.setInt(3, level);
-        add.setLong(4, height >> BITS * level);
-        add.addBatch();
+        long position = height >> BITS * level;
+        Sql.bind(add, more.transactions(), more.payloadBytes(), level, position).addBatch();
       }
       add.executeBatch();
     }
@@ -46,34 +43,23 @@ final class RunningTotals {
 
   /** Lets go of what no sum over heights from one on needs. */
   static void forget(Connection connection, long from) throws SQLException {
-    try (PreparedStatement delete =
-        connection.prepareStatement("DELETE FROM totals WHERE level = ? AND position < ?")) {
-      for (int level = 0; level < LEVELS - 1; level++) {
-        delete.setInt(1, level);
-        delete.setLong(2, from >> BITS * (level + 1) << BITS);
-        delete.executeUpdate();
-      }
+    for (int level = 0; level < LEVELS - 1; level++) {
+      Sql.update(connection, DELETE, level, from >> BITS * (level + 1) << BITS);
     }
   }
 
   /** The sum over all heights up to and including one. */
   static Totals upTo(Connection connection, long height) throws SQLException {
     Totals sum = Totals.NONE;
-    try (PreparedStatement select = connection.prepareStatement(SUM)) {
-      long end = height + 1;
-      for (int level = 0; level < LEVELS; level++) {
-        boolean last = level == LEVELS - 1;
-        select.setInt(1, level);
-        select.setLong(2, last ? 0 : end >> BITS << BITS);
-        select.setLong(3, end);
-        try (ResultSet rows = select.executeQuery()) {
-          rows.next();
-          sum =
-              new Totals(
-                  sum.transactions() + rows.getLong(1), sum.payloadBytes() + rows.getLong(2));
-        }
-        end >>= BITS;
-      }
+    Sql.Row<Totals> totals = row -> new Totals(row.getLong(1), row.getLong(2));
+    long end = height + 1;
+    for (int level = 0; level < LEVELS; level++) {
+      long start = level == LEVELS - 1 ? 0 : end >> BITS << BITS;
+      Totals part = Sql.first(connection, SUM, totals, level, start, end).orElseThrow();
+      sum =
+          new Totals(
+              sum.transactions() + part.transactions(), sum.payloadBytes() + part.payloadBytes());
+      end >>= BITS;
     }
     return sum;
   }

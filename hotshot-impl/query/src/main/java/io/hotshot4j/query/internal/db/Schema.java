@@ -1,7 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -36,8 +35,7 @@ final class Schema {
           // Beside the blocks, so that a payload that comes later moves nothing.
           "CREATE TABLE IF NOT EXISTS payloads (height INTEGER PRIMARY KEY, content BLOB NOT NULL)",
           // Beside them too, so that what a payload lacks is proven without reading it. A block
-          // that an
-          // earlier version wrote has none until it is asked for.
+          // that an earlier version wrote has none until it is asked for.
           "CREATE TABLE IF NOT EXISTS namespaces (height INTEGER PRIMARY KEY, entries BLOB NOT NULL)",
           "CREATE TABLE IF NOT EXISTS namespace_blocks ("
               + "namespace INTEGER NOT NULL,"
@@ -173,23 +171,18 @@ final class Schema {
   }
 
   static Optional<String> setting(Connection connection, String name) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement("SELECT content FROM settings WHERE name = ?")) {
-      select.setString(1, name);
-      try (ResultSet rows = select.executeQuery()) {
-        return rows.next() ? Optional.of(rows.getString(1)) : Optional.empty();
-      }
-    }
+    String sql = "SELECT content FROM settings WHERE name = ?";
+    return Sql.first(connection, sql, row -> row.getString(1), name);
+  }
+
+  static Optional<Long> number(Connection connection, String name) throws SQLException {
+    return setting(connection, name).map(Long::parseLong);
   }
 
   static void putSetting(Connection connection, String name, String content) throws SQLException {
-    try (PreparedStatement insert =
-        connection.prepareStatement(
-            "INSERT INTO settings (name, content) VALUES (?, ?)"
-                + " ON CONFLICT (name) DO UPDATE SET content = excluded.content")) {
-      insert.setString(1, name);
-      insert.setString(2, content);
-      insert.executeUpdate();
-    }
+    String sql =
+        "INSERT INTO settings (name, content) VALUES (?, ?)"
+            + " ON CONFLICT (name) DO UPDATE SET content = excluded.content";
+    Sql.update(connection, sql, name, content);
   }
 }

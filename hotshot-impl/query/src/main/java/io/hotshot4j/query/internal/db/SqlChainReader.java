@@ -2,8 +2,6 @@ package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalReader;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
@@ -105,23 +103,22 @@ public final class SqlChainReader implements ChainReader {
 
   @Override
   public long height() {
-    return number("SELECT MAX(height) FROM blocks", statement -> {}).orElse(0L);
+    return number("SELECT MAX(height) FROM blocks").orElse(0L);
   }
 
   @Override
   public Optional<Block> headerAt(long height) {
-    return first(
-        "SELECT header FROM blocks WHERE height = ?",
-        statement -> statement.setLong(1, height),
-        row -> decode(row.getBytes(1)));
+    return with(connection -> ChainWriter.read(connection, height));
   }
 
   @Override
   public Optional<ArchivedBlock> blockAt(long height) {
     return first(
         "SELECT header, proof FROM blocks WHERE height = ?",
-        statement -> statement.setLong(1, height),
-        row -> new ArchivedBlock(decode(row.getBytes(1)), () -> payloadAt(height), bytes(row, 2)));
+        row ->
+            new ArchivedBlock(
+                ChainWriter.decode(row.getBytes(1)), () -> payloadAt(height), bytes(row, 2)),
+        height);
   }
 
   Optional<Bytes> payloadAt(long height) {
@@ -130,57 +127,37 @@ public final class SqlChainReader implements ChainReader {
 
   /** When a block was proposed; 0 if it is forgotten, which others may have done just now. */
   long timestampMillis(long height) {
-    return number(
-            "SELECT timestamp_millis FROM blocks WHERE height = ?",
-            statement -> statement.setLong(1, height))
-        .orElse(0L);
+    return number("SELECT timestamp_millis FROM blocks WHERE height = ?", height).orElse(0L);
   }
 
   @Override
   public Optional<Long> heightOfBlock(Hash leaf) {
-    return number(
-        "SELECT height FROM blocks WHERE leaf = ?",
-        statement -> statement.setBytes(1, leaf.toByteArray()));
+    return number("SELECT height FROM blocks WHERE leaf = ?", leaf);
   }
 
   @Override
   public Optional<Long> heightOfPayload(Hash commitment) {
     return Stream.of(PayloadState.HELD, PayloadState.MISSING, PayloadState.VOID)
-        .flatMap(state -> heightOfPayload(commitment, state).stream())
+        .flatMap(state -> number(HEIGHT_BY_PAYLOAD, commitment, state.ordinal()).stream())
         .findFirst();
-  }
-
-  private Optional<Long> heightOfPayload(Hash commitment, PayloadState state) {
-    return number(
-        HEIGHT_BY_PAYLOAD,
-        statement -> {
-          statement.setBytes(1, commitment.toByteArray());
-          statement.setInt(2, state.ordinal());
-        });
   }
 
   @Override
   public Optional<Long> firstMissing(long from, long until) {
     return number(
-        "SELECT MIN(height) FROM missing_payloads WHERE height >= ? AND height < ?",
-        statement -> {
-          statement.setLong(1, from);
-          statement.setLong(2, until);
-        });
+        "SELECT MIN(height) FROM missing_payloads WHERE height >= ? AND height < ?", from, until);
   }
 
   @Override
   public SyncState syncState() {
-    long missing = number("SELECT COUNT(*) FROM missing_payloads", statement -> {}).orElse(0L);
+    long missing = number("SELECT COUNT(*) FROM missing_payloads").orElse(0L);
     return new SyncState(missing, missingPayloads(SyncState.NAMED));
   }
 
   /** The lowest heights whose payload is missing, at most so many. */
   List<Long> missingPayloads(int most) {
     return all(
-        "SELECT height FROM missing_payloads ORDER BY height LIMIT ?",
-        statement -> statement.setInt(1, most),
-        row -> row.getLong(1));
+        "SELECT height FROM missing_payloads ORDER BY height LIMIT ?", row -> row.getLong(1), most);
   }
 
   @Override
@@ -190,11 +167,7 @@ public final class SqlChainReader implements ChainReader {
 
   @Override
   public long provableFrom() {
-    return first(
-            "SELECT content FROM settings WHERE name = ?",
-            statement -> statement.setString(1, Backfill.TREE_FROM),
-            row -> Long.parseLong(row.getString(1)))
-        .orElse(0L);
+    return with(connection -> Schema.number(connection, Backfill.TREE_FROM)).orElse(0L);
   }
 
   /** Whether {@link #treeBelow} can answer. */
@@ -212,17 +185,8 @@ public final class SqlChainReader implements ChainReader {
     return new BlockProof(BlockTree.path(height, below, this::node));
   }
 
-  /** Blocks are in the tree from the moment they have a child, which names them. */
   private Hash node(int level, long index) {
-    return (level == 0
-            ? headerAt(index + 1).map(child -> BlockTree.leafHash(child.leaf().parent()))
-            : first(
-                "SELECT hash FROM tree_nodes WHERE level = ? AND position = ?",
-                statement -> {
-                  statement.setInt(1, level);
-                  statement.setLong(2, index);
-                },
-                row -> Hash.of(row.getBytes(1))))
+    return with(connection -> ChainWriter.readNode(connection, level, index))
         .orElseThrow(
             () ->
                 new QueryException(
@@ -231,63 +195,60 @@ public final class SqlChainReader implements ChainReader {
 
   @Override
   public Totals totals(long height) {
-    try (Connection connection = database.getConnection()) {
-      return RunningTotals.upTo(connection, height);
-    } catch (SQLException e) {
-      throw failed(e);
-    }
+    return with(connection -> RunningTotals.upTo(connection, height));
   }
 
   @Override
   public List<EpochEnd> ends(Epoch from, int most) {
+    return with(connection -> EpochEnds.read(connection, from, most));
+  }
+
+  private <T> T with(AtOnce.Changes<T> query) {
     try (Connection connection = database.getConnection()) {
-      return EpochEnds.read(connection, from, most);
+      return query.make(connection);
     } catch (SQLException e) {
-      throw failed(e);
+      throw dialect.failure("cannot read the query database", e);
     }
   }
 
-  private QueryException failed(SQLException e) {
-    return dialect.failure("cannot read the query database", e);
+  private Optional<Long> number(String sql, Object... parameters) {
+    return first(sql, SqlChainReader::number, parameters).flatMap(value -> value);
   }
 
-  private Optional<Long> number(String sql, Parameters parameters) {
-    return first(sql, parameters, SqlChainReader::number).flatMap(value -> value);
-  }
-
-  <T> Optional<T> first(String sql, Parameters parameters, Row<T> mapping) {
-    return all(sql, parameters, mapping).stream().findFirst();
+  <T> Optional<T> first(String sql, Sql.Row<T> mapping, Object... parameters) {
+    return with(connection -> Sql.first(connection, sql, mapping, parameters));
   }
 
   /** All rows, which are few. */
-  <T> List<T> all(String sql, Parameters parameters, Row<T> mapping) {
-    return read(sql, parameters, select -> {}, mapping, each -> true);
+  <T> List<T> all(String sql, Sql.Row<T> mapping, Object... parameters) {
+    return read(sql, false, mapping, each -> true, parameters);
   }
 
   /** Stops reading after the first row that wants no more; rows behind it take no memory. */
-  <T> List<T> some(String sql, Parameters parameters, Row<T> mapping, Predicate<T> more) {
-    return read(sql, parameters, dialect::stream, mapping, more);
+  <T> List<T> some(String sql, Sql.Row<T> mapping, Predicate<T> more, Object... parameters) {
+    return read(sql, true, mapping, more, parameters);
   }
 
   private <T> List<T> read(
-      String sql, Parameters parameters, Parameters way, Row<T> mapping, Predicate<T> more) {
-    try (Connection connection = database.getConnection();
-        PreparedStatement select = connection.prepareStatement(sql)) {
-      way.set(select);
-      parameters.set(select);
-      try (ResultSet rows = select.executeQuery()) {
-        List<T> found = new ArrayList<>();
-        boolean goesOn = true;
-        while (goesOn && rows.next()) {
-          T each = mapping.read(rows);
-          found.add(each);
-          goesOn = more.test(each);
-        }
-        return found;
-      }
-    } catch (SQLException e) {
-      throw failed(e);
-    }
+      String sql, boolean streams, Sql.Row<T> mapping, Predicate<T> more, Object[] parameters) {
+    return with(
+        connection -> {
+          try (PreparedStatement select = connection.prepareStatement(sql)) {
+            if (streams) {
+              dialect.stream(select);
+            }
+            try (ResultSet rows = Sql.bind(select, parameters).executeQuery()) {
+              List<T> found = new ArrayList<>();
+              boolean goesOn = true;
+              while (goesOn && rows.next()) {
+                T each = mapping.read(rows);
+                found.add(each);
+                goesOn = more.test(each);
+              }
+              return found;
+            }
+          }
+        });
   }
 
   private static Optional<Long> number(ResultSet row) throws SQLException {
@@ -300,23 +261,7 @@ public final class SqlChainReader implements ChainReader {
     return value == null ? Optional.empty() : Optional.of(Bytes.wrap(value));
   }
 
-  static Block decode(byte[] encoded) {
-    try {
-      return Block.read(new CanonicalReader(Bytes.wrap(encoded)));
-    } catch (DecodeException e) {
-      throw new QueryException("a block in the query database is damaged", e);
-    }
-  }
-
   interface Connections {
     Connection getConnection() throws SQLException;
-  }
-
-  interface Parameters {
-    void set(PreparedStatement statement) throws SQLException;
-  }
-
-  interface Row<T> {
-    T read(ResultSet row) throws SQLException;
   }
 }

@@ -46,14 +46,11 @@ public final class SqlLatestReader implements LatestReader {
   public List<Line> blocks(long from, int most) {
     return chain.all(
         BLOCKS,
-        statement -> {
-          statement.setLong(1, from);
-          statement.setInt(2, most);
-        },
         row ->
             new Line(
-                SqlChainReader.decode(row.getBytes(1)),
-                row.getInt(2) == PayloadState.VOID.ordinal()));
+                ChainWriter.decode(row.getBytes(1)), row.getInt(2) == PayloadState.VOID.ordinal()),
+        from,
+        most);
   }
 
   @Override
@@ -63,9 +60,7 @@ public final class SqlLatestReader implements LatestReader {
 
   @Override
   public long namespaces(int limit) {
-    return chain
-        .all(COUNT_NAMESPACES, statement -> statement.setInt(1, limit), row -> row.getLong(1))
-        .get(0);
+    return chain.all(COUNT_NAMESPACES, row -> row.getLong(1), limit).get(0);
   }
 
   @Override
@@ -118,23 +113,11 @@ public final class SqlLatestReader implements LatestReader {
   /** Heights of blocks with such transactions, the latest first. */
   private List<Long> heights(Which which, long from, int most) {
     if (which instanceof OfNamespace one) {
-      return chain.all(
-          WITH_NAMESPACE,
-          statement -> {
-            statement.setLong(1, one.namespace());
-            statement.setLong(2, from);
-            statement.setInt(3, most);
-          },
-          row -> row.getLong(1));
+      return chain.all(WITH_NAMESPACE, row -> row.getLong(1), one.namespace(), from, most);
     }
     long only = which instanceof OfBlock one ? one.height() : -1;
-    return chain.all(
-        WITH_TRANSACTIONS,
-        statement -> {
-          statement.setLong(1, only < 0 ? from : Math.min(only, from));
-          statement.setLong(2, Math.max(only, chain.oldest()));
-          statement.setInt(3, most);
-        },
-        row -> row.getLong(1));
+    long highest = only < 0 ? from : Math.min(only, from);
+    long lowest = Math.max(only, chain.oldest());
+    return chain.all(WITH_TRANSACTIONS, row -> row.getLong(1), highest, lowest, most);
   }
 }

@@ -45,7 +45,7 @@ public final class SqlNamespaceReader implements NamespaceReader {
   private record Row(Block block, PayloadState state, Optional<Bytes> entries) {
     static Row read(ResultSet row) throws SQLException {
       return new Row(
-          SqlChainReader.decode(row.getBytes(1)),
+          ChainWriter.decode(row.getBytes(1)),
           PayloadState.values()[row.getInt(2)],
           SqlChainReader.bytes(row, 3));
     }
@@ -65,14 +65,7 @@ public final class SqlNamespaceReader implements NamespaceReader {
   public List<Indexed> read(long from, long until) {
     int[] bytes = {0};
     List<Row> rows =
-        chain.some(
-            SELECT,
-            statement -> {
-              statement.setLong(1, from);
-              statement.setLong(2, until);
-            },
-            Row::read,
-            row -> (bytes[0] += row.bytes()) < PART_BYTES);
+        chain.some(SELECT, Row::read, row -> (bytes[0] += row.bytes()) < PART_BYTES, from, until);
     Map<Long, NamespaceTable> made = new LinkedHashMap<>();
     List<Indexed> blocks = new ArrayList<>();
     for (Row row : rows) {
@@ -108,14 +101,9 @@ public final class SqlNamespaceReader implements NamespaceReader {
                     .transactions()
                     .subList(run.first(), run.first() + run.count())
                     .stream()
-                    .map(SqlNamespaceReader::detached)
+                    .map(Transaction::detached) // The payload may be far longer.
                     .toList())
         .orElse(List.of());
-  }
-
-  /** Without the payload it was read with, which may be far longer. */
-  private static Transaction detached(Transaction transaction) {
-    return transaction.detached();
   }
 
   /** The payload of a block that is there. */

@@ -183,7 +183,7 @@ public final class SqlSecondHashes implements SecondHashes {
   }
 
   static Optional<Long> next(Connection connection) throws SQLException {
-    return Schema.setting(connection, NEXT).map(Long::parseLong);
+    return Schema.number(connection, NEXT);
   }
 
   /** Has the blocks from a height on indexed again, because a payload has been added there. */

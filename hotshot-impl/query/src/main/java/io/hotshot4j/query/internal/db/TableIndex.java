@@ -39,9 +39,7 @@ final class TableIndex implements TransactionIndex {
   @Override
   public Optional<TransactionPlace> find(SqlChainReader chain, Hash hash) {
     return chain.first(
-        SELECT,
-        statement -> statement.setBytes(1, key(hash)),
-        row -> new TransactionPlace(row.getLong(1), row.getInt(2)));
+        SELECT, row -> new TransactionPlace(row.getLong(1), row.getInt(2)), key(hash));
   }
 
   @Override
@@ -52,10 +50,7 @@ final class TableIndex implements TransactionIndex {
       for (int from = 0; from < hashes.size(); from += BATCH) {
         int until = Math.min(from + BATCH, hashes.size());
         for (int i = from; i < until; i++) {
-          insert.setBytes(1, key(hashes.get(i)));
-          insert.setLong(2, height);
-          insert.setInt(3, i);
-          insert.addBatch();
+          Sql.bind(insert, key(hashes.get(i)), height, i).addBatch();
         }
         int[] counts = insert.executeBatch();
         for (int i = from; i < until; i++) {
@@ -72,28 +67,13 @@ final class TableIndex implements TransactionIndex {
   private boolean move(
       Connection connection, Hash hash, long height, int position, List<Long> displaced)
       throws SQLException {
-    long known = height(connection, hash);
+    long known = Sql.first(connection, SELECT, row -> row.getLong(1), key(hash)).orElseThrow();
     if (known <= height) {
       return false;
     }
-    try (PreparedStatement update = connection.prepareStatement(MOVE)) {
-      update.setLong(1, height);
-      update.setInt(2, position);
-      update.setBytes(3, key(hash));
-      update.executeUpdate();
-    }
+    Sql.update(connection, MOVE, height, position, key(hash));
     displaced.add(known);
     return true;
-  }
-
-  private long height(Connection connection, Hash hash) throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(SELECT)) {
-      select.setBytes(1, key(hash));
-      try (ResultSet rows = select.executeQuery()) {
-        rows.next();
-        return rows.getLong(1);
-      }
-    }
   }
 
   @Override
@@ -104,18 +84,14 @@ final class TableIndex implements TransactionIndex {
                 "SELECT height, content FROM payloads WHERE height >= ? AND height < ?");
         PreparedStatement delete =
             connection.prepareStatement("DELETE FROM transactions WHERE hash = ? AND height = ?")) {
-      select.setLong(1, from);
-      select.setLong(2, until);
       // Each may have some MiB.
       select.setFetchSize(1);
-      try (ResultSet rows = select.executeQuery()) {
+      try (ResultSet rows = Sql.bind(select, from, until).executeQuery()) {
         while (rows.next()) {
           long height = rows.getLong(1);
           Bytes encoded = Bytes.wrap(rows.getBytes(2));
           for (Transaction transaction : PayloadStore.decode(height, encoded).transactions()) {
-            delete.setBytes(1, key(hash.apply(transaction)));
-            delete.setLong(2, height);
-            delete.addBatch();
+            Sql.bind(delete, key(hash.apply(transaction)), height).addBatch();
           }
           delete.executeBatch();
         }
@@ -126,6 +102,6 @@ final class TableIndex implements TransactionIndex {
   /** Clears all indexes of the table. */
   @Override
   public void clear(Connection connection) throws SQLException {
-    Pruning.execute(connection, "DELETE FROM transactions");
+    Sql.update(connection, "DELETE FROM transactions");
   }
 }

@@ -1,11 +1,11 @@
 package io.hotshot4j.query.internal.index;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -54,18 +54,10 @@ final class RunWriter {
     try (FileChannel channel =
         FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       new RunWriter(channel, key, most).copy(source, floor, isAbandoned);
-      syncDirectory(path.toAbsolutePath().resolveSibling("."));
+      DurableFiles.syncDirectory(path.toAbsolutePath().resolveSibling("."));
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(path);
       throw e;
-    }
-  }
-
-  private static void syncDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory)) {
-      channel.force(true);
-    } catch (AccessDeniedException e) {
-      // Windows cannot open a directory. A file that gets lost there counts as damage.
     }
   }
 
