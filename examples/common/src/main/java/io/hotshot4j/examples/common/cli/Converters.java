@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.cli;
 
+import java.util.function.Supplier;
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
@@ -82,12 +83,10 @@ public final class Converters {
   public static final class Namespace implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {
-      try {
-        return Long.parseUnsignedLong(value.trim());
-      } catch (NumberFormatException e) {
-        throw new TypeConversionException(
-            "'" + value + "' is not a whole number from 0 to 18446744073709551615");
-      }
+      return parse(
+          value,
+          () -> Long.parseUnsignedLong(value.trim()),
+          "a whole number from 0 to 18446744073709551615");
     }
   }
 
@@ -95,11 +94,7 @@ public final class Converters {
   public static final class HashValue implements ITypeConverter<Hash> {
     @Override
     public Hash convert(String value) {
-      try {
-        return Hash.parse(value.trim());
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException("'" + value + "' is not a hash: 0x and 64 hex digits");
-      }
+      return parse(value, () -> Hash.parse(value.trim()), "a hash: 0x and 64 hex digits");
     }
   }
 
@@ -123,12 +118,7 @@ public final class Converters {
   public static final class Factor implements ITypeConverter<Ratio> {
     @Override
     public Ratio convert(String value) {
-      try {
-        return Ratio.parse(value);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(
-            "'" + value + "' is not a ratio such as 11:10, from 1:1 to 1000000:1");
-      }
+      return parse(value, () -> Ratio.parse(value), "a ratio such as 11:10, from 1:1 to 1000000:1");
     }
   }
 
@@ -175,12 +165,10 @@ public final class Converters {
   public static final class Level implements ITypeConverter<LogLevel> {
     @Override
     public LogLevel convert(String value) {
-      try {
-        return LogLevel.valueOf(value.toUpperCase(Locale.ROOT));
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(
-            "'" + value + "' is not a log level: error, warn, info, debug or trace");
-      }
+      return parse(
+          value,
+          () -> LogLevel.valueOf(value.toUpperCase(Locale.ROOT)),
+          "a log level: error, warn, info, debug or trace");
     }
   }
 
@@ -188,11 +176,10 @@ public final class Converters {
   public static final class LogFormat implements ITypeConverter<LogOutput.Format> {
     @Override
     public LogOutput.Format convert(String value) {
-      try {
-        return LogOutput.Format.valueOf(value.toUpperCase(Locale.ROOT));
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException("'" + value + "' is not a log format: text or json");
-      }
+      return parse(
+          value,
+          () -> LogOutput.Format.valueOf(value.toUpperCase(Locale.ROOT)),
+          "a log format: text or json");
     }
   }
 
@@ -242,6 +229,14 @@ public final class Converters {
           .filter(url -> url.getHost() != null && url.getPort() <= 65_535);
     } catch (URISyntaxException e) {
       return Optional.empty();
+    }
+  }
+
+  private static <T> T parse(String value, Supplier<T> parser, String expected) {
+    try {
+      return parser.get();
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException("'" + value + "' is not " + expected);
     }
   }
 

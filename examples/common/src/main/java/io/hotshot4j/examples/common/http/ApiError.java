@@ -7,13 +7,11 @@ public final class ApiError extends RuntimeException {
 
   private final int status;
   private final String code;
-  private final String message;
 
   private ApiError(int status, String code, String message) {
     super(message, null, false, false);
     this.status = status;
     this.code = code;
-    this.message = message;
   }
 
   public static ApiError of(int status, String code, String message) {
@@ -37,7 +35,7 @@ public final class ApiError extends RuntimeException {
   }
 
   public ErrorBody body() {
-    return new ErrorBody(status, code, message);
+    return new ErrorBody(status, code, String.valueOf(getMessage()));
   }
 
   /** What a client sent, fit for a message: short and printable. */

@@ -7,7 +7,8 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
-import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.node.members.ChangeFile;
+import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import java.net.URI;
 import java.nio.file.Files;
@@ -149,12 +150,7 @@ public final class Chain {
     Demo.attempt(
         () -> {
           KeyFiles.write(key(number), pair, Optional.empty());
-          return Files.writeString(
-              entry(number),
-              "{\"key\": \"%s\", \"stake\": 1, \"ethereum\": \"0x%s\"}"
-                  .formatted(
-                      pair.publicKey(),
-                      MemberAddress.of(pair.publicKey(), pair::deriveSecret).encoded().toHex()));
+          return Files.writeString(entry(number), ChangeFile.format(Seat.of(pair)));
         });
     int port = space.port(number, Workspace.Port.API);
     Service node =

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.examples.common.http.ApiError;
-import io.hotshot4j.examples.common.http.BoundedBody;
+import io.hotshot4j.examples.common.http.HttpBounds;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
@@ -65,7 +65,7 @@ final class MemberRoutes {
           "unsupported_media_type",
           "a change must be sent as " + BINARY + "; use 'sequencer members submit'");
     }
-    byte[] body = new BoundedBody(context.req().getInputStream(), Change.MAX_BYTES).readAllBytes();
+    byte[] body = HttpBounds.body(context, Change.MAX_BYTES);
     try {
       Change change = Change.decode(Bytes.wrap(body));
       if (!node.submitChange(change)) {
