@@ -11,6 +11,7 @@ import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
@@ -140,6 +141,9 @@ public final class StateBuilder<R> {
   /** Adds an extension, as {@link Node.Builder#with} does. */
   public StateBuilder<R> with(NodeExtension extension) {
     node.with(extension);
+    if (extension instanceof Members members) {
+      runs.members = Optional.of(members);
+    }
     return this;
   }
 

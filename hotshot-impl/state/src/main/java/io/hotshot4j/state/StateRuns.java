@@ -5,6 +5,7 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Setting;
@@ -22,6 +23,9 @@ final class StateRuns<R> implements NodeExtension {
 
   private record Opened<R>(
       StateApplication<R> application, SystemScheduler scheduler, Duration lifetime) {}
+
+  /** The extension with which the application shares its part of headers. */
+  volatile Optional<Members> members = Optional.empty();
 
   private volatile @Nullable Opened<R> opened;
   private volatile @Nullable Started<R> started;
@@ -41,6 +45,7 @@ final class StateRuns<R> implements NodeExtension {
         new StateApplication<>(
             machine, backend, run.genesis(), run.crypto(), cacheBytes, System::nanoTime);
     run.own(application::close);
+    members.ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
     opened = new Opened<>(application, run.own(new SystemScheduler(run.id().toString())), lifetime);
     // After the engine is closed, and while the scheduler can still fail the pending calls.
     run.own(

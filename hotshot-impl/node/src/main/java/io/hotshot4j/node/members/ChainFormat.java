@@ -2,14 +2,20 @@ package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
+import java.nio.ByteBuffer;
 
 /**
  * How a chain's headers and snapshots carry the state of changes. It is part of the rules for valid
  * blocks, so all nodes of a network need the same one.
  */
 public enum ChainFormat {
-  /** For any application. Each header that the application builds repeats the state of changes. */
+  /**
+   * For any application. Each header that it builds repeats the state of changes, followed by its
+   * own data.
+   */
   GENERAL,
 
   /**
@@ -20,6 +26,41 @@ public enum ChainFormat {
 
   /** That of the example EVM node, whose state commitment changes only with a payload. */
   EXECUTED;
+
+  /** Returns the application's part of a header with both kinds of data. */
+  Bytes join(Bytes members, Bytes own) {
+    if (this == GENERAL) {
+      int length = members.length() + own.length() + Integer.BYTES;
+      return new CanonicalWriter(length).raw(members).raw(own).i32(own.length()).toBytes();
+    }
+    if (!own.isEmpty()) {
+      throw new IllegalStateException("headers of the format " + this + " have no other data");
+    }
+    return members;
+  }
+
+  /** Returns the data of changes in a header. */
+  Bytes membersData(BlockHeader header) {
+    Bytes all = header.application();
+    return this != GENERAL || all.isEmpty()
+        ? all
+        : all.slice(0, all.length() - Integer.BYTES - ownData(header).length());
+  }
+
+  /** Returns the wrapped application's data in a header. */
+  Bytes ownData(BlockHeader header) {
+    Bytes all = header.application();
+    if (this != GENERAL || all.isEmpty()) {
+      return Bytes.EMPTY;
+    }
+    int end = all.length() - Integer.BYTES;
+    int length =
+        end < 0 ? -1 : ByteBuffer.wrap(all.slice(end, Integer.BYTES).toByteArray()).getInt();
+    if (length < 0 || length >= end) {
+      throw ChangeException.invalid("the header's application data lacks the state of changes");
+    }
+    return all.slice(end - length, length);
+  }
 
   /** Returns whether a block may be the engine's fallback, which the application has not built. */
   boolean isFallback(Block block, Hash parentState) {

@@ -65,8 +65,8 @@ sealed interface HeaderPart {
     }
 
     /** Returns the part of a block that ends its epoch. */
-    static Ending of(Block block) throws DecodeException {
-      CanonicalReader reader = new CanonicalReader(block.header().application());
+    static Ending of(ChainFormat format, Block block) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(format.membersData(block.header()));
       if (reader.u8() != ENDING) {
         throw new DecodeException("a block that ends an epoch must name the next addresses");
       }
@@ -98,11 +98,12 @@ sealed interface HeaderPart {
    *
    * @param members the size of the block's committee
    */
-  static Optional<Summary> summary(Block block, int members) throws DecodeException {
+  static Optional<Summary> summary(ChainFormat format, Block block, int members)
+      throws DecodeException {
     if (block.header().application().isEmpty()) {
       return Optional.empty();
     }
-    CanonicalReader reader = new CanonicalReader(block.header().application());
+    CanonicalReader reader = new CanonicalReader(format.membersData(block.header()));
     if (reader.u8() != SUMMARY) {
       throw new DecodeException("the header's application data is of an unknown kind");
     }

@@ -9,6 +9,7 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
@@ -50,9 +51,9 @@ import org.slf4j.LoggerFactory;
  * approve} it, and one {@linkplain #submit submits} it to a member, which puts it into the headers
  * that it builds. A node holds one submitted change at most, and only in memory.
  *
- * <p>Add one instance to each node of the network, including observers. The application must leave
- * its part of headers empty and ignore it. Its own {@link Application#committee} is not asked.
- * Thread-safe.
+ * <p>Add one instance to each node, including observers, from the network's first start. The
+ * application must read its part of headers with {@link #applicationData}, if it uses that. Its own
+ * {@link Application#committee} is not asked. Thread-safe.
  */
 public final class Members implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Members.class);
@@ -166,6 +167,14 @@ public final class Members implements NodeExtension {
     return membership.committee().indexOf(Objects.requireNonNull(self));
   }
 
+  /**
+   * Returns the {@linkplain io.hotshot4j.api.app.BlockDraft#header data that the application has
+   * put} into the header of a block that it is given. The header also has that of changes.
+   */
+  public Bytes applicationData(BlockHeader header) {
+    return format.ownData(header);
+  }
+
   /** Returns the committee after the latest applied block, or empty if the node has not started. */
   public Optional<Committee> committee() {
     return Optional.ofNullable(applied).map(now -> now.state().membership().committee());
@@ -186,7 +195,7 @@ public final class Members implements NodeExtension {
     return found;
   }
 
-  private static Optional<Roster> rosterOf(Membership membership, Applied now) {
+  private Optional<Roster> rosterOf(Membership membership, Applied now) {
     if (membership.equals(now.state().membership())) {
       return Optional.of(now.state().roster());
     }
@@ -194,11 +203,11 @@ public final class Members implements NodeExtension {
       return Optional.of(now.state().base().first().get());
     }
     try {
-      HeaderPart.Ending ending = HeaderPart.Ending.of(membership.root());
+      HeaderPart.Ending ending = HeaderPart.Ending.of(format, membership.root());
       return Stream.concat(ending.roster().stream(), now.state().base().unlisted().stream())
           .filter(roster -> roster.hash().equals(ending.hash()))
           .findFirst();
-    } catch (DecodeException e) {
+    } catch (DecodeException | ChangeException e) {
       return Optional.empty(); // The epoch belongs to a later protocol version.
     }
   }

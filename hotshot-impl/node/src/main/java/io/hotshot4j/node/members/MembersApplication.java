@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds changes of members to an application. That one validates payloads and state commitments, and
- * this one the application's part of headers. The engine uses the methods for dispersed payloads
- * only in a network that has them.
+ * this one the data of changes in headers. The engine uses the methods for dispersed payloads only
+ * in a network that has them.
  */
 class MembersApplication implements DispersedApplication {
   private static final Logger LOG = LoggerFactory.getLogger(MembersApplication.class);
@@ -160,12 +160,9 @@ class MembersApplication implements DispersedApplication {
         .thenApply(draft -> withPart(draft, part));
   }
 
-  private static BlockDraft withPart(BlockDraft draft, Bytes part) {
-    if (!draft.header().isEmpty()) {
-      throw new IllegalStateException(
-          "the application must leave its part of headers empty, because changes of members use it");
-    }
-    return new BlockDraft(draft.payload(), draft.stateCommitment(), part);
+  private BlockDraft withPart(BlockDraft draft, Bytes part) {
+    Bytes both = host.format().join(part, draft.header());
+    return new BlockDraft(draft.payload(), draft.stateCommitment(), both);
   }
 
   @Override

@@ -50,10 +50,12 @@ final class MembersSnapshot {
     try {
       return read(format, at, Bytes.EMPTY, Bytes.EMPTY, epochs);
     } catch (DecodeException e) {
+      if (epochs.membership(at.leaf().epoch()).isEmpty()) {
+        throw e;
+      }
       throw new DecodeException(
-          ("no snapshot is possible during a change of members, or once a change has named more"
-                  + " than %d members (%s)")
-              .formatted(HeaderPart.Ending.MAX_LISTED, e.getMessage()));
+          "none is possible during a change of members, or once a change has named more than %d"
+              .formatted(HeaderPart.Ending.MAX_LISTED));
     }
   }
 
@@ -93,7 +95,7 @@ final class MembersSnapshot {
 
   private static MembersState afterEnd(Block block, CanonicalReader reader, MembersState state)
       throws DecodeException {
-    HeaderPart.Ending ending = HeaderPart.Ending.of(block);
+    HeaderPart.Ending ending = HeaderPart.Ending.of(state.base().format(), block);
     Roster next =
         ending.roster().isPresent()
             ? ending.roster().get()
@@ -108,7 +110,7 @@ final class MembersSnapshot {
   private static MembersState readChanges(Block at, CanonicalReader reader, MembersState first)
       throws DecodeException {
     int members = first.membership().committee().size();
-    Optional<HeaderPart.Summary> found = HeaderPart.summary(at, members);
+    Optional<HeaderPart.Summary> found = HeaderPart.summary(first.base().format(), at, members);
     if (found.isEmpty()) {
       return first;
     }

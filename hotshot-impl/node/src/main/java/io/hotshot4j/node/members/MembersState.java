@@ -205,7 +205,7 @@ final class MembersState {
     Optional<Installment> installment;
     try {
       installment =
-          HeaderPart.summary(block, membership().committee().size())
+          HeaderPart.summary(base.format(), block, membership().committee().size())
               .flatMap(HeaderPart.Summary::installment);
     } catch (DecodeException e) {
       throw ChangeException.invalid(String.valueOf(e.getMessage()));
@@ -226,8 +226,8 @@ final class MembersState {
     return next;
   }
 
-  private static void requirePart(Block block, Bytes expected) {
-    if (!block.header().application().equals(expected)) {
+  private void requirePart(Block block, Bytes expected) {
+    if (!base.format().membersData(block.header()).equals(expected)) {
       throw ChangeException.invalid("the header's application data does not match the members");
     }
   }

@@ -91,7 +91,7 @@ final class StoredMembers {
   }
 
   private MembersState afterEnd(At from, Block block) throws DecodeException {
-    HeaderPart.Ending ending = HeaderPart.Ending.of(block);
+    HeaderPart.Ending ending = HeaderPart.Ending.of(format, block);
     return ending.roster().isPresent()
         ? from.state().begin(block, ending.number(), ending.roster().get())
         : replay(from, ending.link()).apply(block);
@@ -103,7 +103,7 @@ final class StoredMembers {
     Deque<Long> heights = new ArrayDeque<>();
     for (long at = last; at > from.height(); ) {
       heights.push(at);
-      long link = HeaderPart.summary(block(at), members).map(HeaderPart::link).orElse(at);
+      long link = HeaderPart.summary(format, block(at), members).map(HeaderPart::link).orElse(at);
       if (link >= at) {
         throw new DecodeException("block " + at + " does not link to a lower one");
       }

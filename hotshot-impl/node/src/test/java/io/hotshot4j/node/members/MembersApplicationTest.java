@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
@@ -23,6 +24,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,7 +69,8 @@ class MembersApplicationTest {
         node.block(0, node.state().commitment(), good.header().application(), end),
         "change nothing");
     assertRejected(node, node.block(0, good.header().application()), "unknown kind");
-    assertEquals(Optional.of(roster(0, 4)), HeaderPart.Ending.of(node.decide(good)).roster());
+    assertEquals(
+        Optional.of(roster(0, 4)), HeaderPart.Ending.of(node.format, node.decide(good)).roster());
   }
 
   @Test
@@ -165,6 +168,27 @@ class MembersApplicationTest {
   }
 
   @Test
+  void theGeneralFormatSeparatesTheApplicationsOwnData() {
+    SampleNode any = new SampleNode(node.genesis, ChainFormat.GENERAL);
+    any.ownData = Bytes.ofUtf8("own");
+    any.carry(change);
+    Bytes part = any.next().header().application();
+    assertEquals(any.ownData, any.members.applicationData(any.tip().header()));
+    for (int i = 0; i < part.length(); i++) {
+      byte[] altered = part.toByteArray();
+      altered[i] ^= (byte) 0x81;
+      boolean isOwn = i >= part.length() - 7 && i < part.length() - 4;
+      assertEquals(isOwn, any.objection(any.block(0, Bytes.wrap(altered))).isEmpty(), "byte " + i);
+    }
+    assertRejected(any, any.block(0, ChainFormat.GENERAL.join(Bytes.EMPTY, any.ownData)), "lacks");
+    assertRejected(any, any.block(0, any.ownData), "lacks");
+    BlockHeader ending = any.end().header();
+    assertEquals(any.ownData, any.members.applicationData(ending));
+    assertEquals(Optional.of(change.next().ethereum().hash()), EthereumCommittee.nextHash(ending));
+    assertEquals(Bytes.EMPTY, any.members.applicationData(any.fallback().header()));
+  }
+
+  @Test
   void aChangeWaitsUntilAQuorumUnderstandsIt() {
     node.upgraded = Set.of(key(0).publicKey(), key(1).publicKey(), key(9).publicKey());
     node.members.submit(change);
@@ -215,7 +239,7 @@ class MembersApplicationTest {
         node, carrying(node, 1, Installment.of(large, large.approvals(), 0)), "members only");
     node.restart(node.tip().height().value());
     assertEquals(1, node.carry(large), "after a restart, the node continues where the chain is");
-    assertEquals(Optional.empty(), HeaderPart.Ending.of(node.end()).roster());
+    assertEquals(Optional.empty(), HeaderPart.Ending.of(node.format, node.end()).roster());
 
     assertEquals(2, node.carry(approved(node.membership(), 2, roster(0, 160))));
     node.end();

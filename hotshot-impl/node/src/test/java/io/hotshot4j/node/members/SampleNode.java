@@ -64,6 +64,7 @@ final class SampleNode {
   long prunedBelow;
 
   int reads;
+  Bytes ownData = Bytes.EMPTY;
   long time = NOW;
   Set<PublicKey> upgraded;
   int requestedBlocks;
@@ -124,7 +125,7 @@ final class SampleNode {
     @Override
     public CompletionStage<BlockDraft> build(BuildContext context) {
       Hash root = treeBelow(chain.size()).root();
-      return CompletableFuture.completedStage(new BlockDraft(Payload.EMPTY, root, Bytes.EMPTY));
+      return CompletableFuture.completedStage(new BlockDraft(Payload.EMPTY, root, ownData));
     }
 
     @Override

@@ -184,7 +184,9 @@ class StoredMembersTest {
 
   @Test
   void onlyTheGeneralFormatHasASummaryBeforeAChange() {
-    Bytes summary = new SampleNode(node.genesis, ChainFormat.GENERAL).next().header().application();
+    Bytes summary =
+        ChainFormat.GENERAL.membersData(
+            new SampleNode(node.genesis, ChainFormat.GENERAL).next().header());
     for (ChainFormat released : List.of(ChainFormat.BLOCK_TREE, ChainFormat.EXECUTED)) {
       SampleNode old = new SampleNode(node.genesis, released);
       assertTrue(old.objection(old.block(0, summary)).contains("does not match"));

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.common.cli;
 
-import java.util.function.Supplier;
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;

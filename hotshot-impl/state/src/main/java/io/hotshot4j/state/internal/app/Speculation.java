@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.app;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,9 @@ final class Speculation<R> {
   private final Signatures signatures;
   private final Drafting<R> drafting;
   private final Map<Hash, Layer<R>> byLeaf = new HashMap<>();
+
+  /** Finds this application's data in a header. */
+  Function<BlockHeader, Bytes> ownData = BlockHeader::application;
 
   /** This node's latest draft, which comes back as a proposal. */
   private Drafting.@Nullable Draft<R> draft;
@@ -63,7 +68,7 @@ final class Speculation<R> {
     if (layer != null) {
       return layer;
     }
-    Bytes skipped = block.header().application();
+    Bytes skipped = ownData.apply(block.header());
     Drafting.Draft<R> own = draft;
     layer =
         own != null

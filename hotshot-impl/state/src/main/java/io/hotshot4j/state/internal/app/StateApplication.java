@@ -15,7 +15,9 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
@@ -45,6 +47,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +124,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       // Failure policy: the node does not start.
       throw new HotShotException("The state machine's genesis failed at height 0: " + e, e);
     }
+  }
+
+  /** Sets how to find this application's data in a header that has more. Before the start. */
+  public void readHeadersWith(Function<BlockHeader, Bytes> ownData) {
+    speculation.ownData = ownData;
   }
 
   /** Starts to report to a node. Any thread. */

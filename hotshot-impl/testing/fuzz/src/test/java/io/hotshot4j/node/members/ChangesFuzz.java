@@ -72,6 +72,7 @@ public final class ChangesFuzz {
           200,
           input ->
               HeaderPart.Ending.of(
+                  ChainFormat.BLOCK_TREE,
                   Block.extending(
                       CARRYING.leaf(), new View(2), Epoch.FIRST, block.header().ending(NEXT))),
           HeaderPart::encoded);
