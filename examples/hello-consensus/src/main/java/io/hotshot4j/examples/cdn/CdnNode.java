@@ -79,5 +79,10 @@ public record CdnNode(CdnAddress server, Genesis configured, CryptoSuite crypto,
       channel.force(true);
     }
     Files.move(draft, directory.resolve("genesis"), StandardCopyOption.ATOMIC_MOVE);
+    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      try (FileChannel names = FileChannel.open(directory)) {
+        names.force(true); // Makes the rename durable.
+      }
+    }
   }
 }

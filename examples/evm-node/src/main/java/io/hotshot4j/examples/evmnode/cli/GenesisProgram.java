@@ -7,13 +7,12 @@ import io.hotshot4j.engine.EngineException;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.text.StrictJson;
 import io.hotshot4j.examples.sequencer.cli.GenesisVersion;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,7 +104,9 @@ final class GenesisProgram extends Program {
     if (!text.strip().startsWith("{")) {
       throw new IllegalArgumentException("expected one JSON object");
     }
-    return StrictJson.tree(text.getBytes(StandardCharsets.UTF_8)).toString();
+    // Parsed alone, to reject a second entry and to report errors with this file's line numbers.
+    Json.parseStrictly(text);
+    return text;
   }
 
   private static Genesis parse(List<String> entries) {

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -12,7 +13,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,7 +92,7 @@ final class AcceptedFile {
           read(file, copy);
         }
       }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.rename(next, file);
     } catch (IOException e) {
       if (Files.isRegularFile(next)) {
         Files.delete(next);

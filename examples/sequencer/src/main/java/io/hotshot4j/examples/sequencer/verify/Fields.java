@@ -1,44 +1,53 @@
 package io.hotshot4j.examples.sequencer.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of a JSON object. Each error states the field's path and the expected value. */
-record Fields(JsonNode node, String where) {
+record Fields(Map<?, ?> node, String where) {
   private static final BigInteger MOST_UNSIGNED = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
 
   interface Element<T> {
-    T read(JsonNode node, String where) throws DocumentException;
+    T read(@Nullable Object node, String where) throws DocumentException;
   }
 
   boolean has(String name) {
-    return node.hasNonNull(name);
+    return node.get(name) != null;
   }
 
   Fields object(String name) throws DocumentException {
-    return of(node.path(name), path(name));
+    return of(node.get(name), path(name));
   }
 
-  static Fields of(JsonNode node, String where) throws DocumentException {
-    if (!node.isObject()) {
+  static Fields of(@Nullable Object node, String where) throws DocumentException {
+    if (!(node instanceof Map<?, ?> fields)) {
       throw wrong(where, "an object");
     }
-    return new Fields(node, where);
+    return new Fields(fields, where);
   }
 
   Hash hash(String name) throws DocumentException {
-    return hash(node.path(name), path(name));
+    return hash(node.get(name), path(name));
+  }
+
+  /** Returns a string or number as text, or an empty string for any other value. */
+  String text(String name) {
+    Object value = node.get(name);
+    return value instanceof String || value instanceof Number ? value.toString() : "";
   }
 
   PublicKey key(String name) throws DocumentException {
-    String text = node.path(name).asText();
+    String text = text(name);
     if (!text.matches("0x([0-9a-fA-F]{2}){1,64}")) {
       throw wrong(path(name), "a public key: 0x and 2 to 128 hex digits");
     }
@@ -50,12 +59,11 @@ record Fields(JsonNode node, String where) {
   }
 
   <T> List<T> list(String name, int most, Element<T> element) throws DocumentException {
-    JsonNode list = node.path(name);
-    if (!list.isArray() || list.size() > most) {
+    if (!(node.get(name) instanceof List<?> list) || list.size() > most) {
       throw wrong(path(name), "a list of at most " + most);
     }
     List<T> values = new ArrayList<>();
-    for (JsonNode each : list) {
+    for (Object each : list) {
       values.add(element.read(each, path(name) + "[" + values.size() + "]"));
     }
     return values;
@@ -63,28 +71,27 @@ record Fields(JsonNode node, String where) {
 
   /** From 0 to a limit. */
   long number(String name, long most) throws DocumentException {
-    return number(node.path(name), path(name), most);
+    return number(node.get(name), path(name), most);
   }
 
   int integer(String name) throws DocumentException {
     return (int) number(name, Integer.MAX_VALUE);
   }
 
-  static long number(JsonNode value, String where, long most) throws DocumentException {
-    if (!value.isIntegralNumber()
-        || !value.canConvertToLong()
-        || value.longValue() < 0
-        || value.longValue() > most) {
+  static long number(@Nullable Object value, String where, long most) throws DocumentException {
+    long number =
+        value instanceof Integer || value instanceof Long ? ((Number) value).longValue() : -1;
+    if (number < 0 || number > most) {
       throw wrong(where, "a whole number from 0 to " + most);
     }
-    return value.longValue();
+    return number;
   }
 
   /** A namespace; if it stands there as text, too, that must be the same. */
   long namespace() throws DocumentException {
     long value = unsigned("namespace");
     String text = Long.toUnsignedString(value);
-    if (has("namespace_text") && !node.path("namespace_text").asText().equals(text)) {
+    if (has("namespace_text") && !text("namespace_text").equals(text)) {
       throw wrong(path("namespace_text"), "the namespace as text, \"" + text + "\"");
     }
     return value;
@@ -92,21 +99,20 @@ record Fields(JsonNode node, String where) {
 
   /** An unsigned 64-bit number. */
   private long unsigned(String name) throws DocumentException {
-    JsonNode value = node.path(name);
-    if (!value.isIntegralNumber()
-        || value.bigIntegerValue().signum() < 0
-        || value.bigIntegerValue().compareTo(MOST_UNSIGNED) > 0) {
+    Object value = node.get(name);
+    boolean isWhole = value instanceof Number && !(value instanceof BigDecimal);
+    BigInteger number = new BigInteger(isWhole ? String.valueOf(value) : "-1");
+    if (number.signum() < 0 || number.compareTo(MOST_UNSIGNED) > 0) {
       throw wrong(path(name), "a whole number from 0 to " + MOST_UNSIGNED);
     }
-    return value.bigIntegerValue().longValue();
+    return number.longValue();
   }
 
   /** Bytes in base64. */
   Bytes bytes(String name) throws DocumentException {
-    JsonNode value = node.path(name);
     try {
-      if (value.isTextual()) {
-        return Bytes.wrap(java.util.Base64.getDecoder().decode(value.textValue()));
+      if (node.get(name) instanceof String text) {
+        return Bytes.wrap(Base64.getDecoder().decode(text));
       }
     } catch (IllegalArgumentException e) {
       // Said below.
@@ -121,7 +127,7 @@ record Fields(JsonNode node, String where) {
 
   /** A value whose canonical encoding is given as 0x and hex digits. */
   <T> T encoded(String name, Decoder<T> decoder) throws DocumentException {
-    String text = node.path(name).asText();
+    String text = text(name);
     try {
       if (text.startsWith("0x")) {
         return decoder.decode(Bytes.wrap(HexFormat.of().parseHex(text, 2, text.length())));
@@ -134,10 +140,10 @@ record Fields(JsonNode node, String where) {
     throw wrong(path(name), "bytes as 0x and hex digits");
   }
 
-  private static Hash hash(JsonNode value, String where) throws DocumentException {
+  private static Hash hash(@Nullable Object value, String where) throws DocumentException {
     try {
-      if (value.isTextual()) {
-        return Hash.parse(value.textValue());
+      if (value instanceof String text) {
+        return Hash.parse(text);
       }
     } catch (IllegalArgumentException e) {
       // Said below.

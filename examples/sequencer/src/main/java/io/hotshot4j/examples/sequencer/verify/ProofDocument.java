@@ -1,18 +1,17 @@
 package io.hotshot4j.examples.sequencer.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.common.text.StrictJson;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.light.NamespaceEntry;
 import io.hotshot4j.light.NamespaceProof;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.light.TransactionProof;
+import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidCommon;
 import io.hotshot4j.vid.VidShare;
@@ -54,7 +53,7 @@ public sealed interface ProofDocument {
    * @throws DocumentException if it is none, or contradicts itself
    */
   static ProofDocument parse(byte[] json) throws DocumentException {
-    Fields fields = Fields.of(tree(json), "");
+    Fields fields = root(json);
     if (fields.has("transactions")) {
       return namespace(fields);
     }
@@ -74,7 +73,7 @@ public sealed interface ProofDocument {
       return new OfLeaf(Evidence.read(fields));
     }
     if (fields.has("status") && fields.has("message")) {
-      String said = fields.node().path("message").asText().replaceAll("[^\\x20-\\x7e]", "?");
+      String said = fields.text("message").replaceAll("[^\\x20-\\x7e]", "?");
       throw new DocumentException("the node returned an error: " + said);
     }
     throw new DocumentException(
@@ -89,7 +88,7 @@ public sealed interface ProofDocument {
    * @throws DocumentException if it is none
    */
   static Bytes parsePayload(byte[] json) throws DocumentException {
-    Fields fields = Fields.of(tree(json), "");
+    Fields fields = root(json);
     return fields.object(fields.has("data") ? "data" : "payload").bytes("raw_payload");
   }
 
@@ -99,7 +98,7 @@ public sealed interface ProofDocument {
    * @throws DocumentException if it is none
    */
   static List<EpochEnd> parseEnds(byte[] json) throws DocumentException {
-    return Fields.of(tree(json), "")
+    return root(json)
         .list(
             "ends",
             Integer.MAX_VALUE,
@@ -189,9 +188,9 @@ public sealed interface ProofDocument {
     return new NamespacedTransaction(fields.namespace(), fields.bytes("payload")).toTransaction();
   }
 
-  private static JsonNode tree(byte[] json) throws DocumentException {
+  private static Fields root(byte[] json) throws DocumentException {
     try {
-      return StrictJson.tree(json);
+      return Fields.of(Json.parseStrictly(json), "");
     } catch (IllegalArgumentException e) {
       throw new DocumentException(String.valueOf(e.getMessage()));
     }

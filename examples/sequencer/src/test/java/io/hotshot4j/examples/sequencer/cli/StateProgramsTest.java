@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -18,7 +19,6 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.common.cli.LogLevel;
-import io.hotshot4j.examples.common.text.StrictJson;
 import io.hotshot4j.examples.sequencer.state.SampleChains;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
@@ -108,7 +108,8 @@ class StateProgramsTest {
       assertTrue(text.contains(part), text);
     }
     JsonNode json =
-        StrictJson.tree(good("inspect", "--json", state).getBytes(StandardCharsets.UTF_8));
+        new ObjectMapper()
+            .readTree(good("inspect", "--json", state).getBytes(StandardCharsets.UTF_8));
     assertEquals(20, json.path("chain").path("lastHeight").asLong(), json.toString());
     assertEquals(4, json.path("epoch").path("members").size(), json.toString());
     assertEquals(2, json.path("key").path("member").asInt(), json.toString());

@@ -62,7 +62,7 @@ public final class Json {
       throws JsonException {
     try (JsonParser parser = FACTORY.createParser(document)) {
       if (parser.nextToken() != null) {
-        Json parsed = new Json(name, new Reader(parser).read(keeps));
+        Json parsed = new Json(name, new Reader(parser, MAX_VALUES).read(keeps));
         if (parser.nextToken() == null) {
           return parsed;
         }
@@ -84,16 +84,31 @@ public final class Json {
    * JsonObject}. Unlike {@link #parse}, it rejects duplicate fields and quotes the text in its
    * errors.
    *
+   * <p>The caller limits the length of the text.
+   *
    * @throws IllegalArgumentException with the line, column and cause of an error
    */
   public static @Nullable Object parseStrictly(String text) {
-    try (JsonParser parser = FACTORY.createParser(text.replaceFirst("^\uFEFF", ""))) {
+    return parseStrictly(() -> FACTORY.createParser(text.replaceFirst("^\uFEFF", "")));
+  }
+
+  /** Like {@link #parseStrictly(String)}, for bytes in any encoding of Unicode. */
+  public static @Nullable Object parseStrictly(byte[] document) {
+    return parseStrictly(() -> FACTORY.createParser(document));
+  }
+
+  private interface Source {
+    JsonParser open() throws IOException;
+  }
+
+  private static @Nullable Object parseStrictly(Source source) {
+    try (JsonParser parser = source.open()) {
       parser.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION.mappedFeature());
       try {
         if (parser.nextToken() == null) {
           throw notJson(parser.currentLocation(), "Unexpected end-of-input; expected a value");
         }
-        Object value = new Reader(parser).read(any -> true);
+        Object value = new Reader(parser, Integer.MAX_VALUE).read(any -> true);
         if (parser.nextToken() != null) {
           throw notJson(
               parser.currentTokenLocation(), "Trailing token; expected the end of the text");
@@ -110,7 +125,8 @@ public final class Json {
               .split(": enable | [(](start marker|for [A-Za-z]+ starting|not recognized)", 2)[0];
       throw notJson(e.getLocation(), JsonObject.shorten(cause));
     } catch (IOException e) {
-      throw new IllegalStateException("reading a string cannot fail", e);
+      // The first bytes look like UTF-16 or UTF-32, but the others do not.
+      throw new IllegalArgumentException("it is not valid text: " + e.getMessage(), e);
     }
   }
 
@@ -122,14 +138,15 @@ public final class Json {
   /** Builds maps, lists and scalars, up to a number that bounds their memory. */
   private static final class Reader {
     private final JsonParser parser;
-    private int values;
+    private int valuesLeft;
 
-    Reader(JsonParser parser) {
+    Reader(JsonParser parser, int maxValues) {
       this.parser = parser;
+      this.valuesLeft = maxValues;
     }
 
     @Nullable Object read(Predicate<String> keeps) throws IOException {
-      if (++values > MAX_VALUES) {
+      if (--valuesLeft < 0) {
         throw new StreamConstraintsException("too many values");
       }
       return switch (parser.currentToken()) {

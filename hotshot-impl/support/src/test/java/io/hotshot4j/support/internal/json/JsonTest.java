@@ -2,11 +2,13 @@ package io.hotshot4j.support.internal.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -92,5 +94,24 @@ class JsonTest {
   void anExcerptIsOneShortLine() {
     assertEquals("a b [0m", Json.excerpt("a\r\n\u2028b\u001b[0m\u202e"));
     assertEquals("x".repeat(400) + "...", Json.excerpt("x".repeat(401)));
+  }
+
+  @Test
+  void bytesThatBeginLikeAnotherEncodingAreRefusedWithAReason() {
+    byte[] bytes = {0, 0, 0, 1, 5, 0, 0x40, 0, 0, 1, 2, 3, 4};
+    var refused = assertThrows(IllegalArgumentException.class, () -> Json.parseStrictly(bytes));
+    assertTrue(String.valueOf(refused.getMessage()).startsWith("it is not valid text: "));
+    assertEquals(List.of(7), Json.parseStrictly("[7]".getBytes(Charset.forName("UTF-32BE"))));
+  }
+
+  @Test
+  void strictErrorsGiveThePlaceButNoAdviceAboutTheParser() {
+    for (String text :
+        List.of("", "[NaN]", "[1 /* a */]", "[1}", "{\"a\":[1", "[+1]", "[1e99999999999]")) {
+      var refused = assertThrows(IllegalArgumentException.class, () -> Json.parseStrictly(text));
+      String message = String.valueOf(refused.getMessage());
+      assertTrue(message.matches("line 1, column \\d+ is not JSON: .+"), message);
+      assertFalse(message.contains("Feature") || message.contains("Source"), message);
+    }
   }
 }
