@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The files of the repository, found from the directory the tests run in. */
@@ -64,6 +66,18 @@ final class SourceTree {
   /** The files of a kind, by the end of their names. */
   static List<Path> files(Path directory, String suffix) {
     return files(directory).stream().filter(path -> path.toString().endsWith(suffix)).toList();
+  }
+
+  /** The text of every main Java source, by its path from the root. */
+  static Map<Path, String> mainSources() {
+    Path root = root();
+    Map<Path, String> sources = new TreeMap<>();
+    for (Path file : files(root, ".java")) {
+      if (file.toString().replace('\\', '/').contains("/src/main/java/")) {
+        sources.put(root.relativize(file), text(file));
+      }
+    }
+    return sources;
   }
 
   /** The content of a text file. */

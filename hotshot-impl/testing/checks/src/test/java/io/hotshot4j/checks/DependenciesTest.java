@@ -1,0 +1,83 @@
+package io.hotshot4j.checks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What the poms of the published modules bring into an embedder's build. */
+class DependenciesTest {
+  private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
+  private static final Map<String, String> POMS = poms();
+
+  /** Each library is a version that an embedder has to reconcile with its own. */
+  @ParameterizedTest
+  @EnumSource(names = {"SUPPORT", "NODE", "SETTLEMENT"})
+  void needsOnlySlf4jBouncyCastleAndOurModules(Part part) {
+    Set<String> libraries = declared(POMS.getOrDefault(part.artifact(), ""));
+    libraries.removeAll(POMS.keySet());
+    libraries.removeAll(List.of("slf4j-api", "bcprov-jdk18on"));
+    assertEquals(Set.of(), libraries);
+  }
+
+  /** The embedder chooses a transport, and whether to query and to settle. */
+  @Test
+  void aNodeNeedsNoDatabaseNetworkTransportOrSettlement() {
+    Set<String> needed = needed(Part.NODE.artifact(), POMS);
+    assertTrue(needed.contains(Part.CORE.artifact()), needed::toString);
+    needed.removeIf(name -> !name.matches(".*(query|settlement|nats|netty|sqlite|Hikari).*"));
+    assertEquals(Set.of(), needed);
+  }
+
+  @Test
+  void indirectDependenciesCountButThoseOfTestsAndRelocatedOnesDoNot() {
+    String dependency = "<dependency><artifactId>%s</artifactId>%s</dependency>";
+    Map<String, String> poms =
+        Map.of(
+            "a",
+            dependency.formatted("b", "") + dependency.formatted("c", "<scope>test</scope>"),
+            "b",
+            dependency.formatted("d", "<scope>runtime</scope>")
+                + dependency.formatted("e", "<optional>${copied}</optional>"));
+    assertEquals(Set.of("b", "d"), needed("a", poms));
+  }
+
+  private static Set<String> needed(String artifact, Map<String, String> poms) {
+    Set<String> all = new TreeSet<>();
+    for (String direct : declared(poms.getOrDefault(artifact, ""))) {
+      all.add(direct);
+      all.addAll(needed(direct, poms));
+    }
+    return all;
+  }
+
+  private static Set<String> declared(String pom) {
+    Set<String> artifacts = new TreeSet<>();
+    DEPENDENCY
+        .matcher(pom)
+        .results()
+        .map(MatchResult::group)
+        .filter(it -> !it.contains("<scope>test<") && !it.contains("<optional>${copied}<"))
+        .forEach(it -> artifacts.add(it.split("</?artifactId>", 3)[1]));
+    return artifacts;
+  }
+
+  private static Map<String, String> poms() {
+    Map<String, String> poms = new TreeMap<>();
+    for (Part part : Part.values()) {
+      poms.put(
+          part.artifact(),
+          SourceTree.text(SourceTree.root().resolve(part.directory()).resolve("pom.xml")));
+    }
+    return poms;
+  }
+}

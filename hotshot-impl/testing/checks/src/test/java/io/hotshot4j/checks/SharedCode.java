@@ -1,0 +1,91 @@
+package io.hotshot4j.checks;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The jobs that only {@code support} does (decision 52). The rule reads sources, so that it also
+ * covers the programs. Each exception is a pattern for the end of a path, with its reason.
+ */
+enum SharedCode {
+  RENAME(
+      "DurableFiles, which also syncs the directory",
+      "\\bFiles\\s*\\.move\\(|\\bATOMIC_MOVE\\b|\\.renameTo\\(",
+      Map.of(
+          "storage/internal/LocalDisk.java",
+          "the simulator replaces this disk, and checks the storage's own syncs",
+          "examples/cdn/CdnNode.java",
+          "it shows what an embedder writes, who cannot use support")),
+  LOCK(
+      "DirectoryLock, which a second attempt in the same JVM does not release",
+      "\\bFileLock\\b|(?s)\\bFileChannel\\b.*\\.(tryLock|lock)\\(\\s*(\\d|\\)\\s*[=!]=)"
+          + "|[cC]hannel\\w*(\\(\\))?\\s*\\.(tryLock|lock)\\(",
+      Map.of("examples/contracts/Packages.java", "it waits for another build's installation")),
+  DECODE(
+      "UserText, which reports the line of an invalid byte",
+      "\\bCharsetDecoder\\b|\\.newDecoder\\(|\\bUTF_16",
+      Map.of(
+          "crypto/Pem.java",
+          "text in any encoding may surround a PEM block",
+          "chaos/proxy/ProxyScript.java",
+          "an invalid byte in a comment is harmless, and any other shows in its line")),
+  HTTP(
+      "Http, which limits a response's size and duration",
+      "\\bHttpClient\\s*\\.new|\\bHttpURLConnection\\b",
+      Map.of(
+          "client/Connections.java",
+          "it sends asynchronously, with the limits and threads of support",
+          "(harness|chaos)/.*",
+          "test tools use a client that shares no code with the product")),
+  JSON(
+      "Json, which limits nesting and names an invalid field",
+      "\\bJson(Parser|Factory)\\b|\\bSTRICT_DUPLICATE_DETECTION\\b",
+      Map.of(
+          "sequencer/http/SubmitBody.java",
+          "it streams a request, and stops at the first field that exceeds a limit"));
+
+  private final String replacement;
+  private final Pattern use;
+  private final Map<String, String> exceptions;
+
+  SharedCode(String replacement, String use, Map<String, String> exceptions) {
+    this.replacement = replacement;
+    this.use = Pattern.compile(use);
+    this.exceptions = exceptions;
+  }
+
+  /** Returns a complaint for each main source that does this job itself without an exception. */
+  List<String> copies(Map<Path, String> sources) {
+    return users(sources).stream()
+        .filter(file -> exceptions.keySet().stream().noneMatch(end -> matches(file, end)))
+        .map(file -> file + ": use " + replacement)
+        .toList();
+  }
+
+  /** Returns the exceptions that no file needs. */
+  Set<String> staleExceptions(Map<Path, String> sources) {
+    Set<String> stale = new TreeSet<>(exceptions.keySet());
+    users(sources).forEach(file -> stale.removeIf(end -> matches(file, end)));
+    return stale;
+  }
+
+  private static boolean matches(Path file, String end) {
+    return file.toString().replace('\\', '/').matches(".*/" + end);
+  }
+
+  private List<Path> users(Map<Path, String> sources) {
+    List<Path> users = new ArrayList<>();
+    sources.forEach(
+        (file, text) -> {
+          if (!file.startsWith(Part.SUPPORT.directory()) && use.matcher(text).find()) {
+            users.add(file);
+          }
+        });
+    return users;
+  }
+}
