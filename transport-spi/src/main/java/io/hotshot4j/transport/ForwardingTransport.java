@@ -36,6 +36,7 @@ public abstract class ForwardingTransport implements ReportingTransport {
     return transport.maxFrameLength();
   }
 
+  @Deprecated
   @Override
   public long unsentBytes() {
     return transport.unsentBytes();

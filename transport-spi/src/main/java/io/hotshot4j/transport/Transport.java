@@ -39,9 +39,11 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Returns an estimate of the bytes queued for all peers, or 0 if the transport does not count
-   * them. While it is high, callers hold back frames that can wait, so that urgent frames do not
-   * queue behind them. Any thread may call this.
+   * them. Any thread may call this.
+   *
+   * @deprecated The node never calls this, so a transport need not implement it.
    */
+  @Deprecated
   default long unsentBytes() {
     return 0;
   }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation")
 class TransportTest {
   /** With the methods of the first release only. */
   private static final class Oldest implements Transport {

@@ -132,6 +132,7 @@ class LinkTest extends CdnTestBase {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void fullQueuesPushBackNeverBlockAndAreCounted() {
     CdnServer server = server(2);
     Node near = node(0, server);
@@ -162,6 +163,7 @@ class LinkTest extends CdnTestBase {
     assertEquals(0, transport.unsentBytes());
   }
 
+  @SuppressWarnings("deprecation")
   private static boolean pushesBack(Transport from, Node to, ByteBuffer frame, long unsent) {
     return from.send(to.peer(), frame) == SendResult.BACK_PRESSURED && from.unsentBytes() >= unsent;
   }

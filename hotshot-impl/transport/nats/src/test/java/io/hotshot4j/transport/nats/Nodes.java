@@ -81,6 +81,7 @@ public final class Nodes implements AfterEachCallback {
     }
 
     /** Sends a frame of random bytes until it arrives. */
+    @SuppressWarnings("deprecation")
     void reaches(Node other, int length) {
       Bytes frame = random(length);
       long[] next = {System.nanoTime()};

@@ -122,6 +122,7 @@ class ServersTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void aSlowConsumerStillGetsSmallFramesAndComesBack() {
     try (NatsServer server =
         NatsServer.start("max_payload: 64KB, max_pending: 1MB, write_deadline: 100ms")) {

@@ -152,6 +152,7 @@ public final class FallbackTransport implements ReportingTransport {
     return Collections.max(List.of(first.discoveryTime(), second.discoveryTime()));
   }
 
+  @Deprecated
   @Override
   public long unsentBytes() {
     return first.unsentBytes() + second.unsentBytes();

@@ -108,6 +108,7 @@ public final class MeshTransport implements ReportingTransport {
     return mesh.longestFrame();
   }
 
+  @Deprecated
   @Override
   public long unsentBytes() {
     return mesh.unsentBytes();

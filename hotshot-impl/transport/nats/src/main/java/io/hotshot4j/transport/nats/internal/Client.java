@@ -169,6 +169,7 @@ public final class Client implements ReportingTransport {
     return maxFrame;
   }
 
+  @Deprecated
   @Override
   public long unsentBytes() {
     return control.unsentBytes() + bulk.unsentBytes();

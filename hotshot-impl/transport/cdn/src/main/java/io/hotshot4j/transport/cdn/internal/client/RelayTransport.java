@@ -156,6 +156,7 @@ final class RelayTransport implements ReportingTransport {
     return maxPayload;
   }
 
+  @Deprecated
   @Override
   public long unsentBytes() {
     return unsentBytes(control) + unsentBytes(bulk);
