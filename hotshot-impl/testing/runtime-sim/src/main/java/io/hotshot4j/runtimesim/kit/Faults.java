@@ -46,6 +46,11 @@ public final class Faults {
     return healed;
   }
 
+  /** Returns whether the faults have ended, or no kind is on. */
+  public boolean areOff() {
+    return healed || intensities.values().stream().allMatch(intensity -> intensity == 0);
+  }
+
   /** From 0 for a kind that is off to 1. */
   public double intensity(Fault kind) {
     return healed ? 0 : scale * intensities.getOrDefault(kind, 0.0);

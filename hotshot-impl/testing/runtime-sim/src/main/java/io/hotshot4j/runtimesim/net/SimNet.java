@@ -129,9 +129,9 @@ public final class SimNet {
             boolean isUp =
                 present && attached[about] != null || twin >= 0 && attached[twin] != null;
             transport.notice(peers.get(about), wrong != isUp);
-            // A late notice may overtake a newer one. Once faults have ended, the last is true.
+            // A late notice may overtake a newer one. Without faults, the last one is true.
             boolean isThere = isUp || attached[about] != null;
-            if (universe.faults.isHealed() && isThere != (wrong != isUp)) {
+            if (isThere != (wrong != isUp) && universe.faults.areOff()) {
               transport.notice(peers.get(about), isThere);
             }
           }
