@@ -106,9 +106,7 @@ public final class NodeHome implements AutoCloseable {
     if (PARTS.stream().map(directory::resolve).noneMatch(Files::exists)) {
       Mounts.SYSTEM.requireMounted(directory);
     }
-    if (!Files.isDirectory(directory)) {
-      DurableFiles.createDirectories(directory);
-    }
+    DurableFiles.createDirectories(directory);
   }
 
   boolean isLocked() {

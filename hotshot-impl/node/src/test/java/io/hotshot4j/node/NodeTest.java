@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.ManagedApplication;
+import io.hotshot4j.api.NodeState;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -18,7 +21,9 @@ import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -41,7 +46,7 @@ class NodeTest {
     genesis = Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())));
   }
 
-  private static final class AcceptAll implements Application {
+  private static class AcceptAll implements Application {
     @Override
     public CompletionStage<Verdict> validate(ProposedBlock block) {
       return CompletableFuture.completedStage(Verdict.accept(block.parentState()));
@@ -130,6 +135,67 @@ class NodeTest {
       assertTrue(runs.take().wasDisplaced());
       decide(node, "after");
     }
+  }
+
+  @Test
+  void aManagedApplicationSetsTheTimingAndStopsTheNodeWhenItFails() throws InterruptedException {
+    Timing timing = Timing.defaults().withViewTimeout(Duration.ofSeconds(77));
+    CompletableFuture<Void> failure = new CompletableFuture<>();
+    BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+    class Managed extends AcceptAll implements ManagedApplication {
+      private volatile Optional<HotShotNode> attached = Optional.empty();
+
+      @Override
+      public Timing timing(Timing configured) {
+        return timing;
+      }
+
+      @Override
+      public void attach(HotShotNode engine) {
+        attached = Optional.of(engine);
+      }
+
+      @Override
+      public CompletionStage<Void> failure() {
+        return failure;
+      }
+
+      @Override
+      public void close() {
+        calls.add("closed with the engine " + attached.map(it -> it.status().state()));
+      }
+    }
+    try (Node node = builder().genesis(genesis).application(run -> new Managed()).start()) {
+      assertEquals(timing, runs.take().options().timing());
+      failure.completeExceptionally(new NodeException("broken"));
+      assertThrows(CompletionException.class, node.ended().toCompletableFuture()::join);
+      assertEquals("closed with the engine " + Optional.of(NodeState.STOPPED), calls.take());
+    }
+  }
+
+  @Test
+  void closingWaitsForATransportFactoryThatItInterrupts() throws InterruptedException {
+    BlockingQueue<String> steps = new LinkedBlockingQueue<>();
+    Node node =
+        builder()
+            .own(() -> steps.add("shared resource closed"))
+            .transport(
+                run -> {
+                  steps.add("waiting");
+                  try {
+                    throw new AssertionError(absences.take());
+                  } catch (InterruptedException e) {
+                    steps.add("interrupted");
+                    throw new NodeException("interrupted", e);
+                  }
+                })
+            .startInBackground();
+    assertEquals("waiting", steps.take());
+    assertFalse(node.readiness().isReady());
+    node.close();
+    assertEquals(List.of("interrupted", "shared resource closed"), List.copyOf(steps));
+    node.ended().toCompletableFuture().join();
+    assertFalse(home.isInUse());
   }
 
   @Test

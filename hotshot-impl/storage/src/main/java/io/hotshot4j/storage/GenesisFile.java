@@ -194,8 +194,8 @@ public final class GenesisFile {
       // The usual advice for an unknown field would lead to another genesis.
       throw new IllegalArgumentException(
           name
-              + " has an 'ethereum' field, which is part of the genesis but only the sequencer can"
-              + " read; use the genesis.json in a sequencer's state directory instead");
+              + " has an 'ethereum' field, which is part of the genesis but only a node can read;"
+              + " pass the file's path to its builder, or use the genesis.json in its home");
     }
     member.allowOnly(known);
     try {

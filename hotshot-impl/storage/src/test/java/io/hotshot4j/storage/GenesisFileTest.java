@@ -100,7 +100,7 @@ class GenesisFileTest {
       delimiter = '|',
       quoteCharacter = '~',
       value = {
-        "{'members':[{'key':'ab','ethereum':'0x12'}]} | only the sequencer can read",
+        "{'members':[{'key':'ab','ethereum':'0x12'}]} | only a node can read",
         "{'members':[{'key':'abc'}]} | member 0, a public key must be",
         "{'members':[{'key':'ab','key':'cd'}]} | column 30 is not JSON: Duplicate field",
         "{'members':[{'key':'ab'},]} | expected a valid value",

@@ -9,6 +9,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.micrometer.HotShotMeters;
+import io.hotshot4j.node.NodeException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -92,14 +93,15 @@ class CdnNodeTest {
   @Test
   void aDirectoryInUseOrOfAnotherNetworkIsRefused() throws Exception {
     CdnNode own = network.member(3);
-    assertThrows(IOException.class, () -> network.start(3, own, LocalNetwork.options()));
+    assertThrows(NodeException.class, () -> network.start(3, own, LocalNetwork.options()));
     network.transfer();
     network.stop(3);
     CdnNode other =
-        new CdnNode(own.server(), own.configured().withChainId(8), own.crypto(), own.directory());
-    IOException refusal =
-        assertThrows(IOException.class, () -> network.start(3, other, LocalNetwork.options()));
-    assertTrue(refusal.toString().contains("belongs to another network"), refusal::toString);
+        new CdnNode(own.port(), own.genesis().withChainId(8), own.crypto(), own.directory());
+    NodeException refusal =
+        assertThrows(NodeException.class, () -> network.start(3, other, LocalNetwork.options()));
+    assertTrue(
+        refusal.toString().contains("belongs to the network with genesis"), refusal::toString);
     network.start(3, own, LocalNetwork.options());
   }
 

@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.accounts.Accounts;
-import io.hotshot4j.transport.cdn.CdnAddress;
+import io.hotshot4j.node.Node;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
@@ -45,7 +45,11 @@ public final class LocalNetwork implements AutoCloseable {
   private final Map<Integer, Running> running = new ConcurrentHashMap<>();
   private int transfers;
 
-  record Running(HotShotNode node, Accounts accounts) {}
+  record Running(Node owner, Accounts accounts) {
+    HotShotNode node() {
+      return owner.engine();
+    }
+  }
 
   /** Starts the server, but no members. */
   public LocalNetwork(Path directory, List<CryptoSuite> suites) throws IOException {
@@ -87,8 +91,7 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   CdnNode member(int index, Path state) {
-    return new CdnNode(
-        CdnAddress.parse("tcp://127.0.0.1:" + server.port()), genesis, suites.get(index), state);
+    return new CdnNode(server.port(), genesis, suites.get(index), state);
   }
 
   /** Starts all members in parallel, because each waits for the others. */
@@ -114,8 +117,7 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   void stop(int index) {
-    node(index).close();
-    running.remove(index);
+    Objects.requireNonNull(running.remove(index)).owner().close();
   }
 
   /** Submits the next transfer to member 0, and waits until every running member has applied it. */
@@ -149,7 +151,7 @@ public final class LocalNetwork implements AutoCloseable {
   @Override
   public void close() {
     starter.shutdownNow();
-    running.values().forEach(member -> member.node().close());
+    running.values().forEach(member -> member.owner().close());
     server.close();
   }
 }

@@ -15,7 +15,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.transport.cdn.CdnAddress;
+import io.hotshot4j.node.Node;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
@@ -50,7 +50,7 @@ class ReplacedMembersTest {
 
   @TempDir Path directory;
 
-  private final Map<Integer, HotShotNode> nodes = new ConcurrentHashMap<>();
+  private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
   private final Set<String> decided = ConcurrentHashMap.newKeySet();
   private final ExecutorService starter = Executors.newCachedThreadPool();
   private CdnServer server = startServer(0);
@@ -79,7 +79,7 @@ class ReplacedMembersTest {
   @AfterEach
   void close() {
     starter.shutdownNow();
-    nodes.values().forEach(HotShotNode::close);
+    nodes.values().forEach(Node::close);
     server.close();
   }
 
@@ -141,7 +141,7 @@ class ReplacedMembersTest {
     for (int seed : seeds) {
       CdnNode node =
           new CdnNode(
-              new CdnAddress("127.0.0.1", server.port()),
+              server.port(),
               GENESIS,
               Ed25519.suite(Ed25519.insecureKeyPair(seed)),
               directory.resolve("node-" + seed));
@@ -157,12 +157,12 @@ class ReplacedMembersTest {
   }
 
   private void stop(List<Integer> seeds) {
-    seeds.forEach(seed -> node(seed).close());
+    seeds.forEach(seed -> Objects.requireNonNull(nodes.get(seed)).close());
     nodes.keySet().removeAll(seeds);
   }
 
   private HotShotNode node(int seed) {
-    return Objects.requireNonNull(nodes.get(seed));
+    return Objects.requireNonNull(nodes.get(seed)).engine();
   }
 
   private void decide(String text, List<Integer> members) {
@@ -178,6 +178,6 @@ class ReplacedMembersTest {
             LockSupport.parkNanos(1_000_000);
           }
         },
-        () -> what + ": " + nodes.values().stream().map(HotShotNode::status).toList());
+        () -> what + ": " + nodes.values().stream().map(node -> node.engine().status()).toList());
   }
 }

@@ -8,6 +8,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -85,18 +86,17 @@ final class AcceptedFile {
    * Without space for a copy, a file that can be mapped stays as it is.
    */
   static void compact(Path file) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".new");
     try {
-      try (Copy copy = new Copy(next)) {
-        if (Files.exists(file)) {
-          read(file, copy);
-        }
-      }
-      DurableFiles.rename(next, file);
+      DurableFiles.rewrite(
+          file,
+          out -> {
+            Copy copy = new Copy(out);
+            if (Files.exists(file)) {
+              read(file, copy);
+            }
+            copy.flush();
+          });
     } catch (IOException e) {
-      if (Files.isRegularFile(next)) {
-        Files.delete(next);
-      }
       if (!Files.exists(file)) {
         throw e;
       }
@@ -156,19 +156,14 @@ final class AcceptedFile {
   }
 
   /** Writes a new file without mapping it, because Windows cannot rename a mapped file. */
-  private static final class Copy implements Sink, AutoCloseable {
-    private final FileChannel out;
+  private static final class Copy implements Sink {
+    private final OutputStream out;
     private final ByteBuffer content = ByteBuffer.allocate(AcceptedSegment.BYTES);
     private final AcceptedSegment segment = new AcceptedSegment(content);
     private int begun;
 
-    Copy(Path file) throws IOException {
-      out =
-          FileChannel.open(
-              file,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.TRUNCATE_EXISTING,
-              StandardOpenOption.WRITE);
+    Copy(OutputStream out) {
+      this.out = out;
     }
 
     @Override
@@ -180,19 +175,9 @@ final class AcceptedFile {
       segment.append(transaction);
     }
 
-    private void flush() throws IOException {
+    void flush() throws IOException {
       if (begun > 0) {
-        write(content.duplicate(), out, position(begun - 1));
-      }
-    }
-
-    @Override
-    public void close() throws IOException {
-      try (out) {
-        flush();
-        if (begun > 0) {
-          out.force(false); // It replaces a file whose older records a power failure would spare.
-        }
+        out.write(content.array());
       }
     }
   }

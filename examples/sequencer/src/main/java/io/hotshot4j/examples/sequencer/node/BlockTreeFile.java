@@ -34,6 +34,6 @@ public final class BlockTreeFile {
 
   /** Replaces the file atomically and durably. */
   public static void write(Path directory, BlockTree tree) throws IOException {
-    DurableFiles.write(directory.resolve(NAME), tree.encoded().toByteArray());
+    DurableFiles.rewrite(directory.resolve(NAME), out -> out.write(tree.encoded().toByteArray()));
   }
 }

@@ -13,7 +13,6 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClientOptions;
 import java.io.IOException;
@@ -103,9 +102,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
       CdnAddress server, SequencerSettings settings, Optional<NodeHome> state) {
     Optional<Genesis> known = genesis.or(() -> state.flatMap(NodeHome::genesis));
     long chainId = known.map(Genesis::chainId).orElseGet(() -> settings.chainId().orElse(0));
-    CdnClientOptions options =
-        CdnClientOptions.of(server, Ed25519.signer(key), chainId)
-            .withMemberData(MemberAddress.of(key.publicKey(), key::deriveSecret).encoded());
+    CdnClientOptions options = CdnClientOptions.of(server, Ed25519.signer(key), chainId);
     if (known.isEmpty()) {
       // A node without storage would bootstrap the network again if it came first after a restart.
       return state.isPresent() ? options : options.asObserver();

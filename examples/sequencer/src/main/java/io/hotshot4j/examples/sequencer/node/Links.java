@@ -80,7 +80,8 @@ final class Links implements CdnStartup {
     }
     if (settings.cdn().isPresent()) {
       state.lacks(Optional.of(settings.waiting()));
-      return CdnClient.connect(run, options.apply(settings.cdn().get()), this);
+      return CdnClient.connect(
+          run, options.apply(settings.cdn().get()).withMemberData(run.memberData()), this);
     }
     Optional<NatsTransport> relay = nats.map(it -> run.own(NatsTransport.open(it)));
     if (!hasMesh()) {

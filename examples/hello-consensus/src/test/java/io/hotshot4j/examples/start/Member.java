@@ -1,0 +1,67 @@
+package io.hotshot4j.examples.start;
+
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.transport.tcp.MeshTransport;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** The program of node.md. */
+final class Member {
+  private Member() {}
+
+  // snippet:program
+  public static void main(String[] args) {
+    Path path = Path.of(args[1]);
+    switch (args[0]) {
+      case "key" -> System.out.println(NodeHome.of(path).publicKey());
+      case "genesis" -> {
+        List<PublicKey> keys = Stream.of(args).skip(2).map(PublicKey::parse).toList();
+        GenesisFile.write(path, Genesis.of(Committee.ofEqualStake(keys)).withChainId(7));
+      }
+      case "run" -> {
+        try (Node node = builder(args).start()) {
+          Runtime.getRuntime().addShutdownHook(new Thread(node::close));
+          node.ended().toCompletableFuture().join(); // throws if the node fails
+        }
+      }
+      default -> throw new IllegalArgumentException("expected key, genesis or run");
+    }
+  }
+
+  /** The arguments are: run HOME GENESIS MODE PORT PEERS. */
+  static Node.Builder builder(String... args) {
+    int port = Integer.parseInt(args[4]);
+    return Node.builder(NodeHome.of(Path.of(args[1])))
+        .genesis(Path.of(args[2]))
+        .options(options -> options.withStartMode(StartMode.valueOf(args[3])))
+        .transport(run -> MeshTransport.open(run, port, args[5].split(",")))
+        .application(run -> new MyApplication());
+  }
+
+  // end:program
+
+  private static final class MyApplication implements Application {
+    @Override
+    public CompletionStage<Verdict> validate(ProposedBlock block) {
+      return CompletableFuture.completedStage(Verdict.accept(block.parentState()));
+    }
+
+    @Override
+    public CompletionStage<Void> onDecide(DecidedBlock block) {
+      return CompletableFuture.completedStage(null);
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.hotshot4j.examples.start;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.testkit.FreePorts;
+import io.hotshot4j.transport.cdn.CdnClient;
+import io.hotshot4j.transport.cdn.CdnServer;
+import io.hotshot4j.transport.cdn.CdnServerOptions;
+import io.hotshot4j.transport.tcp.FallbackTransport;
+import io.hotshot4j.transport.tcp.MeshTransport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The code of node.md, with four members in this JVM. */
+@Timeout(180)
+@Tag("slow")
+class NodeGuideTest {
+  private final Path directory;
+  private final Path genesis;
+  private final List<Timing> timings = new CopyOnWriteArrayList<>();
+
+  NodeGuideTest(@TempDir Path directory) {
+    this.directory = directory;
+    genesis = directory.resolve("genesis.json");
+    List<String> command = new ArrayList<>(List.of("genesis", genesis.toString()));
+    IntStream.range(0, 4).forEach(i -> command.add(NodeHome.of(home(i)).publicKey().toString()));
+    Member.main(command.toArray(String[]::new));
+  }
+
+  private Path home(int index) {
+    return directory.resolve("node" + index);
+  }
+
+  private Node.Builder member(int index, String mode, int port, String peers) {
+    return Member.builder("run", home(index) + "", genesis + "", mode, port + "", peers);
+  }
+
+  /** Starts the members concurrently, because a CDN server waits for all of them. */
+  private void decideOnce(IntFunction<Node.Builder> members, String text) {
+    List<CompletableFuture<Node>> starts =
+        IntStream.range(0, 4)
+            .mapToObj(members)
+            .map(it -> CompletableFuture.supplyAsync(it::start, task -> new Thread(task).start()))
+            .toList();
+    try {
+      Node node = starts.get(0).join();
+      while (!node.readiness().isReady() && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(10_000_000);
+      }
+      // snippet:use
+      NodeReadiness readiness = node.readiness(); // if not ready, detail() says why
+      if (readiness.isReady()) {
+        node.engine().submitForReceipt(Transaction.ofUtf8(text)).toCompletableFuture().join();
+      }
+      // end:use
+      assertTrue(readiness.isReady(), readiness::detail);
+    } finally {
+      starts.forEach(start -> start.thenAccept(Node::close).exceptionally(any -> null).join());
+    }
+  }
+
+  @Test
+  void fourMembersStartAndRestartOnTheMesh() {
+    int[] ports = IntStream.range(0, 4).map(any -> FreePorts.next()).toArray();
+    String peers = "127.0.0.1:" + ports[0] + ",127.0.0.1:" + ports[1];
+    decideOnce(i -> member(i, "FOUNDING", ports[i], peers), "first");
+    decideOnce(i -> member(i, "EXISTING", ports[i], peers), "second");
+  }
+
+  @Test
+  void membersRestartWithoutTheCdnServerAndKeepItsTiming() throws IOException {
+    Timing timing = Timing.defaults().withViewTimeout(Duration.ofSeconds(7));
+    CdnServerOptions options =
+        CdnServerOptions.of(0, 4)
+            .withAddress(InetAddress.getLoopbackAddress())
+            .withGenesis(GenesisFile.read(genesis))
+            .withTiming(timing)
+            .withStartDelay(Duration.ZERO);
+    int[] ports = IntStream.range(0, 4).map(any -> FreePorts.next()).toArray();
+    String url;
+    try (CdnServer server = CdnServer.start(options, Ed25519.verifier())) {
+      url = "tcp://127.0.0.1:" + server.port();
+      decideOnce(i -> withCdn(member(i, "FOUNDING", 0, ""), url, ports, i), "first");
+    }
+    decideOnce(i -> withCdn(member(i, "EXISTING", 0, ""), url, ports, i), "second");
+    assertEquals(Collections.nCopies(8, timing), timings);
+  }
+
+  private Node.Builder withCdn(Node.Builder builder, String url, int[] ports, int index) {
+    int port = ports[index];
+    String[] peers = {"127.0.0.1:" + ports[0]};
+    // snippet:cdn
+    builder.transport(
+        run ->
+            CdnClient.connect(
+                run, url, cdn -> FallbackTransport.of(MeshTransport.open(run, port, peers), cdn)));
+    // end:cdn
+    return builder.with(
+        new NodeExtension() {
+          @Override
+          public void attach(NodeRun run, HotShotNode engine) {
+            timings.add(run.options().timing());
+          }
+        });
+  }
+}
