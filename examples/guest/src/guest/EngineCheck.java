@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Uses the Engine API adapter's copy of its JSON parser. This project has no Jackson. */
+/** Uses the library's copy of its JSON parser. This project has no Jackson. */
 final class EngineCheck {
   private EngineCheck() {}
 
