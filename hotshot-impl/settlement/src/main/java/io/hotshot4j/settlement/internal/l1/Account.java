@@ -10,6 +10,7 @@ import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.time.Backoff;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -254,7 +255,8 @@ public final class Account {
      */
     Optional<Json> await() throws IOException, InterruptedException {
       long begin = nanoClock.getAsLong();
-      for (long pause = 50; ; pause = Math.min(1_000, 2 * pause)) {
+      Backoff pauses = new Backoff(50, 1_000);
+      while (true) {
         boolean used = nextNonce(provider) > nonce;
         Optional<Json> receipt = used ? receipt() : Optional.empty();
         if (receipt.isPresent()) {
@@ -270,7 +272,7 @@ public final class Account {
           }
           return Optional.empty();
         }
-        sleeper.sleep(pause);
+        sleeper.sleep(pauses.next());
       }
     }
 
