@@ -176,6 +176,7 @@ class NodeTest {
   @Test
   void closingWaitsForATransportFactoryThatItInterrupts() throws InterruptedException {
     BlockingQueue<String> steps = new LinkedBlockingQueue<>();
+    Thread closer = Thread.currentThread();
     Node node =
         builder()
             .own(() -> steps.add("shared resource closed"))
@@ -185,6 +186,9 @@ class NodeTest {
                   try {
                     throw new AssertionError(absences.take());
                   } catch (InterruptedException e) {
+                    while (closer.getState() != Thread.State.TIMED_WAITING && steps.isEmpty()) {
+                      Thread.yield();
+                    }
                     steps.add("interrupted");
                     throw new NodeException("interrupted", e);
                   }

@@ -48,7 +48,7 @@ public final class HotShotAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   HotShotMeters hotshotMeters(ReplicatedState<?> node) {
-    return HotShotMeters.of(node.engine());
+    return HotShotMeters.following(node::engine);
   }
 
   @Configuration(proxyBeanMethods = false)
