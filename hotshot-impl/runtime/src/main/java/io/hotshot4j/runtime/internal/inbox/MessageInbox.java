@@ -48,13 +48,17 @@ public final class MessageInbox {
   public synchronized boolean offer(PeerId from, Bytes frame) {
     PeerQueue queue = members.getOrDefault(from, strangers);
     PeerId account = members.containsKey(from) ? from : accounts.apply(from);
-    if (!queue.add(account, new Frame(from, frame, queue))) {
-      return false;
+    boolean added = queue.add(account, new Frame(from, frame, queue));
+    // Even a refused frame may have displaced all that waited.
+    boolean waits = !queue.isEmpty();
+    if (queue.setListed(waits) != waits) {
+      if (waits) {
+        ring.add(queue);
+      } else {
+        ring.remove(queue);
+      }
     }
-    if (!queue.setListed(true)) {
-      ring.add(queue);
-    }
-    return true;
+    return added;
   }
 
   /** The next frame; its room is taken until it is released. */

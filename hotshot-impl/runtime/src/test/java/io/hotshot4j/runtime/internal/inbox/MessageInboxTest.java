@@ -8,6 +8,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class MessageInboxTest {
@@ -116,6 +118,31 @@ class MessageInboxTest {
       large.poll();
     }
     assertTrue(large.offer(ALICE, range("")));
+  }
+
+  /** A frame may displace all that wait, and still find no room beside those being processed. */
+  @Test
+  void everyListedQueueHasAFrameWhateverIsRefused() {
+    long seed = 47;
+    System.out.println("seed " + seed);
+    Random random = new Random(seed);
+    List<PeerId> peers = List.of(ALICE, BOB, FLOODER, OBSERVER);
+    List<Frame> taken = new ArrayList<>();
+    for (int step = 0; step < 20_000; step++) {
+      int action = random.nextInt(4);
+      if (action < 2) {
+        String content = "x".repeat(random.nextInt(90));
+        inbox.offer(
+            peers.get(random.nextInt(4)), action == 0 ? range(content) : Bytes.ofUtf8(content));
+      } else if (action == 2 && !inbox.isEmpty()) {
+        Bytes next = inbox.peek(4).get(0);
+        Frame frame = Objects.requireNonNull(inbox.poll());
+        assertEquals(next, frame.bytes());
+        taken.add(frame);
+      } else if (!taken.isEmpty()) {
+        inbox.release(taken.remove(0));
+      }
+    }
   }
 
   private static Bytes range(String content) {
