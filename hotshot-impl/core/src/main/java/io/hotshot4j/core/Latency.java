@@ -2,10 +2,8 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +63,13 @@ final class Latency {
   }
 
   private void update() {
-    List<Sample> slowestFirst =
-        Stream.of(samples)
-            .filter(Objects::nonNull)
-            .sorted(Comparator.comparingLong(Sample::nanos).reversed())
-            .toList();
+    List<Sample> slowestFirst = new ArrayList<>(samples.length);
+    for (Sample sample : samples) {
+      if (sample != null) {
+        slowestFirst.add(sample);
+      }
+    }
+    slowestFirst.sort((one, other) -> Long.compare(other.nanos, one.nanos));
     long[] asLeader = stakes.clone();
     long[] asCollector = stakes.clone();
     long missing = 2 * totalStake / 3 + 1;
