@@ -8,6 +8,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
@@ -74,9 +76,18 @@ public final class Settlement implements NodeExtension {
     return Committees.genesis(new Roster(members));
   }
 
+  /** Returns the seat of a member whose Ethereum key is derived from {@link Builder#key}. */
+  public static Seat seat(Member member, KeyPair source) {
+    return new Seat(member, Optional.of(address(member.key(), source)));
+  }
+
+  private static Bytes address(PublicKey member, KeyPair source) {
+    return MemberAddress.of(member, source::deriveSecret).encoded();
+  }
+
   @Override
   public Bytes memberData(NodeRun run) {
-    return MemberAddress.of(run.crypto().signer().publicKey(), key(run)::deriveSecret).encoded();
+    return address(run.crypto().signer().publicKey(), key(run));
   }
 
   @Override
@@ -173,7 +184,7 @@ public final class Settlement implements NodeExtension {
 
     /**
      * Derives the Ethereum key from this key instead of the node's own, which an HSM does not
-     * reveal. {@link Settlement#memberData} then returns the address and proof for its seat.
+     * reveal. {@link Settlement#seat} returns the seat of such a member.
      */
     public Builder key(KeyPair source) {
       key = Optional.of(source);

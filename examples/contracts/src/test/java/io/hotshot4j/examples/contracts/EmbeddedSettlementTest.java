@@ -2,6 +2,7 @@ package io.hotshot4j.examples.contracts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,13 +10,17 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
@@ -47,6 +52,8 @@ class EmbeddedSettlementTest {
   /** That of anvil's public test accounts. */
   private static final String PAYER = "test ".repeat(11) + "junk";
 
+  private static final KeyPair OTHER_KEY = Ed25519.insecureKeyPair(9);
+
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<Running> nodes = new ArrayList<>();
   private final AtomicLong announced = new AtomicLong();
@@ -71,12 +78,27 @@ class EmbeddedSettlementTest {
     nodes.forEach(running -> running.node().close());
   }
 
+  private Node.Builder builder(NodeHome home, Genesis genesis) {
+    return Node.builder(home)
+        .genesis(genesis)
+        .application(run -> new AcceptAll())
+        .transport(run -> network.endpoint(run.id()));
+  }
+
+  /** As with an HSM, the node does not have its private key. */
+  private void startWithSuite(NodeHome home, Genesis genesis) {
+    CryptoSuite suite = Ed25519.suite(home.key());
+    Node.Builder keyless = builder(home, genesis).crypto(suite).with(Settlement.builder().build());
+    assertTrue(
+        assertThrows(NodeException.class, keyless::start).toString().contains("Builder.key"));
+    Members members = Members.create();
+    Settlement settlement = Settlement.builder().members(members).key(OTHER_KEY).build();
+    Node node = builder(home, genesis).crypto(suite).with(members).with(settlement).start();
+    nodes.add(new Running(node, members, settlement));
+  }
+
   private void start(NodeHome home, Genesis genesis) {
-    Node.Builder builder =
-        Node.builder(home)
-            .genesis(genesis)
-            .application(run -> new AcceptAll())
-            .transport(run -> network.endpoint(run.id()));
+    Node.Builder builder = builder(home, genesis);
     // snippet:sign
     Members members = Members.create();
     Settlement settlement = Settlement.builder().members(members).build();
@@ -95,7 +117,8 @@ class EmbeddedSettlementTest {
     List<Seat> seats = homes.stream().map(home -> Seat.of(home.key())).toList();
     Genesis genesis = Settlement.genesis(seats);
     // end:genesis
-    all.forEach(home -> start(home, genesis));
+    all.subList(0, 5).forEach(home -> start(home, genesis));
+    startWithSuite(all.get(5), genesis);
     int port = FreePorts.next();
     URI l1 = URI.create("http://127.0.0.1:" + port);
     try (Program anvil = anvil(directory, port)) {
@@ -159,7 +182,7 @@ class EmbeddedSettlementTest {
     Eventually.until("settled", () -> lightClient.settledHeight() >= height, lightClient::problem);
   }
 
-  /** Without the leavers, the former committee has no quorum. */
+  /** Without the leavers, the former committee has no quorum. The new one needs node 5. */
   private void replaceTwoMembers(List<NodeHome> homes) {
     Members members = nodes.get(3).members();
     Change change =
@@ -169,7 +192,7 @@ class EmbeddedSettlementTest {
                 next.remove(homes.get(0).publicKey())
                     .remove(homes.get(1).publicKey())
                     .add(Seat.of(homes.get(4).key()))
-                    .add(Seat.of(homes.get(5).key())));
+                    .add(Settlement.seat(new Member(homes.get(5).publicKey(), 2), OTHER_KEY)));
     for (NodeHome home : homes.subList(1, 4)) {
       change = change.approvedBy(Ed25519.suite(home.key()).signer());
     }
