@@ -5,14 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.engine.JwtSecret;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.net.URI;
@@ -21,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +61,38 @@ class GuideEmbeddingTest {
     }
     // end:embed
     assertEquals(List.of(Transactions.transfer(0)), scripted.chain().get(1).transactions());
+  }
+
+  @Test
+  @Tag("slow")
+  void theMembersChangeByApproval(@TempDir Path directory) throws Exception {
+    KeyPair key = Ed25519.insecureKeyPair(0);
+    Committee committee = Committee.ofEqualStake(List.of(key.publicKey()));
+    JwtSecret secret = JwtSecret.read(scripted.writeJwtFile(directory.resolve("jwt.hex")));
+    ForkSchedule forks =
+        ForkSchedule.read(scripted.writeGenesisFile(directory.resolve("evm.json")));
+    try (EngineClient client = EngineClient.builder(scripted.engineUrl(), secret).build()) {
+      for (int stake : List.of(2, 3)) {
+        Members members = Members.create();
+        try (Node node =
+            Node.builder(NodeHome.of(directory.resolve("home")))
+                .key(key)
+                .genesis(Genesis.of(committee).withInitialState(client.genesisHash()))
+                .transport(run -> MemoryNetwork.create().endpoint(run.id()))
+                .application(run -> EngineApplication.builder(client, run.genesis(), forks).build())
+                .with(members)
+                .start()) {
+          Member richer = new Member(key.publicKey(), stake);
+          Change change = members.propose(Duration.ofHours(1), next -> next.stake(richer));
+          members.submit(change.approvedBy(Ed25519.signer(key)));
+          Eventually.until(
+              "the epoch ends",
+              () -> node.engine().epochStatus().membership().epoch().value() == stake);
+          long before = scripted.finalized().number();
+          Eventually.until("blocks follow", () -> scripted.finalized().number() > before + 1);
+        }
+      }
+    }
   }
 
   private void awaitShutdown(Node node) {

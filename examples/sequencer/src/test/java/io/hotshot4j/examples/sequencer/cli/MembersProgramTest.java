@@ -126,6 +126,12 @@ class MembersProgramTest {
     assertProposalFails(
         "must add up", "--add", file("1.json"), "--stake", FOUNDER + "=" + Long.MAX_VALUE / 2);
     assertProposalFails("nothing would change");
+    // The library's advice names this program's commands and options.
+    assertProposalFails("use --stake to change", "--add", file("0.json"));
+    assertProposalFails("or add one with --add", "--remove", FOUNDER);
+    assertProposalFails("'sequencer members status' lists", "--remove", NOBODY);
+    assertProposalFails("add it with --add", "--stake", NOBODY + "=2");
+    assertFails("from 'sequencer members propose'", submit(founder, file("1.json")));
     assertProposalFails("mistyped", "--add", write("typo.json", entry.replace(NEWCOMER, NOBODY)));
     assertProposalFails(
         "not a public key", "--add", write("zero.json", entry.replace(NEWCOMER, "0".repeat(64))));
@@ -142,6 +148,7 @@ class MembersProgramTest {
     String change = propose("bad.json", "--add", file("1.json"));
     String proposed = Files.readString(Path.of(change));
     assertFails("too few approvals", submit(founder, change));
+    assertFails("Run 'sequencer members approve'", submit(founder, change));
     assertFails("is not a member", run("approve", change, "--key", file("1.pem")));
     assertEquals(proposed, Files.readString(Path.of(change)));
 
@@ -218,7 +225,9 @@ class MembersProgramTest {
     Run again = submit(newcomer, copy);
     assertFails("cannot be replayed", again);
     assertFails("there is nothing to do", again);
-    assertFails("if you still want it", submit(newcomer, file("mistyped.json")));
+    assertFails(
+        "'sequencer members status', and propose it again if you still want it",
+        submit(newcomer, file("mistyped.json")));
   }
 
   private void assertProposalFails(String reason, String... options) {
