@@ -84,7 +84,7 @@ class ExecutionBlockTest {
     "1:F 4:c0, has namespace 4",
     "1:F 3:00aa 2:c0, namespace",
     "1:F00, byte",
-    "1:F 2:03c5, longer than its input",
+    "1:F 2:03c5, the transaction is cut short",
     "1:F 3:00, must have data",
     "1:F 3:01aa 3:01bb, ascending types",
     "1:F 3:80aa 3:01bb, ascending types"

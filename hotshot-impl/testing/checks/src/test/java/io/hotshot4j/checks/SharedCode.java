@@ -18,9 +18,7 @@ enum SharedCode {
       "\\bFiles\\s*\\.move\\(|\\bATOMIC_MOVE\\b|\\.renameTo\\(",
       Map.of(
           "storage/internal/LocalDisk.java",
-          "the simulator replaces this disk, and checks the storage's own syncs",
-          "examples/cdn/CdnNode.java",
-          "it shows what an embedder writes, who cannot use support")),
+          "the simulator replaces this disk, and checks the storage's own syncs")),
   LOCK(
       "DirectoryLock, which a second attempt in the same JVM does not release",
       "\\bFileLock\\b|(?s)\\bFileChannel\\b.*\\.(tryLock|lock)\\(\\s*(\\d|\\)\\s*[=!]=)"
