@@ -82,7 +82,8 @@ public final class EngineApplication implements ManagedApplication {
   private EngineApplication(Builder builder) {
     EngineApi api = builder.client.api();
     period = builder.blockPeriod;
-    Pace pace = new Pace(period.toMillis(), builder.idlePeriod.orElse(period).toMillis());
+    SlotSchedule pace =
+        new SlotSchedule(period.toMillis(), builder.idlePeriod.orElse(period).toMillis());
     BlockRules rules =
         new BlockRules(builder.forks, builder.recipients, pace.isSubsecond() ? 0 : 1);
     DecidedChain chain = new DecidedChain(height -> Objects.requireNonNull(node).decided(height));

@@ -16,7 +16,7 @@ final class Pacer {
   /** Leaders that cannot build propose empty blocks. This many are tried in one slot. */
   private static final int REQUESTS_PER_SLOT = 4;
 
-  private final Pace pace;
+  private final SlotSchedule pace;
   private final InstantSource clock;
   private final ScheduledExecutorService timer;
   private final Supplier<Optional<Tip>> decided;
@@ -33,7 +33,7 @@ final class Pacer {
    * @param decided returns the decided tip, or empty while the client is unusable
    */
   Pacer(
-      Pace pace,
+      SlotSchedule pace,
       InstantSource clock,
       ScheduledExecutorService timer,
       Supplier<Optional<Tip>> decided) {

@@ -8,4 +8,4 @@ record Parts(
     DecidedChain chain,
     Worker worker,
     BlockRules rules,
-    Pace pace) {}
+    SlotSchedule pace) {}

@@ -63,7 +63,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   private Bytes memberData = Bytes.EMPTY;
   private @Nullable Session session;
   private EpochMessages.@Nullable Latest latest;
-  private @Nullable Handover handover;
+  private @Nullable EndsDownload handover;
 
   // Set before other threads learn of this connection.
   private int version = Wire.LEAST_VERSION;
@@ -243,7 +243,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
             memberData,
             latest == null ? 0 : latest.members());
     session = new Session(sessionId, registrant, this);
-    handover = new Handover(hub, registrant, this);
+    handover = new EndsDownload(hub, registrant, this);
     state = State.PROVING;
     if (latest != null) {
       handover.onLatest(latest);

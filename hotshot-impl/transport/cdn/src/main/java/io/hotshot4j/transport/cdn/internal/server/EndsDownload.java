@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * the chain that they make. A client whose ends are not valid keeps its connection: it may run a
  * later release. Touched by the connection's event loop only, except for {@link #letGo}.
  */
-final class Handover implements UnfinishedFrames.Holder {
-  private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
+final class EndsDownload implements UnfinishedFrames.Holder {
+  private static final Logger LOG = LoggerFactory.getLogger(EndsDownload.class);
 
   /** So much memory is not counted, and so cannot be denied to the chain of a small network. */
   private static final int FREE_BYTES = 16 << 10;
@@ -48,7 +48,7 @@ final class Handover implements UnfinishedFrames.Holder {
   private final List<Bytes> pieces = new ArrayList<>();
   private int held;
 
-  Handover(Hub hub, Registrant client, ServerConnection connection) {
+  EndsDownload(Hub hub, Registrant client, ServerConnection connection) {
     this.hub = hub;
     this.client = client;
     this.connection = connection;

@@ -12,10 +12,10 @@ import java.time.Duration;
  * @param longestPause the most it grows to, and how long a node gets no batches after it has
  *     rejected one
  */
-record Pace(
+record Intervals(
     Duration poll, Duration answer, Duration lag, Duration firstPause, Duration longestPause) {
-  static final Pace DEFAULT =
-      new Pace(
+  static final Intervals DEFAULT =
+      new Intervals(
           Duration.ofSeconds(5),
           Duration.ofSeconds(10),
           Duration.ofSeconds(2),

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PaceTest {
+class SlotScheduleTest {
   private static Tip tip(long view) {
     return new Tip(new BlockId(1, Hash.ZERO), 100, new BlockHeight(1), new View(view), 103_250);
   }
@@ -24,7 +24,7 @@ class PaceTest {
     "250, 1000, 103500, 104250"
   })
   void aBlockIsDueInTheSlotAfterItsParent(long period, long idle, long due, long dueIfEmpty) {
-    Pace pace = new Pace(period, idle);
+    SlotSchedule pace = new SlotSchedule(period, idle);
 
     assertEquals(due, pace.due(tip(1)));
     assertEquals(dueIfEmpty, pace.dueIfEmpty(tip(1)));
@@ -32,7 +32,7 @@ class PaceTest {
 
   @Test
   void onlyTheSecondViewAfterABlockPassesIfItsHashIsOdd() {
-    Pace pace = new Pace(1000, 1000);
+    SlotSchedule pace = new SlotSchedule(1000, 1000);
 
     assertEquals(
         List.of(2, 4, 6, 8, 11, 12, 13, 14, 16, 17),

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What the server asks a client for, and what it does with bad answers. */
-class HandoverTest {
+class EndsDownloadTest {
   private static final Bytes FULL_PIECE = Bytes.wrap(new byte[EpochMessages.MAX_PIECE_BYTES]);
 
   private final Ends ends = new Ends(0, 1).then(2).then(3).then(4);

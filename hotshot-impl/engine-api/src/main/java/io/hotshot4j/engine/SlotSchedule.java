@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.View;
  * Determines when an execution block is due. Time is divided into slots of one period, and each
  * slot has at most one block of an honest leader. Times are Unix milliseconds.
  */
-record Pace(long periodMillis, long idleMillis) {
+record SlotSchedule(long periodMillis, long idleMillis) {
   /** Returns whether several blocks may have the same timestamp. */
   boolean isSubsecond() {
     return periodMillis < 1000;
