@@ -1,12 +1,16 @@
 package io.hotshot4j.node;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.Mounts;
@@ -223,13 +227,15 @@ public final class NodeHome implements AutoCloseable {
     return key().publicKey();
   }
 
-  /** Returns the node's Ed25519 key, and generates it if the home has no genesis yet. */
+  /**
+   * Returns the node's Ed25519 key, and generates it if the home is new or holds only an import.
+   */
   public KeyPair key() {
     try {
       if (Files.exists(keyFile())) {
         return KeyFiles.read(keyFile(), password);
       }
-      if (hasGenesis()) {
+      if (hasGenesis() && !isImport()) {
         throw new NodeException(
             ("%s is missing, but the home has a genesis. Restore the key, or give a new node an"
                     + " empty home and keep the genesis file outside it")
@@ -241,6 +247,19 @@ public final class NodeHome implements AutoCloseable {
       return key;
     } catch (IOException e) {
       throw unusable(e);
+    }
+  }
+
+  /** An imported chain belongs to no key, unlike a restored backup or the storage of a member. */
+  private boolean isImport() throws IOException {
+    if (of(consensus()).isUnused()) {
+      return false;
+    }
+    try (StorageView storage = StorageView.open(consensus())) {
+      Optional<Bytes> record = storage.state().safetyRecord();
+      return record.isPresent() && StoredRecords.signed(record.get()).key().isEmpty();
+    } catch (DecodeException e) {
+      return false;
     }
   }
 

@@ -122,7 +122,12 @@ final class StoredMembers {
       if (record.isEmpty()) {
         return Optional.empty();
       }
-      StoredRecords.Snapshot snapshot = StoredRecords.snapshot(record.get());
+      // A streamed snapshot has only the application's state, so its header suffices.
+      Optional<StoredRecords.Streamed> streamed = StoredRecords.streamed(record.get());
+      StoredRecords.Snapshot snapshot =
+          streamed.isPresent()
+              ? new StoredRecords.Snapshot(streamed.get().block(), Bytes.EMPTY)
+              : StoredRecords.snapshot(record.get());
       Block at = snapshot.block();
       return Optional.of(
           new At(at.height().value(), MembersSnapshot.read(format, at, snapshot.state(), epochs)));
