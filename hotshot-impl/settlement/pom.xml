@@ -63,28 +63,5 @@
       <version>4.13.0</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.web3j</groupId>
-      <artifactId>abi</artifactId>
-      <version>4.13.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.web3j</groupId>
-      <artifactId>utils</artifactId>
-      <version>4.13.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-annotations</artifactId>
-      <version>2.22</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>
