@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProgramsTest {
   private static final Pattern INTERNAL =
       Pattern.compile("\\bio\\.hotshot4j\\.(?!support\\.)(\\w+\\.)*internal\\.[\\w.]+");
+
+  private static final Pattern ETHEREUM_KEY = Pattern.compile("[Ee]thereumKey");
+  private static final Pattern SIGN = Pattern.compile("\\.sign\\(|(?<!this)::sign\\b");
 
   @ParameterizedTest
   @ValueSource(strings = {"sequencer", "evm-node"})
@@ -25,6 +29,27 @@ class ProgramsTest {
     for (Path file : files) {
       assertEquals(List.of(), internals(SourceTree.text(file)), file + ": export what it needs");
     }
+  }
+
+  /** Extends {@link HostRules#onlyNamedClassesUseEthereumKeys}, which sees only the library. */
+  @Test
+  void onlyNamedClassesSignWithEthereumKeys() {
+    List<String> signers =
+        Stream.of("sequencer", "evm-node")
+            .map(program -> SourceTree.root().resolve("examples/" + program + "/src/main/java"))
+            .flatMap(sources -> SourceTree.files(sources, ".java").stream())
+            .filter(file -> signsWithEthereumKey(SourceTree.text(file)))
+            .map(file -> file.getFileName().toString())
+            .toList();
+    // The HTTP route signs finalized states of the node's own chain, of which each height has one.
+    assertEquals(
+        List.of("StateSignatures.java"),
+        signers,
+        "a member signs for contracts only what it has decided itself");
+  }
+
+  private static boolean signsWithEthereumKey(String source) {
+    return ETHEREUM_KEY.matcher(source).find() && SIGN.matcher(source).find();
   }
 
   @Test
