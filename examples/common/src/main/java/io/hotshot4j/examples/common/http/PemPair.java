@@ -2,7 +2,6 @@ package io.hotshot4j.examples.common.http;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -13,13 +12,15 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /**
  * A chain of certificates and the private key of its first one, as certbot and openssl write them:
@@ -144,7 +145,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
       if (signature.verify(signed)) {
         return key;
       }
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
+    } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(foreign(files, owner) + " (" + e.getMessage() + ")", e);
     }
     throw new IllegalArgumentException(foreign(files, owner));
@@ -160,47 +161,12 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /**
-   * Puts a key of the older forms into the newer one, which names the algorithm in front of it. The
-   * public key, in its encoding, begins with the same name.
+   * Converts an RSA or EC key in its older form to PKCS#8, which also names the algorithm. The name
+   * is taken from the public key.
    */
-  private static byte[] toPkcs8(byte[] publicKey, byte[] key) {
-    ByteBuffer rest = ByteBuffer.wrap(publicKey);
-    rest.get();
-    length(rest);
-    int begin = rest.position();
-    rest.get();
-    int end = length(rest) + rest.position();
-    byte[] algorithm = Arrays.copyOfRange(publicKey, begin, end);
-    byte[] version = {2, 1, 0};
-    return element(0x30, version, algorithm, element(0x04, key));
-  }
-
-  /** Reads the length of an element in DER. */
-  private static int length(ByteBuffer der) {
-    int first = der.get() & 0xff;
-    int length = first < 0x80 ? first : 0;
-    for (int i = 0; i < first - 0x80; i++) {
-      length = length << 8 | der.get() & 0xff;
-    }
-    return length;
-  }
-
-  /** An element in DER, whose length takes as few bytes as it can. */
-  private static byte[] element(int tag, byte[]... parts) {
-    int length = 0;
-    for (byte[] part : parts) {
-      length += part.length;
-    }
-    int more = length < 0x80 ? 0 : (39 - Integer.numberOfLeadingZeros(length)) / 8;
-    ByteBuffer element = ByteBuffer.allocate(2 + more + length);
-    element.put((byte) tag).put((byte) (more == 0 ? length : 0x80 + more));
-    for (int i = more - 1; i >= 0; i--) {
-      element.put((byte) (length >> 8 * i));
-    }
-    for (byte[] part : parts) {
-      element.put(part);
-    }
-    return element.array();
+  private static byte[] toPkcs8(byte[] publicKey, byte[] key) throws IOException {
+    AlgorithmIdentifier algorithm = SubjectPublicKeyInfo.getInstance(publicKey).getAlgorithm();
+    return new PrivateKeyInfo(algorithm, key).getEncoded();
   }
 
   /** Both in the form that the JDK takes. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.http;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,11 +24,7 @@ public final class PortFault {
    * @param failure why it could not be bound
    */
   public static String describe(int port, Throwable failure) {
-    Throwable first = failure;
-    while (first.getCause() != null) {
-      first = first.getCause();
-    }
-    String said = String.valueOf(first.getMessage());
+    String said = String.valueOf(Throwables.getRootCause(failure).getMessage());
     if (said.contains("in use")) {
       Stream<String> sockets = SOCKETS.stream().flatMap(PortFault::lines);
       return "port " + port + " is in use by " + holder(sockets, port);
