@@ -1,11 +1,13 @@
 package io.hotshot4j.examples.evmnode.cli;
 
+import com.google.common.collect.ImmutableMap;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.evmnode.node.EngineExecution;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
+import io.hotshot4j.examples.evmnode.settlement.DeployProgram;
+import io.hotshot4j.examples.evmnode.settlement.ProveProgram;
 import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
-import io.hotshot4j.examples.evmnode.settlement.SettlementPrograms;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.cli.MemberKey;
 import io.hotshot4j.examples.sequencer.cli.NodeProgram;
@@ -41,6 +43,14 @@ import picocli.CommandLine.Mixin;
     })
 public final class EvmNodeProgram extends NodeProgram {
   static final String NAME = "evm-node";
+
+  /** The environment variables of {@code deploy} and {@code prove}. */
+  private static final Map<String, String> L1_VARIABLES =
+      ImmutableMap.<String, String>builder()
+          .putAll(SettlementArguments.VARIABLES)
+          .put("--genesis", "ESPRESSO_SEQUENCER_GENESIS")
+          .put("--execution-blocks", "ESPRESSO_SEQUENCER_EXECUTION_BLOCKS")
+          .buildOrThrow();
 
   @Mixin private ClientArguments client = new ClientArguments();
   @Mixin private ExecutionArguments blocks = new ExecutionArguments();
@@ -82,7 +92,11 @@ public final class EvmNodeProgram extends NodeProgram {
           Optional.of(
               Programs.commandLine(
                   new FeeKeyProgram(environment), MemberKey.VARIABLES, environment));
-      default -> SettlementPrograms.subcommand(name, environment);
+      case "deploy" ->
+          Optional.of(Programs.commandLine(new DeployProgram(), L1_VARIABLES, environment));
+      case "prove" ->
+          Optional.of(Programs.commandLine(new ProveProgram(), L1_VARIABLES, environment));
+      default -> Optional.empty();
     };
   }
 

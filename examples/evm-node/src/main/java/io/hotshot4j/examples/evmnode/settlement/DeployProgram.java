@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     description =
         "Deploys the chain's light client on L1, and the contract that proves execution blocks"
             + " against it. Prints their addresses.")
-final class DeployProgram extends Subcommand {
+public final class DeployProgram extends Subcommand {
   @Mixin private L1Arguments l1 = new L1Arguments();
 
   @Option(

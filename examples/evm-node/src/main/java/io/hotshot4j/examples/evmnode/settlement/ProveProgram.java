@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Fetches the proof of an execution block from a node and has the contract on L1 verify"
             + " it. This is a read-only call, so it needs no account.")
-final class ProveProgram extends Subcommand {
+public final class ProveProgram extends Subcommand {
   private static final String WRONG_HASH =
       "0x" + AbiWriter.selector("WrongBlockHash(bytes32,bytes32)").toHex();
 
