@@ -178,13 +178,9 @@ public final class Account {
     BigInteger tip = suggestedTip(provider, baseFee).max(BigInteger.ONE);
     if (baseFee.add(tip).compareTo(maxGasPrice) > 0) {
       throw new IOException(
-          "the L1 gas price is "
-              + baseFee.add(tip)
-              + " wei according to "
-              + provider.server()
-              + ", above the limit of "
-              + maxGasPrice
-              + " wei (--max-gas-price, or maxGasPrice)");
+          ("the L1 gas price is %s wei according to %s, above the limit of %s wei"
+                  + " (--max-gas-price, or maxGasPrice)")
+              .formatted(baseFee.add(tip), provider.server(), maxGasPrice));
     }
     return new Fees(tip, baseFee.shiftLeft(1).add(tip)).atMost(maxGasPrice);
   }
@@ -202,13 +198,8 @@ public final class Account {
     BigInteger balance = provider.call("eth_getBalance", address().toString(), "latest").quantity();
     if (balance.compareTo(cost) < 0) {
       throw new IOException(
-          "the L1 account "
-              + address()
-              + " has "
-              + balance
-              + " wei and needs "
-              + cost
-              + " for its next transaction; fund it");
+          "the L1 account %s has %s wei and needs %s for its next transaction; fund it"
+              .formatted(address(), balance, cost));
     }
   }
 

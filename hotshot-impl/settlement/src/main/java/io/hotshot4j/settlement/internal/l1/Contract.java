@@ -53,12 +53,9 @@ public record Contract(JsonRpc provider, EthereumAddress address) {
   /** Does not quote the result, which is the provider's text. */
   private IOException unexpected(String function) {
     return new IOException(
-        provider.server()
-            + ": calling "
-            + function
-            + " on "
-            + address
-            + " returned no valid result; check the contract's address and that this is the right L1");
+        ("%s: calling %s on %s returned no valid result; check the contract's address and that"
+                + " this is the right L1")
+            .formatted(provider.server(), function, address));
   }
 
   /** Returns the word at an index as a number of at most 63 bits. */

@@ -107,11 +107,8 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
       throws DecodeException {
     if (addresses.size() != committee.size()) {
       throw new DecodeException(
-          "there are "
-              + addresses.size()
-              + " Ethereum addresses for "
-              + committee.size()
-              + " members");
+          "there are %s Ethereum addresses for %s members"
+              .formatted(addresses.size(), committee.size()));
     }
     SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
     for (int i = 0; i < addresses.size(); i++) {
@@ -123,12 +120,8 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
       MemberAddress address = addresses.get(i).get();
       if (!address.belongsTo(member.key())) {
         throw new DecodeException(
-            "member "
-                + i
-                + ": the proof for its Ethereum address "
-                + address.address()
-                + " does not match the key "
-                + member.key());
+            "member %s: the proof for its Ethereum address %s does not match the key %s"
+                .formatted(i, address.address(), member.key()));
       }
       if (stakes.put(address.address(), member.stake()) != null) {
         throw new DecodeException("two members have the address " + address.address());
