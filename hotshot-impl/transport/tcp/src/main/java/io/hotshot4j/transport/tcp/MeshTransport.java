@@ -1,26 +1,13 @@
 package io.hotshot4j.transport.tcp;
 
 import io.hotshot4j.api.LocalNode;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.EpochEnd;
-import io.hotshot4j.transport.InboundHandler;
-import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.ReportingTransport;
-import io.hotshot4j.transport.SendResult;
-import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.tcp.internal.Directory;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.mesh.Counters;
 import io.hotshot4j.transport.tcp.internal.mesh.Mesh;
-import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -28,10 +15,11 @@ import java.util.stream.Stream;
  * nodes' keys, so there are no certificates to manage. The transport follows changes of membership,
  * and keeps reconnecting until it is closed.
  */
-public final class MeshTransport implements ReportingTransport {
+public final class MeshTransport extends ForwardingTransport {
   private final Mesh mesh;
 
   MeshTransport(Mesh mesh) {
+    super(mesh);
     this.mesh = mesh;
   }
 
@@ -81,65 +69,5 @@ public final class MeshTransport implements ReportingTransport {
 
   Directory directory() {
     return mesh;
-  }
-
-  @Override
-  public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
-    return mesh.start(topics, handler);
-  }
-
-  @Override
-  public SendResult send(PeerId to, ByteBuffer frame) {
-    return mesh.send(to, frame);
-  }
-
-  @Override
-  public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    return mesh.broadcast(topic, frame);
-  }
-
-  @Override
-  public Duration discoveryTime() {
-    return mesh.discoveryTime();
-  }
-
-  @Override
-  public int maxFrameLength() {
-    return mesh.longestFrame();
-  }
-
-  @Deprecated
-  @Override
-  public long unsentBytes() {
-    return mesh.unsentBytes();
-  }
-
-  @Override
-  public void subscribe(Set<Topic> topics) {
-    mesh.subscribe(topics);
-  }
-
-  @Override
-  public void onMembersNamed(Set<PeerId> members) {
-    mesh.onMembersNamed(members);
-  }
-
-  @Override
-  public void onEpochEnd(ByteBuffer end) {
-    try {
-      mesh.onEpochBegun(EpochEnd.decode(Bytes.wrap(end)).next().committee());
-    } catch (DecodeException e) {
-      throw new IllegalArgumentException("not the end of an epoch: " + e.getMessage(), e);
-    }
-  }
-
-  @Override
-  public void reportTo(Consumer<Optional<String>> listener) {
-    mesh.problem().reportTo(listener);
-  }
-
-  @Override
-  public void close() {
-    mesh.close();
   }
 }

@@ -3,10 +3,10 @@ package io.hotshot4j.transport.nats.internal;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * One NATS message: a header, a payload, a tag for each of some receivers, and optionally a
@@ -131,15 +131,11 @@ final class Envelope {
 
   /** Returns what tags and signature are computed over. */
   byte[] digest(String subject) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(subject.getBytes(StandardCharsets.US_ASCII));
-      digest.update((byte) ' '); // No subject has a space.
-      digest.update(message, 0, payloadEnd);
-      return digest.digest();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Sha256.digest();
+    digest.update(subject.getBytes(StandardCharsets.US_ASCII));
+    digest.update((byte) ' '); // No subject has a space.
+    digest.update(message, 0, payloadEnd);
+    return digest.digest();
   }
 
   void putTag(int index, byte[] tag) {

@@ -7,35 +7,24 @@ import java.nio.ByteBuffer;
 
 /** A transport that needs another one to learn where its peers are. Any thread. */
 public interface Directory {
+  /** The directory of a transport that finds its peers by itself. */
+  Directory NONE = new Directory() {};
+
   /** Returns what others need in order to reach this node, or nothing if they should not try. */
-  Bytes announcement();
+  default Bytes announcement() {
+    return Bytes.EMPTY;
+  }
 
   /** Takes a peer's announcement, which anybody may have forged. */
-  void learn(PeerId from, Bytes announcement);
+  default void learn(PeerId from, Bytes announcement) {}
 
   /** Returns a number that changes when announcements that were ignored so far may be of use. */
-  long generation();
+  default long generation() {
+    return 0;
+  }
 
   /** Sends a frame about the ends of epochs to a peer that is connected only to exchange them. */
   default SendResult sendToVisitor(PeerId to, ByteBuffer frame) {
     return SendResult.UNREACHABLE;
-  }
-
-  /** Returns the directory of a transport that finds its peers by itself. */
-  static Directory none() {
-    return new Directory() {
-      @Override
-      public Bytes announcement() {
-        return Bytes.EMPTY;
-      }
-
-      @Override
-      public void learn(PeerId from, Bytes announcement) {}
-
-      @Override
-      public long generation() {
-        return 0;
-      }
-    };
   }
 }

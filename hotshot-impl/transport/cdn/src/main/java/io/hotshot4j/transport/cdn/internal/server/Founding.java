@@ -1,6 +1,5 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
-import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,32 +27,19 @@ import org.jspecify.annotations.Nullable;
  * it or an epoch has ended, and else like a new one, when all its members are there.
  */
 final class Founding {
+  private final ServerSettings options;
   private final int nodes;
-  private final int maxTransactions;
-  private final Availability availability;
-  private final int protocolVersion;
-  private final BiFunction<Committee, List<Bytes>, Bytes> application;
   private final Map<PublicKey, Registrant> present = new LinkedHashMap<>();
   private final Map<PublicKey, Hash> founders = new HashMap<>();
   private final Trust trust;
   private @Nullable Chain chain;
   private boolean started;
 
-  Founding(
-      int nodes,
-      int maxTransactions,
-      Availability availability,
-      int protocolVersion,
-      Optional<Genesis> fixed,
-      BiFunction<Committee, List<Bytes>, Bytes> application,
-      Trust trust) {
+  Founding(ServerSettings options, Trust trust) {
+    this.options = options;
+    this.nodes = options.nodes();
     this.trust = trust;
-    this.application = application;
-    this.nodes = nodes;
-    this.maxTransactions = maxTransactions;
-    this.availability = availability;
-    this.protocolVersion = protocolVersion;
-    this.chain = fixed.map(genesis -> Chain.of(genesis, trust)).orElse(null);
+    this.chain = options.genesis().map(genesis -> Chain.of(genesis, trust)).orElse(null);
   }
 
   Optional<Genesis> genesis() {
@@ -237,11 +222,11 @@ final class Founding {
     List<Bytes> data = members.stream().map(Registrant::data).toList();
     Genesis founded =
         Genesis.of(committee)
-            .withApplication(application.apply(committee, data))
+            .withApplication(options.application().apply(committee, data))
             .withChainId(chainId)
-            .withProtocolVersion(protocolVersion)
-            .withMaxTransactions(maxTransactions)
-            .withAvailability(availability);
+            .withProtocolVersion(options.protocolVersion())
+            .withMaxTransactions(options.maxTransactions())
+            .withAvailability(options.availability());
     chain = Chain.of(founded, trust);
     rememberFounders(founded);
     return true;

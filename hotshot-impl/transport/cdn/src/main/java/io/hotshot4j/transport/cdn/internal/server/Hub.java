@@ -77,15 +77,7 @@ final class Hub {
     this.memory = memory;
     this.executor = executor;
     this.admissions = new Admissions(options.connections().apply(options.nodes()));
-    this.founding =
-        new Founding(
-            options.nodes(),
-            options.maxTransactions(),
-            options.availability(),
-            options.protocolVersion(),
-            options.genesis(),
-            options.application(),
-            trust);
+    this.founding = new Founding(options, trust);
     this.places = new Places(options, founding, sessions);
     this.succession = new Succession(founding, strangers);
     assignRoles();

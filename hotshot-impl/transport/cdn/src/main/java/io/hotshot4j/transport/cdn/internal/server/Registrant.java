@@ -27,16 +27,6 @@ record Registrant(
     Optional<Genesis> presented,
     Bytes data,
     int latestMembers) {
-  /** For a client that knows no end of an epoch. */
-  Registrant(
-      PublicKey key,
-      long chainId,
-      Hash instance,
-      boolean hasRun,
-      Optional<Genesis> presented,
-      Bytes data) {
-    this(key, chainId, instance, hasRun, presented, data, 0);
-  }
 
   /** Whether it only wants to follow a network that others begin. */
   boolean onlyObserves() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -15,7 +16,10 @@ import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.ApplicationGenesis;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
+import io.hotshot4j.transport.netty.internal.Admissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +33,30 @@ class FoundingTest {
   private static final Trust TRUST = Trust.of(Ed25519.verifier());
 
   private final Founding founding =
-      new Founding(
-          3, 500, Availability.ALL, 1, Optional.empty(), ApplicationGenesis.NONE::of, TRUST);
+      founding(3, Availability.ALL, Optional.empty(), ApplicationGenesis.NONE);
+
+  private static Founding founding(
+      int nodes,
+      Availability availability,
+      Optional<Genesis> fixed,
+      ApplicationGenesis application) {
+    return new Founding(
+        new ServerSettings(
+            Optional.empty(),
+            0,
+            nodes,
+            Duration.ZERO,
+            Timing.defaults(),
+            500,
+            availability,
+            1,
+            fixed,
+            application::of,
+            new LinkSettings(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 0),
+            members -> new Admissions.Limits(0, 0, 0, 0),
+            1),
+        TRUST);
+  }
 
   private static PublicKey key(int id) {
     return new PublicKey(Bytes.copyOf(new byte[] {(byte) id}));
@@ -49,17 +75,17 @@ class FoundingTest {
   }
 
   private static Registrant fresh(int id) {
-    return new Registrant(key(id), CHAIN, instance(id), false, Optional.empty(), Bytes.EMPTY);
+    return new Registrant(key(id), CHAIN, instance(id), false, Optional.empty(), Bytes.EMPTY, 0);
   }
 
   private static Registrant restarted(int id, Genesis genesis) {
     return new Registrant(
-        key(id), genesis.chainId(), instance(id), true, Optional.of(genesis), Bytes.EMPTY);
+        key(id), genesis.chainId(), instance(id), true, Optional.of(genesis), Bytes.EMPTY, 0);
   }
 
   private static Registrant configured(int id, Genesis genesis) {
     return new Registrant(
-        key(id), genesis.chainId(), instance(id), false, Optional.of(genesis), Bytes.EMPTY);
+        key(id), genesis.chainId(), instance(id), false, Optional.of(genesis), Bytes.EMPTY, 0);
   }
 
   private void join(Registrant... all) {
@@ -78,8 +104,7 @@ class FoundingTest {
   @Test
   void aFoundedNetworkKeepsPayloadsAvailableAsTheServerWasTold() {
     Availability two = Availability.committee(2);
-    Founding dispersed =
-        new Founding(3, 500, two, 1, Optional.empty(), ApplicationGenesis.NONE::of, TRUST);
+    Founding dispersed = founding(3, two, Optional.empty(), ApplicationGenesis.NONE);
     for (int id = 1; id <= 3; id++) {
       dispersed.join(fresh(id));
     }
@@ -132,7 +157,7 @@ class FoundingTest {
   @Test
   void whoOnlyObservesFoundsNothingAndFollowsWhatItsMembersBring() {
     Registrant observer =
-        new Registrant(key(9), CHAIN, instance(9), true, Optional.empty(), Bytes.EMPTY);
+        new Registrant(key(9), CHAIN, instance(9), true, Optional.empty(), Bytes.EMPTY, 0);
     join(observer, fresh(1), fresh(2));
     assertFalse(founding.start(true));
     assertEquals(2, founding.connected());
@@ -157,7 +182,7 @@ class FoundingTest {
     assertTrue(founding.start(true));
     founding.leave(key(1));
     Registrant wiped =
-        new Registrant(key(1), CHAIN, instance(77), false, Optional.empty(), Bytes.EMPTY);
+        new Registrant(key(1), CHAIN, instance(77), false, Optional.empty(), Bytes.EMPTY, 0);
     join(wiped);
     assertFalse(founding.isFounder(wiped));
     founding.leave(key(1));
@@ -168,7 +193,8 @@ class FoundingTest {
   @Test
   void firstKeyPresentDecidesTheChain() {
     join(fresh(1));
-    Registrant other = new Registrant(key(2), 8, instance(2), false, Optional.empty(), Bytes.EMPTY);
+    Registrant other =
+        new Registrant(key(2), 8, instance(2), false, Optional.empty(), Bytes.EMPTY, 0);
     assertEquals("this node has chain id 8, but the network's chain id is 7", objection(other));
     founding.leave(key(1));
     assertEquals("none", objection(other));
@@ -178,7 +204,8 @@ class FoundingTest {
   void knownGenesisDecidesTheChain() {
     join(fresh(1), fresh(2), fresh(3));
     founding.start(true);
-    Registrant other = new Registrant(key(4), 8, instance(4), false, Optional.empty(), Bytes.EMPTY);
+    Registrant other =
+        new Registrant(key(4), 8, instance(4), false, Optional.empty(), Bytes.EMPTY, 0);
     assertTrue(objection(other).contains("chain id 8"));
   }
 
@@ -232,7 +259,7 @@ class FoundingTest {
   @Test
   void adoptionSendsAwayWhoDoesNotFit() {
     Registrant strangerToTheChain =
-        new Registrant(key(8), 8, instance(8), false, Optional.empty(), Bytes.EMPTY);
+        new Registrant(key(8), 8, instance(8), false, Optional.empty(), Bytes.EMPTY, 0);
     join(strangerToTheChain);
     Registrant member = restarted(1, genesisOf(1, 2, 3));
     assertEquals("none", objection(member), "a proven genesis outweighs who came first");
@@ -245,8 +272,7 @@ class FoundingTest {
   void fixedGenesisIsFoundedWhenAllItsMembersAreThere() {
     Genesis fixed = genesisOf(1, 2, 3);
     Founding production =
-        new Founding(
-            3, 500, Availability.ALL, 1, Optional.of(fixed), ApplicationGenesis.NONE::of, TRUST);
+        founding(3, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE);
     for (int id : List.of(1, 9, 2)) {
       assertEquals(Optional.empty(), production.objection(fresh(id)));
       production.join(fresh(id));
@@ -266,8 +292,7 @@ class FoundingTest {
   void fixedGenesisInWhichAMemberHasRunIsNotFoundedAgain() {
     Genesis fixed = genesisOf(1, 2, 3);
     Founding production =
-        new Founding(
-            3, 500, Availability.ALL, 1, Optional.of(fixed), ApplicationGenesis.NONE::of, TRUST);
+        founding(3, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE);
     production.join(restarted(9, fixed));
     assertFalse(production.start(true), "an observer's word is not enough");
     production.join(fresh(1));
@@ -291,23 +316,21 @@ class FoundingTest {
   @Test
   void membersDataBecomesPartOfTheGenesis() {
     Founding collecting =
-        new Founding(
+        founding(
             2,
-            500,
             Availability.ALL,
-            1,
             Optional.empty(),
             (committee, data) ->
                 Bytes.ofUtf8(
-                    committee.size() + " bring " + data.stream().map(Bytes::utf8).toList()),
-            TRUST);
+                    committee.size() + " bring " + data.stream().map(Bytes::utf8).toList()));
     Registrant observer =
-        new Registrant(key(9), CHAIN, instance(9), true, Optional.empty(), Bytes.ofUtf8("nothing"));
+        new Registrant(
+            key(9), CHAIN, instance(9), true, Optional.empty(), Bytes.ofUtf8("nothing"), 0);
     collecting.join(observer);
     for (int id = 1; id <= 2; id++) {
       collecting.join(
           new Registrant(
-              key(id), CHAIN, instance(id), false, Optional.empty(), Bytes.ofUtf8("data" + id)));
+              key(id), CHAIN, instance(id), false, Optional.empty(), Bytes.ofUtf8("data" + id), 0));
     }
     assertTrue(collecting.start(true));
     assertEquals("2 bring [data1, data2]", collecting.genesis().orElseThrow().application().utf8());

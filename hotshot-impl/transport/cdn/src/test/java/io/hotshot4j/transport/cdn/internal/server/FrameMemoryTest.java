@@ -72,7 +72,8 @@ class FrameMemoryTest {
             Hash.ZERO,
             false,
             Optional.empty(),
-            Bytes.EMPTY);
+            Bytes.EMPTY,
+            0);
     Session session = new Session(id, registrant, connection());
     ServerConnection bulk = connection();
     session.bulk(bulk);

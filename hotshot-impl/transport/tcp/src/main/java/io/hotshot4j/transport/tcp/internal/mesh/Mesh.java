@@ -3,8 +3,10 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.TransportException;
@@ -47,7 +49,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the parts of one node's mesh, and takes calls from other threads to them. */
-public final class Mesh implements Directory {
+public final class Mesh implements ReportingTransport, Directory {
   /** What the event loop works with. */
   record Parts(
       Settings settings,
@@ -163,6 +165,7 @@ public final class Mesh implements Directory {
     }
   }
 
+  @Override
   public CompletionStage<Void> start(Set<Topic> wanted, InboundHandler handler) {
     if (wanted.size() > Topics.MAX) {
       return CompletableFuture.failedFuture(new TransportException(tooMany(wanted)));
@@ -207,6 +210,7 @@ public final class Mesh implements Directory {
     return "at most " + Topics.MAX + " topics are allowed, not " + wanted.size();
   }
 
+  @Override
   public void subscribe(Set<Topic> wanted) {
     if (wanted.size() > Topics.MAX) {
       throw new IllegalArgumentException(tooMany(wanted));
@@ -227,11 +231,18 @@ public final class Mesh implements Directory {
         });
   }
 
-  public void onEpochBegun(Committee committee) {
-    boolean isDispersed = parts.settings().genesis().availability().isDispersed();
-    changeRoster(before -> before.followedBy(committee, isDispersed));
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    try {
+      Committee next = EpochEnd.decode(Bytes.wrap(end)).next().committee();
+      boolean isDispersed = parts.settings().genesis().availability().isDispersed();
+      changeRoster(before -> before.followedBy(next, isDispersed));
+    } catch (DecodeException e) {
+      throw new IllegalArgumentException("not the end of an epoch: " + e.getMessage(), e);
+    }
   }
 
+  @Override
   public void onMembersNamed(Set<PeerId> members) {
     Set<PeerId> named = Set.copyOf(members);
     changeRoster(before -> before.naming(named));
@@ -249,6 +260,7 @@ public final class Mesh implements Directory {
         });
   }
 
+  @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
     Frames.check(frame, parts.longestFrame());
     if (!isRunning()) {
@@ -264,6 +276,7 @@ public final class Mesh implements Directory {
   }
 
   /** Peers can dial this node before it dials them only if its port or address is fixed. */
+  @Override
   public Duration discoveryTime() {
     Switchboard running = switchboard;
     if (running == null || !running.hasReachedAll) {
@@ -273,6 +286,7 @@ public final class Mesh implements Directory {
     return isKnown ? Dialing.LONGEST_PAUSE : Duration.ZERO;
   }
 
+  @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     Frames.check(frame, parts.longestFrame());
     return isRunning()
@@ -311,10 +325,13 @@ public final class Mesh implements Directory {
     return generation;
   }
 
-  public int longestFrame() {
+  @Override
+  public int maxFrameLength() {
     return parts.longestFrame();
   }
 
+  @Deprecated
+  @Override
   public long unsentBytes() {
     return parts.outbox().unsentBytes();
   }
@@ -334,10 +351,12 @@ public final class Mesh implements Directory {
     return parts.counters();
   }
 
-  public Problem problem() {
-    return parts.problem();
+  @Override
+  public void reportTo(Consumer<Optional<String>> listener) {
+    parts.problem().reportTo(listener);
   }
 
+  @Override
   public void close() {
     isClosed = true;
     onLoop(() -> parts.addresses().store());

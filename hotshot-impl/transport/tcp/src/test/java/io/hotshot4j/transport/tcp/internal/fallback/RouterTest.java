@@ -32,7 +32,7 @@ class RouterTest implements InboundHandler {
   private final Fake second = new Fake();
   private final List<ByteBuffer> delivered = new ArrayList<>();
   private final List<Boolean> notices = new ArrayList<>();
-  private final Router router = new Router(first, second, Directory.none(), this, () -> now);
+  private final Router router = new Router(first, second, Directory.NONE, this, () -> now);
   private final InboundHandler fromFirst = router.handler(true);
   private final InboundHandler fromSecond = router.handler(false);
 
