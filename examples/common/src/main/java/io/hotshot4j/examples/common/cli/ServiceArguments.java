@@ -5,14 +5,17 @@ import io.hotshot4j.examples.common.log.LogFile;
 import io.hotshot4j.examples.common.log.LogOutput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -22,15 +25,6 @@ public final class ServiceArguments {
   public static final String CONFIG = "--config";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServiceArguments.class);
-
-  private static final Map<String, String> VARIABLES =
-      Map.ofEntries(
-          Map.entry("--log-level", "LOG_LEVEL"),
-          Map.entry("--log-format", "LOG_FORMAT"),
-          Map.entry("--log-file", "LOG_FILE"),
-          Map.entry("--log-file-size", "LOG_FILE_SIZE"),
-          Map.entry("--log-files", "LOG_FILES"),
-          Map.entry(CONFIG, "CONFIG"));
 
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec program;
@@ -83,14 +77,22 @@ public final class ServiceArguments {
   private @Nullable Path config;
 
   /**
-   * Returns the environment variable for each option of a program.
+   * Returns the environment variable for each option of a program, including the shared options.
+   * With the prefix {@code P_}, the variable for {@code --log-level} is {@code P_LOG_LEVEL}.
    *
-   * @param prefix the prefix of the variables for the shared options
-   * @param own the variables for the program's own options, by option name
+   * @param arguments an object whose fields declare the program's own options
+   * @param others the variables with another name, or for options that are declared elsewhere
    */
-  public static Map<String, String> variables(String prefix, Map<String, String> own) {
-    Map<String, String> all = new TreeMap<>(own);
-    VARIABLES.forEach((option, variable) -> all.put(option, prefix + variable));
+  public static Map<String, String> variables(
+      String prefix, Object arguments, Map<String, String> others) {
+    Map<String, String> all = new HashMap<>(others);
+    for (Object declaring : List.of(arguments, new ServiceArguments())) {
+      for (OptionSpec option : CommandSpec.forAnnotatedObject(declaring).options()) {
+        String name = option.longestName();
+        all.putIfAbsent(
+            name, prefix + name.substring(2).replace('-', '_').toUpperCase(Locale.ROOT));
+      }
+    }
     return Map.copyOf(all);
   }
 

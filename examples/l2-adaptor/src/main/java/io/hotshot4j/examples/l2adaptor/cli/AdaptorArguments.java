@@ -39,27 +39,22 @@ final class AdaptorArguments {
   static final Map<String, String> VARIABLES =
       ServiceArguments.variables(
           "ESPRESSO_ZKEVM_",
-          Map.ofEntries(
-              Map.entry("--sequencer-url", "ESPRESSO_SEQUENCER_URL"),
-              Map.entry("--submit-token-file", "ESPRESSO_ZKEVM_SUBMIT_TOKEN_FILE"),
-              Map.entry("--genesis", "ESPRESSO_ZKEVM_GENESIS"),
-              Map.entry("--checkpoint", "ESPRESSO_ZKEVM_CHECKPOINT"),
-              Map.entry("--l2-provider", "ESPRESSO_ZKEVM_L2_PROVIDER"),
-              Map.entry("--namespace", "ESPRESSO_ZKEVM_NAMESPACE"),
-              Map.entry("--first-height", "ESPRESSO_ZKEVM_FIRST_HEIGHT"),
-              Map.entry("--fee-recipient", "ESPRESSO_ZKEVM_FEE_RECIPIENT"),
-              Map.entry("--block-time", "ESPRESSO_ZKEVM_BLOCK_TIME"),
-              Map.entry("--l1-provider", "ESPRESSO_ZKEVM_L1_PROVIDER"),
-              Map.entry("--rollup-address", "ESPRESSO_ZKEVM_ROLLUP_ADDRESS"),
-              Map.entry("--sequencer-mnemonic", "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC"),
-              Map.entry("--batch-interval", "ESPRESSO_ZKEVM_BATCH_INTERVAL"),
-              Map.entry("--max-state-age", "ESPRESSO_ZKEVM_MAX_STATE_AGE"),
-              Map.entry("--gas-per-day", "ESPRESSO_ZKEVM_GAS_PER_DAY"),
-              Map.entry("--max-gas-price", "ESPRESSO_ZKEVM_MAX_GAS_PRICE"),
-              Map.entry("--port", "ESPRESSO_ZKEVM_ADAPTOR_PORT"),
-              Map.entry("--host", "ESPRESSO_ZKEVM_ADAPTOR_HOST"),
-              Map.entry("--trusted-proxies", "ESPRESSO_ZKEVM_TRUSTED_PROXIES"),
-              Map.entry("--storage", "ESPRESSO_ZKEVM_STORAGE")));
+          new AdaptorArguments(),
+          Map.of(
+              "--sequencer-url",
+              "ESPRESSO_SEQUENCER_URL",
+              "--fee-recipient",
+              "ESPRESSO_ZKEVM_FEE_RECIPIENT",
+              "--block-time",
+              "ESPRESSO_ZKEVM_BLOCK_TIME",
+              "--l1-provider",
+              "ESPRESSO_ZKEVM_L1_PROVIDER",
+              "--sequencer-mnemonic",
+              "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC",
+              "--port",
+              "ESPRESSO_ZKEVM_ADAPTOR_PORT",
+              "--host",
+              "ESPRESSO_ZKEVM_ADAPTOR_HOST"));
 
   @Option(
       names = "--sequencer-url",

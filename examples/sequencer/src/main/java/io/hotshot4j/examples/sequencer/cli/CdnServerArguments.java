@@ -18,25 +18,7 @@ import picocli.CommandLine.Option;
 final class CdnServerArguments {
   /** Options and their environment variables. */
   static final Map<String, String> VARIABLES =
-      ServiceArguments.variables(
-          "ESPRESSO_CDN_SERVER_",
-          Map.ofEntries(
-              Map.entry("--port", "ESPRESSO_CDN_SERVER_PORT"),
-              Map.entry("--host", "ESPRESSO_CDN_SERVER_HOST"),
-              Map.entry("--num-nodes", "ESPRESSO_CDN_SERVER_NUM_NODES"),
-              Map.entry("--start-delay", "ESPRESSO_CDN_SERVER_START_DELAY"),
-              Map.entry("--min-propose-time", "ESPRESSO_CDN_SERVER_MIN_PROPOSE_TIME"),
-              Map.entry("--max-propose-time", "ESPRESSO_CDN_SERVER_MAX_PROPOSE_TIME"),
-              Map.entry("--min-transactions", "ESPRESSO_CDN_SERVER_MIN_TRANSACTIONS"),
-              Map.entry("--next-view-timeout", "ESPRESSO_CDN_SERVER_NEXT_VIEW_TIMEOUT"),
-              Map.entry("--timeout-ratio", "ESPRESSO_CDN_SERVER_TIMEOUT_RATIO"),
-              Map.entry("--round-start-delay", "ESPRESSO_CDN_SERVER_ROUND_START_DELAY"),
-              Map.entry("--max-transactions", "ESPRESSO_CDN_SERVER_MAX_TRANSACTIONS"),
-              Map.entry("--da-committee", "ESPRESSO_CDN_SERVER_DA_COMMITTEE"),
-              Map.entry("--protocol-version", "ESPRESSO_CDN_SERVER_PROTOCOL_VERSION"),
-              Map.entry("--genesis", "ESPRESSO_CDN_SERVER_GENESIS"),
-              Map.entry("--checkpoint", "ESPRESSO_CDN_SERVER_CHECKPOINT"),
-              Map.entry("--metrics-port", "ESPRESSO_CDN_SERVER_METRICS_PORT")));
+      ServiceArguments.variables("ESPRESSO_CDN_SERVER_", new CdnServerArguments(), Map.of());
 
   @Option(
       names = {"-p", "--port"},
@@ -124,11 +106,6 @@ final class CdnServerArguments {
       converter = Converters.Port.class,
       description = "Serve Prometheus metrics at /metrics on this port. [default: none]")
   @Nullable Integer metricsPort;
-
-  /** The genesis file, if one is given. */
-  Optional<Path> genesisFile() {
-    return Optional.ofNullable(genesis);
-  }
 
   /**
    * Returns the checkpoint, if one is given.

@@ -15,6 +15,7 @@ import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -83,18 +84,6 @@ public final class CdnServerProgram extends Program {
     }
   }
 
-  private void refuse(Availability said, Genesis genesis) {
-    throw new ProgramException(
-        ("--da-committee is %s, but the genesis file %s has %s: omit the option,"
-                + " because the genesis file sets this value")
-            .formatted(
-                said.committeeSize(),
-                arguments.genesisFile().orElseThrow(),
-                genesis.availability().isDispersed()
-                    ? "\"daCommittee\": " + genesis.availability().committeeSize()
-                    : "no \"daCommittee\""));
-  }
-
   CdnServerOptions options() {
     CdnServerOptions options =
         CdnServerOptions.of(arguments.port, arguments.nodes)
@@ -106,26 +95,34 @@ public final class CdnServerProgram extends Program {
     if (arguments.host != null) {
       options = options.withAddress(arguments.host);
     }
-    if (arguments.genesisFile().isEmpty()) {
+    Path file = arguments.genesis;
+    if (file == null) {
       return options;
     }
-    Genesis genesis = GenesisFile.read(arguments.genesisFile().get());
+    Genesis genesis = GenesisFile.read(file);
     if (genesis.committee().size() != arguments.nodes) {
       throw new ProgramException(
           "--num-nodes is %s, but the genesis file %s has %s members: give that number, also if the members have changed since"
-              .formatted(
-                  arguments.nodes, arguments.genesisFile().get(), genesis.committee().size()));
+              .formatted(arguments.nodes, file, genesis.committee().size()));
     }
-    arguments
-        .availability()
-        .filter(said -> !said.equals(genesis.availability()))
-        .ifPresent(said -> refuse(said, genesis));
+    Availability actual = genesis.availability();
+    if (!arguments.availability().orElse(actual).equals(actual)) {
+      throw new ProgramException(
+          ("--da-committee is %s, but the genesis file %s has %s: omit the option,"
+                  + " because the genesis file sets this value")
+              .formatted(
+                  arguments.daCommittee,
+                  file,
+                  actual.isDispersed()
+                      ? "\"daCommittee\": " + actual.committeeSize()
+                      : "no \"daCommittee\""));
+    }
     Integer version = arguments.protocolVersion;
     if (version != null && version != genesis.protocolVersion()) {
       throw new ProgramException(
           ("--protocol-version is %s, but the genesis file %s has version %s: omit the option;"
                   + " to raise the version of an existing network, give it to the members")
-              .formatted(version, arguments.genesisFile().get(), genesis.protocolVersion()));
+              .formatted(version, file, genesis.protocolVersion()));
     }
     return options.withGenesis(genesis);
   }
