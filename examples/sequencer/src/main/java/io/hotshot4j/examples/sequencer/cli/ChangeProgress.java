@@ -27,11 +27,6 @@ final class ChangeProgress {
     this.hash = change.hash().toString();
   }
 
-  /** Submits the change for the first time; any failure is final. */
-  void begin() {
-    node.submit(change);
-  }
-
   /** Asks the node once. Throws if the change can no longer take effect. */
   Step next() {
     try {

@@ -50,7 +50,7 @@ final class SubmitProgram extends StateProgram {
     Change change = merged();
     MembersNode node = url.node();
     ChangeProgress progress = new ChangeProgress(node, change);
-    progress.begin();
+    node.submit(change); // A failure of the first submission is final.
     long begun = System.nanoTime();
     long toldAt = begun;
     String told = "";

@@ -114,9 +114,11 @@ public final class Demo {
     start(
         "cdn-server",
         base,
-        List.of("--port", "" + base, "--num-nodes", "" + NODES, "--start-delay", "1s"));
+        bin.resolve("cdn-server"),
+        List.of("--port", "" + base, "--num-nodes", "" + NODES, "--start-delay", "1s"),
+        Map.of());
     for (int number = 1; number <= NODES; number++) {
-      start("sequencer", number, base, files.sequencer(name, number));
+      startSequencer(number, base, files.sequencer(name, number));
     }
     List<NodeClient> nodes = sequencers();
     awaitReady(nodes);
@@ -223,7 +225,7 @@ public final class Demo {
     return running.size();
   }
 
-  private void start(String program, int number, int base, Path storage) {
+  private void startSequencer(int number, int base, Path storage) {
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -238,12 +240,7 @@ public final class Demo {
     if (commitVotes) {
       arguments.addAll(List.of("--protocol-version=2", "--commit-votes=true"));
     }
-    start(program + "-" + number, base + number, arguments);
-  }
-
-  private void start(String name, int port, List<String> arguments) {
-    String program = name.startsWith("sequencer") ? "sequencer" : name;
-    start(name, port, bin.resolve(program), arguments, Map.of());
+    start("sequencer-" + number, base + number, bin.resolve("sequencer"), arguments, Map.of());
   }
 
   /** Starts an additional process, which is logged and stopped like the others. */

@@ -9,13 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** The demo's files: the list of its processes, their logs and their state. */
-final class DemoFiles {
-  private final Path state;
-
-  DemoFiles(Path state) {
-    this.state = state;
-  }
-
+record DemoFiles(Path state) {
   /** State of a sequencer of a demo with this name; kept from one demo to the next. */
   Path sequencer(String demo, int number) {
     return state.resolve(demo + "-sequencer-" + number);

@@ -7,28 +7,15 @@ import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import java.io.IOException;
 
-/** What was decided: leaves, headers, blocks and payloads. */
-final class Availability {
+/**
+ * What was decided: leaves, headers, blocks and payloads.
+ *
+ * @param lasting marks what never changes
+ * @param large bounds answers for which a whole payload is read
+ */
+record Availability(Chain chain, BlockAnswers answers, Lasting lasting, Throttle large) {
   static final int SMALL_RANGE = 500;
   static final int LARGE_RANGE = 100;
-
-  private final Chain chain;
-  private final BlockAnswers answers;
-  private final Lasting lasting;
-  private final Throttle large;
-
-  /**
-   * With what they are about.
-   *
-   * @param lasting marks what never changes
-   * @param large bounds answers for which a whole payload is read
-   */
-  Availability(Chain chain, BlockAnswers answers, Lasting lasting, Throttle large) {
-    this.chain = chain;
-    this.answers = answers;
-    this.lasting = lasting;
-    this.large = large;
-  }
 
   /**
    * Fixed paths come first: the first match wins. Which block is the first with some payload may

@@ -11,13 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What is said of a block, the same to who asks for it and to who reads a stream. */
-final class BlockAnswers {
-  private final Chain chain;
-
-  BlockAnswers(Chain chain) {
-    this.chain = chain;
-  }
-
+record BlockAnswers(Chain chain) {
   Shapes.LeafAnswer leaf(ArchivedBlock block) {
     return Shapes.LeafAnswer.of(block, chain.epochs());
   }

@@ -18,26 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The routes for the members of each epoch, the chain of ends and the node's current epoch. */
-final class EpochRoutes {
+record EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
   private static final int PAGE_ENDS = 64;
 
   /** A page stops after the end that makes it this long. */
   private static final int PAGE_BYTES = 1 << 20;
 
-  private final Chain chain;
-  private final KnownEpochs epochs;
-  private final NodeGateway node;
-  private final Throttle large;
-
-  EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
-    this.chain = chain;
-    this.epochs = chain.epochs();
-    this.node = node;
-    this.large = large;
-  }
-
   void register(RoutesConfig routes, String base) {
-    routes.get(base + "/node/stake-table/current", c -> stakeTable(c, epochs.current()));
+    routes.get(base + "/node/stake-table/current", c -> stakeTable(c, chain.epochs().current()));
     routes.get(base + "/node/stake-table/{epoch}", c -> stakeTable(c, ofEpoch(c)));
     routes.get(base + "/availability/stake-table/{height}", c -> stakeTable(c, atHeight(c)));
     routes.get(base + "/node/epoch-ends/{from}", large.around(this::ends));
@@ -63,7 +51,7 @@ final class EpochRoutes {
 
   private Membership ofEpoch(Context context) {
     Epoch epoch = new Epoch(Parameters.height(context, "epoch"));
-    EpochHistory known = epochs.through(epoch);
+    EpochHistory known = chain.epochs().through(epoch);
     return known
         .membership(epoch)
         .orElseThrow(
@@ -80,7 +68,7 @@ final class EpochRoutes {
     if (height > chain.reader().height()) {
       throw chain.undecided(height);
     }
-    return epochs.all().at(new BlockHeight(height));
+    return chain.epochs().all().at(new BlockHeight(height));
   }
 
   record EndBody(
@@ -110,7 +98,7 @@ final class EpochRoutes {
     if (from < Epoch.FIRST.value()) {
       throw ApiError.badRequest("invalid_number", "from '0' is not an epoch; the first is 1");
     }
-    EpochHistory known = epochs.all();
+    EpochHistory known = chain.epochs().all();
     List<EpochEnd> page = new ArrayList<>();
     CanonicalWriter encoded = new CanonicalWriter(4096);
     int length = 0;

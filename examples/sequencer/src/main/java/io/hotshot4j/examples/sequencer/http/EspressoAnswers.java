@@ -13,19 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads blocks in the shapes of {@link EspressoShapes}, for requests and for streams. */
-final class EspressoAnswers {
+record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
   /** A window is cut once its namespace tables take this much memory. */
   private static final int WINDOW_TABLE_BYTES = 1 << 20;
-
-  private final Chain chain;
-  private final BlockAnswers own;
-  private final NodeGateway node;
-
-  EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
-    this.chain = chain;
-    this.own = own;
-    this.node = node;
-  }
 
   /** The number of blocks, including genesis. */
   long blockCount() {

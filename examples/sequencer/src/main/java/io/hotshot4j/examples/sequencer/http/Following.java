@@ -20,16 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What clients ask beside the chain: which network this is, what became of a transaction. */
-final class Following {
+record Following(ChainReader chain, NodeGateway node) {
   private static final Logger LOG = LoggerFactory.getLogger(Following.class);
-
-  private final ChainReader chain;
-  private final NodeGateway node;
-
-  Following(ChainReader chain, NodeGateway node) {
-    this.chain = chain;
-    this.node = node;
-  }
 
   void register(RoutesConfig routes, String base) {
     routes.get(base + "/config/genesis", this::genesis);

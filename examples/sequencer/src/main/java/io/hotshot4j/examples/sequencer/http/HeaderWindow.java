@@ -9,16 +9,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The headers of a span of time: a rollup derives its blocks from those. */
-final class HeaderWindow {
+record HeaderWindow(Chain chain, BlockAnswers answers) {
   private static final int MOST = 500;
-
-  private final Chain chain;
-  private final BlockAnswers answers;
-
-  HeaderWindow(Chain chain, BlockAnswers answers) {
-    this.chain = chain;
-    this.answers = answers;
-  }
 
   void register(RoutesConfig routes, String base) {
     routes.get(base + "/node/limits", c -> Json.write(c, new Limits(MOST)));

@@ -3,15 +3,9 @@ package io.hotshot4j.examples.sequencer.http;
 import io.javalin.http.Handler;
 
 /** Tells caches that an answer stays as it is: what is decided never changes. */
-final class Lasting {
+record Lasting(NodeGateway node) {
   /** A year, the most that counts. */
   static final String HEADER = "public, max-age=31536000, immutable";
-
-  private final NodeGateway node;
-
-  Lasting(NodeGateway node) {
-    this.node = node;
-  }
 
   /** Unless the answer is an error, or headers lack the genesis, which is not known at first. */
   Handler around(Handler handler) {

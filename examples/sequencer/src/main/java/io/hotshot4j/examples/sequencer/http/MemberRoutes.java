@@ -22,16 +22,8 @@ import java.util.Optional;
  * The routes that {@code sequencer members} uses. Anyone may submit a change, also without a token:
  * its approvals are the authorization.
  */
-final class MemberRoutes {
+record MemberRoutes(NodeGateway node, Throttle large) {
   private static final String BINARY = "application/octet-stream";
-
-  private final NodeGateway node;
-  private final Throttle large;
-
-  MemberRoutes(NodeGateway node, Throttle large) {
-    this.node = node;
-    this.large = large;
-  }
 
   void register(RoutesConfig routes, String base) {
     routes.get(base + "/members/status", large.around(this::status));

@@ -22,7 +22,6 @@ import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** The node as the API sees it, from before the network starts until after it has ended. */
 public interface NodeGateway {
@@ -36,9 +35,7 @@ public interface NodeGateway {
   List<SubmitResult> submit(List<Transaction> transactions);
 
   /** Whether queries are so far behind consensus that submitters must wait. */
-  default boolean isBacklogged() {
-    return false;
-  }
+  boolean isBacklogged();
 
   /** Counts transactions that were taken from somebody with a token, by name. */
   void submittedBy(String name, int count);
@@ -53,14 +50,10 @@ public interface NodeGateway {
   Optional<Genesis> genesis();
 
   /** The epochs that the running node knows. */
-  default Optional<EpochHistory> epochs() {
-    return Optional.empty();
-  }
+  Optional<EpochHistory> epochs();
 
   /** The running node's epoch, and the change that is due. */
-  default Optional<EpochStatus> epochStatus() {
-    return Optional.empty();
-  }
+  Optional<EpochStatus> epochStatus();
 
   /** The running node's epoch, otherwise the first one if the genesis is known. */
   default Optional<Membership> currentEpoch() {
@@ -72,13 +65,8 @@ public interface NodeGateway {
     return epochStatus().filter(EpochStatus::mayLeave).isPresent();
   }
 
-  /** This node's public key. By default it is known only while the node is a member. */
-  default Optional<PublicKey> key() {
-    OptionalInt index = member();
-    return currentEpoch()
-        .filter(now -> index.isPresent())
-        .map(now -> now.committee().member(index.getAsInt()).key());
-  }
+  /** This node's public key, once known. */
+  Optional<PublicKey> key();
 
   /** This member's own share of the payload of the decided block at a height, if it has one. */
   Optional<PayloadShare> share(long height);
@@ -101,9 +89,6 @@ public interface NodeGateway {
 
   /** Returns the signatures for contracts that this node has on the end of an epoch. */
   Optional<EndSignatures> endSignatures(Epoch epoch);
-
-  /** Index of this node in the current committee; absent if it is no member. */
-  OptionalInt member();
 
   /** With which this node signs for contracts, whether or not it is a member. */
   EthereumKey ethereumKey();

@@ -17,15 +17,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** What operators and orchestrators ask for. */
-final class Operations {
-  private final NodeGateway node;
-  private final String version;
-
-  Operations(NodeGateway node, String version) {
-    this.node = node;
-    this.version = version;
-  }
-
+record Operations(NodeGateway node, String version) {
   void register(RoutesConfig routes, String base) {
     routes.get("/healthz", c -> Json.write(c, Map.of("status", "alive")));
     routes.get(

@@ -16,34 +16,15 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Answers that can be checked without trust in who gives them. */
-final class Proofs {
-  private final Chain chain;
-  private final BlockAnswers answers;
-  private final Lasting lasting;
-  private final Throttle large;
-  private final boolean headersHaveRoots;
-
-  /**
-   * With what they are about.
-   *
-   * @param lasting marks what never changes
-   * @param large bounds answers for which a whole payload is read
-   * @param headersHaveRoots false if only finalized states have the root of the block tree
-   */
-  Proofs(
-      Chain chain,
-      BlockAnswers answers,
-      Lasting lasting,
-      Throttle large,
-      boolean headersHaveRoots) {
-    this.chain = chain;
-    this.answers = answers;
-    this.lasting = lasting;
-    this.large = large;
-    this.headersHaveRoots = headersHaveRoots;
-  }
-
+/**
+ * Answers that can be checked without trust in who gives them.
+ *
+ * @param lasting marks what never changes
+ * @param large bounds answers for which a whole payload is read
+ * @param headersHaveRoots false if only finalized states have the root of the block tree
+ */
+record Proofs(
+    Chain chain, BlockAnswers answers, Lasting lasting, Throttle large, boolean headersHaveRoots) {
   void register(RoutesConfig routes, String base) {
     String path = base + "/availability";
     routes.get(

@@ -18,7 +18,6 @@ import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.query.ArchivedBlock;
 import java.math.BigInteger;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -216,7 +215,7 @@ final class Shapes {
   }
 
   static String hex(Bytes bytes) {
-    return "0x" + HexFormat.of().formatHex(bytes.toByteArray());
+    return "0x" + bytes.toHex();
   }
 
   /** Beside it stands the same as text, for JavaScript rounds numbers of more than 53 bits. */

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.http.ApiError;
@@ -23,15 +22,7 @@ import org.jspecify.annotations.Nullable;
  * has decided itself is signed, and of that there is but one truth, so it may be asked at any time.
  * Also serves each epoch's committee and its stored signatures on the epoch's end.
  */
-final class StateSignatures {
-  private final Chain chain;
-  private final NodeGateway node;
-
-  StateSignatures(Chain chain, NodeGateway node) {
-    this.chain = chain;
-    this.node = node;
-  }
-
+record StateSignatures(Chain chain, NodeGateway node) {
   void register(RoutesConfig routes, String base) {
     routes.get(base + "/state-signature/block/{height}", this::sign);
     routes.get(base + "/state-signature/epoch/{epoch}", this::signers);
@@ -65,7 +56,7 @@ final class StateSignatures {
     static End of(EndSignatures end) {
       return new End(
           State.of(end.state()),
-          end.signatures().stream().map(StateSignatures::hex).toList(),
+          end.signatures().stream().map(Shapes::hex).toList(),
           end.complete());
     }
   }
@@ -97,7 +88,7 @@ final class StateSignatures {
         new Signed(
             State.of(state),
             key.address().toString(),
-            hex(key.sign(state.signingHash(genesis.hash())).encoded())));
+            Shapes.hex(key.sign(state.signingHash(genesis.hash())).encoded())));
   }
 
   private void signers(Context context) throws IOException {
@@ -142,9 +133,5 @@ final class StateSignatures {
                     "unknown_epoch",
                     "this node does not know the members of epoch %s yet; try again later"
                         .formatted(epoch)));
-  }
-
-  private static String hex(Bytes signature) {
-    return "0x" + signature.toHex();
   }
 }

@@ -32,7 +32,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
@@ -166,11 +165,6 @@ public final class SequencerGateway implements NodeGateway {
   @Override
   public Optional<Genesis> genesis() {
     return place.map(Place::genesis);
-  }
-
-  @Override
-  public OptionalInt member() {
-    return place.map(known -> committee(known).indexOf(known.key())).orElseGet(OptionalInt::empty);
   }
 
   private Committee committee(Place known) {

@@ -213,11 +213,6 @@ final class FakeGateway implements NodeGateway {
   }
 
   @Override
-  public OptionalInt member() {
-    return member;
-  }
-
-  @Override
   public String meters() {
     return "hotshot_ready 1.0\n";
   }

@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -219,12 +218,13 @@ class SequencerGatewayTest {
   }
 
   @Test
-  void knowsItsPlaceAmongTheMembers() {
-    assertEquals(OptionalInt.empty(), gateway.member());
-    gateway.learned(GENESIS, GENESIS.committee().member(2).key());
-    assertEquals(OptionalInt.of(2), gateway.member());
-    gateway.learned(GENESIS, new PublicKey(Bytes.ofHex("ab")));
-    assertEquals(OptionalInt.empty(), gateway.member());
+  void knowsItsKeyAlsoAsAnObserver() {
+    assertEquals(Optional.empty(), gateway.key());
+    for (PublicKey key :
+        List.of(GENESIS.committee().member(2).key(), new PublicKey(Bytes.ofHex("ab")))) {
+      gateway.learned(GENESIS, key);
+      assertEquals(Optional.of(key), gateway.key());
+    }
   }
 
   @Test
