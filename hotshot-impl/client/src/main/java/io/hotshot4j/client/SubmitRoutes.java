@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
  * The formats of a node's two routes for submissions. A request yields a result for each
  * transaction, which is empty if the node has it, or fails as a whole with a {@link NodeFault}.
  */
-final class SubmitRoutes {
+record SubmitRoutes(Post post) {
   static final String SINGLE = "submit/submit";
   static final String BATCH = "submit/batch";
 
@@ -23,12 +23,6 @@ final class SubmitRoutes {
   /** Sends a binary body to a route of the node. */
   interface Post {
     CompletableFuture<Answer> send(String route, byte[] body);
-  }
-
-  private final Post post;
-
-  SubmitRoutes(Post post) {
-    this.post = post;
   }
 
   /** Returns the number of bytes that a transaction takes in a batch. */

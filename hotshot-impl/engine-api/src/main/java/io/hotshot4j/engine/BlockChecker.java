@@ -18,15 +18,7 @@ import java.util.function.Consumer;
  * resulting execution block, and rejects one only for a broken rule or for INVALID. Everything else
  * is a failure, which says nothing about the block. On the worker thread.
  */
-final class BlockChecker {
-  private final Parts parts;
-  private final Consumer<Carried> onAccepted;
-
-  BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
-    this.parts = parts;
-    this.onAccepted = onAccepted;
-  }
-
+record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
   Verdict validate(ProposedBlock proposed, Proposer proposer) throws JsonException {
     Block block = proposed.block();
     if (isDecided(block)) {

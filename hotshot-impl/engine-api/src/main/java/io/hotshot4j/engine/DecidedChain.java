@@ -7,13 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Finds execution blocks among the node's decided blocks. */
-final class DecidedChain {
-  private final Function<BlockHeight, Optional<DecidedBlock>> blocks;
-
-  DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
-    this.blocks = blocks;
-  }
-
+record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
   /** Returns the execution block of a decided block, unless that is empty. */
   static Optional<Carried> carried(DecidedBlock decided) {
     try {

@@ -7,17 +7,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Streamed snapshots in the storage's directory. No file stays open between calls. */
-final class DiskSnapshotStore implements SnapshotStore {
+record DiskSnapshotStore(Disk disk, OpenCheck open) implements SnapshotStore {
   private static final String PREFIX = "snapshot-";
   private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,100}");
-
-  private final Disk disk;
-  private final OpenCheck open;
-
-  DiskSnapshotStore(Disk disk, OpenCheck open) {
-    this.disk = disk;
-    this.open = open;
-  }
 
   private String file(String name) throws IOException {
     open.require();

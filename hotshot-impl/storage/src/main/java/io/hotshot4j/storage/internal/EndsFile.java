@@ -157,12 +157,11 @@ final class EndsFile {
   }
 
   private IOException damaged(long position, String problem) {
-    return new IOException(
-        disk.describe(NAME)
-            + " is damaged at offset "
-            + position
-            + ": "
-            + problem
+    return RecordReader.damaged(
+        disk,
+        NAME,
+        position,
+        problem
             + "; replace it with a copy of that file from another node of this network, or move"
             + " the directory away and let the node rejoin with an empty one");
   }

@@ -309,7 +309,7 @@ final class LogRecovery {
       String name, StorageFile file, SegmentReader reader, long position, boolean isLast)
       throws IOException {
     if (!isLast || holdsFrameAfterDurable(reader, position + 1)) {
-      throw damaged(name, position, "a batch that was already durable is corrupt");
+      throw damaged(name, position, RecordReader.DAMAGED_BATCH);
     }
     long lost = reader.size() - position;
     repair =
@@ -377,7 +377,6 @@ final class LogRecovery {
   }
 
   private IOException damaged(String name, long position, String problem) {
-    return new IOException(
-        disk.describe(name) + " is damaged at offset " + position + ": " + problem + WAY_OUT);
+    return RecordReader.damaged(disk, name, position, problem + WAY_OUT);
   }
 }

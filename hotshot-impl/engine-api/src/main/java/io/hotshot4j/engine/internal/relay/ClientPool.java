@@ -42,8 +42,7 @@ final class ClientPool {
   void add(Bytes raw) throws JsonException {
     try {
       rpc.call("eth_sendRawTransaction", raw);
-    } catch (JsonException e) {
-      requireAnswer(e);
+    } catch (RpcErrorException e) {
       LOG.debug("the execution client did not take a transaction: {}", e.getMessage());
     }
   }
@@ -73,8 +72,7 @@ final class ClientPool {
   private void subscribe() throws JsonException {
     try {
       filter = rpc.call("eth_newPendingTransactionFilter").text();
-    } catch (JsonException e) {
-      requireAnswer(e);
+    } catch (RpcErrorException e) {
       filter = null;
     }
     subscribed = true;
@@ -87,12 +85,13 @@ final class ClientPool {
       list(receiver);
     } catch (JsonException e) {
       if (filter == null) {
-        requireAnswer(e);
-        throw new RpcException(
-            "the client offers neither eth_newPendingTransactionFilter nor txpool_content; enable"
-                + " one of them ("
-                + e.getMessage()
-                + ")");
+        throw e instanceof RpcErrorException
+            ? new RpcException(
+                "the client offers neither eth_newPendingTransactionFilter nor txpool_content; enable"
+                    + " one of them ("
+                    + e.getMessage()
+                    + ")")
+            : e;
       }
     }
   }
@@ -101,8 +100,7 @@ final class ClientPool {
     List<Json> hashes;
     try {
       hashes = rpc.call("eth_getFilterChanges", id).items();
-    } catch (JsonException e) {
-      requireAnswer(e);
+    } catch (RpcErrorException e) {
       subscribe(); // The filter has expired, or the client has restarted.
       return;
     }
@@ -118,8 +116,7 @@ final class ClientPool {
     Json transaction;
     try {
       transaction = rpc.call("eth_getTransactionByHash", hash);
-    } catch (JsonException e) {
-      requireAnswer(e);
+    } catch (RpcErrorException e) {
       rescan(); // While Geth builds its index, a transaction that has left the pool is an error.
       return;
     }
@@ -132,8 +129,7 @@ final class ClientPool {
     Json content;
     try {
       content = rpc.call("txpool_content");
-    } catch (JsonException e) {
-      requireAnswer(e);
+    } catch (RpcErrorException e) {
       for (Json entry : listOnBesu(e)) {
         fetch(entry.field("hash").hash(), receiver);
       }
@@ -155,8 +151,7 @@ final class ClientPool {
   private List<Json> listOnBesu(JsonException original) throws JsonException {
     try {
       return rpc.call("txpool_besuTransactions").items();
-    } catch (JsonException e) {
-      requireAnswer(e);
+    } catch (RpcErrorException e) {
       throw original;
     }
   }
@@ -167,13 +162,6 @@ final class ClientPool {
     } catch (JsonException e) {
       LOG.debug("transaction {} waits until this member leads: {}", hash, e.getMessage());
       receiver.accept(hash, Optional.empty());
-    }
-  }
-
-  /** Rethrows a failure unless it is an error that the client has returned. */
-  private static void requireAnswer(JsonException failure) throws JsonException {
-    if (!(failure instanceof RpcErrorException)) {
-      throw failure;
     }
   }
 }
