@@ -63,7 +63,7 @@ public abstract class ConsensusStorageTck {
   }
 
   private void append(ConsensusStorage storage, WriteBatch batch) {
-    waiting().result("an append", storage.append(batch, Durability.SYNCED));
+    waiting().append(storage, batch);
   }
 
   private RecoveredState reopen(ConsensusStorage storage) throws Exception {
@@ -92,9 +92,7 @@ public abstract class ConsensusStorageTck {
   @DisplayName("A-03: acknowledged writes survive closing and reopening")
   void acknowledgedStateComesBack() throws Exception {
     ConsensusStorage storage = recovered();
-    for (long number = 1; number <= 20; number++) {
-      append(storage, Records.step(number));
-    }
+    waiting().appendSteps(storage, 1, 20);
     storage.close();
     ConsensusStorage again = opened();
     RecoveredState state = again.recover();
@@ -172,11 +170,7 @@ public abstract class ConsensusStorageTck {
   void secondRecordForALeafIsIgnored() throws Exception {
     ConsensusStorage storage = recovered();
     append(storage, Records.vote(1));
-    append(
-        storage,
-        WriteBatch.ofBlock(
-            new WriteBatch.BlockRecord(
-                Records.leaf(1), new View(9), List.of(Bytes.ofUtf8("another")))));
+    append(storage, Records.only(1, 9, Bytes.ofUtf8("another")));
     assertEquals(Optional.of(Records.block(1)), storage.block(Records.leaf(1)));
     assertEquals(List.of(Records.block(1)), reopen(storage).undecided());
   }
@@ -223,10 +217,8 @@ public abstract class ConsensusStorageTck {
             Optional.of(Records.safety(7)),
             List.of(Records.record(7)),
             List.of(Records.decision(3, 7)));
-    waiting().failure("deciding height 3 after height 1", storage.append(gap, Durability.SYNCED));
-    waiting()
-        .failure(
-            "an append after a failed one", storage.append(Records.vote(2), Durability.SYNCED));
+    expectFailure("deciding height 3 after height 1", storage, gap);
+    expectFailure("an append after a failed one", storage, Records.vote(2));
     RecoveredState state = reopen(storage);
     assertEquals(Optional.of(Records.safety(1)), state.safetyRecord());
     assertEquals(List.of(), state.undecided());
@@ -236,11 +228,7 @@ public abstract class ConsensusStorageTck {
   @Test
   @DisplayName("deciding a block that was never stored fails")
   void decisionWithoutBlockFails() throws Exception {
-    ConsensusStorage storage = recovered();
-    waiting()
-        .failure(
-            "deciding a block that is not stored",
-            storage.append(Records.decide(1), Durability.SYNCED));
+    expectFailure("deciding a block that is not stored", recovered(), Records.decide(1));
   }
 
   @Test
@@ -278,9 +266,7 @@ public abstract class ConsensusStorageTck {
   @DisplayName("pruning keeps the safety record, the last decision and everything not below it")
   void pruningSparesWhatIsNeeded() throws Exception {
     ConsensusStorage storage = recovered();
-    for (long number = 1; number <= 9; number++) {
-      append(storage, Records.step(number));
-    }
+    waiting().appendSteps(storage, 1, 9);
     append(storage, Records.vote(10));
     storage.prune(new View(9), new BlockHeight(6));
     append(storage, Records.vote(11));
@@ -306,9 +292,7 @@ public abstract class ConsensusStorageTck {
       waiting().failure("an unsupported beginAnew", storage.beginAnew(Records.beginning(1)));
       return;
     }
-    for (long number = 1; number <= 9; number++) {
-      append(storage, Records.step(number));
-    }
+    waiting().appendSteps(storage, 1, 9);
     append(storage, Records.vote(60));
     waiting().result("beginAnew", storage.beginAnew(Records.beginning(50)));
     expectBegunAt50(storage);
@@ -422,14 +406,9 @@ public abstract class ConsensusStorageTck {
     byte[] payload = new byte[4 << 20];
     new java.util.Random(5).nextBytes(payload);
     ConsensusStorage storage = recovered();
-    append(
-        storage,
-        WriteBatch.ofBlock(
-            new WriteBatch.BlockRecord(
-                Records.leaf(1), new View(1), List.of(Records.block(1), Bytes.wrap(payload)))));
+    append(storage, Records.only(1, 1, Records.block(1), Bytes.wrap(payload)));
     storage.close();
-    ConsensusStorage again = opened();
-    again.recover();
+    ConsensusStorage again = recovered();
     Bytes block = again.block(Records.leaf(1)).orElseGet(() -> fail("the block is missing"));
     int head = Records.block(1).length();
     assertEquals(head + payload.length, block.length());
@@ -447,7 +426,7 @@ public abstract class ConsensusStorageTck {
             () -> {
               for (long height = 1; height <= 100 && !Thread.currentThread().isInterrupted(); ) {
                 Optional<StoredBlock> block = storage.decided(new BlockHeight(height));
-                if (block.isPresent() && !block.get().equals(stored(height))) {
+                if (block.isPresent() && !block.get().equals(Records.stored(height))) {
                   wrong.set("height " + height + ": " + block.get());
                   return;
                 }
@@ -466,6 +445,10 @@ public abstract class ConsensusStorageTck {
     assertEquals("", wrong.get());
   }
 
+  private void expectFailure(String what, ConsensusStorage storage, WriteBatch batch) {
+    waiting().failure(what, storage.append(batch, Durability.SYNCED));
+  }
+
   private void expectRefusal(String what, ConsensusStorage storage) {
     CompletionStage<Void> stage;
     try {
@@ -479,15 +462,11 @@ public abstract class ConsensusStorageTck {
   private static void expectDecided(ConsensusStorage storage, long from, long to) {
     for (long height = from; height <= to; height++) {
       assertEquals(
-          Optional.of(stored(height)),
+          Optional.of(Records.stored(height)),
           storage.decided(new BlockHeight(height)),
           "height " + height);
       Hash leaf = Records.leaf(height);
       assertEquals(Optional.of(Records.block(height)), storage.block(leaf), "block " + height);
     }
-  }
-
-  private static StoredBlock stored(long height) {
-    return new StoredBlock(Records.block(height), Records.proof(height));
   }
 }

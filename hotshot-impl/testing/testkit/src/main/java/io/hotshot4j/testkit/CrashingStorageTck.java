@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.RecoveredState;
-import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
@@ -57,8 +56,7 @@ public abstract class CrashingStorageTck {
     for (long seed = 1; seed <= RUNS; seed++) {
       Random random = new Random(seed);
       Medium medium = medium(random);
-      ConsensusStorage storage = medium.open();
-      storage.recover();
+      ConsensusStorage storage = recovered(medium);
       long synced = 0;
       long written = 1 + random.nextInt(BATCHES);
       for (long number = 1; number <= written; number++) {
@@ -80,8 +78,7 @@ public abstract class CrashingStorageTck {
   void failureIsFinal() throws Exception {
     for (int operation = 1; operation <= RUNS; operation++) {
       Medium medium = medium(new Random(operation));
-      ConsensusStorage storage = medium.open();
-      storage.recover();
+      ConsensusStorage storage = recovered(medium);
       medium.failAt(operation);
       List<CompletionStage<Void>> stages = new ArrayList<>();
       for (long number = 1; number <= BATCHES; number++) {
@@ -104,10 +101,7 @@ public abstract class CrashingStorageTck {
         long vote = voteOf(storage.recover());
         assertTrue(vote == last || vote == last + 1, "seed " + seed + ": vote " + vote);
         last = vote + 5;
-        for (long number = vote + 1; number <= last; number++) {
-          new Waiting(patience())
-              .result("an append", storage.append(Records.step(number), Durability.SYNCED));
-        }
+        new Waiting(patience()).appendSteps(storage, vote + 1, last);
         storage.append(Records.step(last + 1), Durability.BUFFERED);
         medium.crash();
       }
@@ -122,8 +116,7 @@ public abstract class CrashingStorageTck {
     for (int operation = 1; fails && operation <= RUNS; operation++) {
       String context = "operation " + operation;
       Medium medium = medium(new Random(operation));
-      ConsensusStorage storage = medium.open();
-      storage.recover();
+      ConsensusStorage storage = recovered(medium);
       storage.keepSnapshot(Records.snapshot(1));
       boolean keeps = storage.snapshot().isPresent();
       medium.failAt(operation);
@@ -135,8 +128,7 @@ public abstract class CrashingStorageTck {
                 storage.append(Records.step(1), Durability.SYNCED));
       }
       medium.crash();
-      ConsensusStorage again = medium.open();
-      again.recover();
+      ConsensusStorage again = recovered(medium);
       Optional<Bytes> found = again.snapshot();
       if (keeps) {
         assertTrue(
@@ -155,12 +147,10 @@ public abstract class CrashingStorageTck {
   void snapshotFilesSurviveACrash() throws Exception {
     for (int seed = 0; seed < RUNS; seed++) {
       Medium medium = medium(new Random(seed));
-      ConsensusStorage storage = medium.open();
-      storage.recover();
+      ConsensusStorage storage = recovered(medium);
       SnapshotStoreChecks.write(storage);
       medium.crash();
-      try (ConsensusStorage again = medium.open()) {
-        again.recover();
+      try (ConsensusStorage again = recovered(medium)) {
         SnapshotStoreChecks.expectContent(again);
       }
     }
@@ -173,8 +163,7 @@ public abstract class CrashingStorageTck {
     int kept = 0;
     for (int operation = 1; kept < ends.size() && operation <= RUNS; operation++) {
       Medium medium = medium(new Random(operation));
-      ConsensusStorage storage = medium.open();
-      storage.recover();
+      ConsensusStorage storage = recovered(medium);
       if (!storage.keepsEnds()) {
         storage.close();
         return;
@@ -182,8 +171,7 @@ public abstract class CrashingStorageTck {
       medium.failAt(operation);
       kept = keep(storage, ends);
       medium.crash();
-      try (ConsensusStorage again = medium.open()) {
-        again.recover();
+      try (ConsensusStorage again = recovered(medium)) {
         int found = again.ends().size();
         String context = "operation " + operation + ": kept " + kept + " ends, found " + found;
         assertTrue(found == kept || found == kept + 1 && found <= ends.size(), context);
@@ -213,16 +201,12 @@ public abstract class CrashingStorageTck {
     for (int operation = 1; operation <= RUNS; operation++) {
       String context = "operation " + operation;
       Medium medium = medium(new Random(operation));
-      ConsensusStorage storage = medium.open();
-      storage.recover();
+      ConsensusStorage storage = recovered(medium);
       if (!storage.canBeginAnew()) {
         storage.close();
         return;
       }
-      for (long number = 1; number <= 5; number++) {
-        new Waiting(patience())
-            .result("an append", storage.append(Records.step(number), Durability.SYNCED));
-      }
+      new Waiting(patience()).appendSteps(storage, 1, 5);
       medium.failAt(1 + operation % 6);
       boolean begun = acknowledged(List.of(storage.beginAnew(Records.beginning(50))), context) == 1;
       medium.crash();
@@ -239,6 +223,12 @@ public abstract class CrashingStorageTck {
       }
       again.close();
     }
+  }
+
+  private static ConsensusStorage recovered(Medium medium) throws IOException {
+    ConsensusStorage storage = medium.open();
+    storage.recover();
+    return storage;
   }
 
   private static boolean isKept(ConsensusStorage storage, long number) {
@@ -290,7 +280,7 @@ public abstract class CrashingStorageTck {
         context + ": recovered an unwritten decision at height " + decided);
     for (long height = 1; height <= decided; height++) {
       assertEquals(
-          Optional.of(new StoredBlock(Records.block(height), Records.proof(height))),
+          Optional.of(Records.stored(height)),
           storage.decided(new BlockHeight(height)),
           context + ", height " + height);
     }

@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.storage.ConsensusStorage;
-import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.RecoveredState;
-import io.hotshot4j.api.storage.StoredBlock;
-import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.View;
@@ -28,9 +25,7 @@ final class EpochChecks {
   static void keepEnds(ConsensusStorage storage, Waiting waiting) throws IOException {
     assertEquals(List.of(), storage.ends(), "no end was stored yet");
     storage.keepEnd(ENDS.get(0));
-    for (long number = 1; number <= 5; number++) {
-      append(storage, Records.step(number), waiting);
-    }
+    waiting.appendSteps(storage, 1, 5);
     storage.keepEnd(ENDS.get(1));
     storage.prune(new View(5), new BlockHeight(4));
     if (storage.canBeginAnew()) {
@@ -56,20 +51,13 @@ final class EpochChecks {
    * and 9 are not. The next epoch decides blocks in views 2 to 4 and votes in view 5.
    */
   static void crossBoundary(ConsensusStorage storage, Waiting waiting) {
-    append(storage, Records.vote(1), waiting);
+    waiting.append(storage, Records.vote(1));
     for (long view : new long[] {2, 3, 4, 5, 9}) {
-      List<Bytes> parts = List.of(Records.block(CLOSING + view));
-      append(
-          storage,
-          WriteBatch.ofBlock(
-              new WriteBatch.BlockRecord(Records.leaf(CLOSING + view), new View(view), parts)),
-          waiting);
+      waiting.append(storage, Records.only(CLOSING + view, view, Records.block(CLOSING + view)));
     }
-    append(storage, Records.decide(1), waiting);
+    waiting.append(storage, Records.decide(1));
     storage.prune(new View(4), BlockHeight.GENESIS);
-    for (long number = 2; number <= 5; number++) {
-      append(storage, Records.step(number), waiting);
-    }
+    waiting.appendSteps(storage, 2, 5);
     expectDecided(storage);
   }
 
@@ -85,13 +73,9 @@ final class EpochChecks {
   private static void expectDecided(ConsensusStorage storage) {
     for (long height = 1; height <= 4; height++) {
       assertEquals(
-          Optional.of(new StoredBlock(Records.block(height), Records.proof(height))),
+          Optional.of(Records.stored(height)),
           storage.decided(new BlockHeight(height)),
           "height " + height);
     }
-  }
-
-  private static void append(ConsensusStorage storage, WriteBatch batch, Waiting waiting) {
-    waiting.result("an append", storage.append(batch, Durability.SYNCED));
   }
 }

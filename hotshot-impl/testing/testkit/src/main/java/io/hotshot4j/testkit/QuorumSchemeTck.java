@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -83,10 +85,7 @@ public abstract class QuorumSchemeTck {
   void proofsKeepTheirGreatestLength() {
     int before = 0;
     for (int size = 1; size <= MEMBERS; size++) {
-      int[] members = new int[size];
-      for (int i = 0; i < size; i++) {
-        members[i] = MEMBERS - size + i;
-      }
+      int[] members = IntStream.range(MEMBERS - size, MEMBERS).toArray();
       int most = scheme().maxProofLength(size);
       assertTrue(
           proof(Statements.vote(), members).length() <= most, "proof too long; signers: " + size);
@@ -131,29 +130,17 @@ public abstract class QuorumSchemeTck {
   @DisplayName("B-18: one member's signature does not count for another")
   void oneSignatureCountsOnce() {
     Statement vote = Statements.vote();
-    SortedMap<Integer, Signature> copied = new TreeMap<>();
-    copied.put(0, signature(0, vote));
-    copied.put(1, signature(0, vote));
-    expectNoProof(copied, SignerSet.of(0, 1), "accepted the same signature twice");
-    SortedMap<Integer, Signature> exchanged = new TreeMap<>();
-    exchanged.put(0, signature(1, vote));
-    exchanged.put(1, signature(2, vote));
-    expectNoProof(exchanged, SignerSet.of(0, 1), "accepted swapped signatures");
+    expectNoProof(signature(0, vote), signature(0, vote), "accepted the same signature twice");
+    expectNoProof(signature(1, vote), signature(2, vote), "accepted swapped signatures");
   }
 
   @Test
   @DisplayName("a non-member's signature, or one on another statement, invalidates a proof")
   void foreignSignaturesSpoilAProof() {
     Statement vote = Statements.vote();
-    SortedMap<Integer, Signature> foreign = new TreeMap<>();
-    foreign.put(0, signature(0, vote));
-    foreign.put(1, signature(9, vote));
-    expectNoProof(foreign, SignerSet.of(0, 1), "accepted a non-member's signature");
+    expectNoProof(signature(0, vote), signature(9, vote), "accepted a non-member's signature");
     for (Statement other : Statements.others()) {
-      SortedMap<Integer, Signature> mixed = new TreeMap<>();
-      mixed.put(0, signature(0, vote));
-      mixed.put(1, signature(1, other));
-      expectNoProof(mixed, SignerSet.of(0, 1), "accepted a signature on " + other);
+      expectNoProof(signature(0, vote), signature(1, other), "accepted a signature on " + other);
     }
   }
 
@@ -210,14 +197,14 @@ public abstract class QuorumSchemeTck {
   }
 
   /** A scheme may also refuse to assemble what is no proof. */
-  private void expectNoProof(
-      SortedMap<Integer, Signature> signatures, SignerSet claimed, String what) {
+  private void expectNoProof(Signature ofMember0, Signature ofMember1, String what) {
+    SortedMap<Integer, Signature> signatures = new TreeMap<>(Map.of(0, ofMember0, 1, ofMember1));
     Bytes proof;
     try {
       proof = scheme().assemble(committee(), Statements.vote(), signatures);
     } catch (IllegalArgumentException e) {
       return;
     }
-    assertFalse(verifies(Statements.vote(), claimed, proof), what);
+    assertFalse(verifies(Statements.vote(), SignerSet.of(0, 1), proof), what);
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.testkit;
 
+import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -42,6 +43,16 @@ final class Records {
 
   static WriteBatch.DecidedRecord decision(long height, long number) {
     return new WriteBatch.DecidedRecord(new BlockHeight(height), leaf(number), proof(height));
+  }
+
+  static StoredBlock stored(long height) {
+    return new StoredBlock(block(height), proof(height));
+  }
+
+  /** A block with any view and content. */
+  static WriteBatch only(long number, long view, Bytes... parts) {
+    return WriteBatch.ofBlock(
+        new WriteBatch.BlockRecord(leaf(number), new View(view), List.of(parts)));
   }
 
   /** What a voter writes. */

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 
 /** The base class of the transport kits, which provides a network and its peers. */
@@ -124,6 +126,16 @@ public abstract class TransportFixture {
               return new Waiting(Duration.ofMillis(20 + bytes.length / 10_000))
                   .happens(() -> to.inbox().has(from.peer(), text));
             });
+  }
+
+  /** Broadcasts until it has arrived at all these receivers. */
+  void announce(String what, Endpoint from, Topic topic, String text, Endpoint... receivers) {
+    BooleanSupplier arrived =
+        () -> {
+          from.transport().broadcast(topic, frame(text));
+          return Stream.of(receivers).allMatch(to -> to.inbox().has(from.peer(), text));
+        };
+    waiting().until(what, arrived);
   }
 
   static ByteBuffer frame(String text) {

@@ -88,19 +88,13 @@ public abstract class TransportTck extends TransportFixture {
   @DisplayName("receivers of one broadcast have independent buffer positions")
   void receiversHaveTheirOwnCursor() {
     Endpoint a = started(0);
-    List<Endpoint> others = List.of(started(1), started(2));
-    others.forEach(other -> meet(a, other));
-    Receiver first = others.get(0).inbox();
-    Receiver second = others.get(1).inbox();
-    waiting()
-        .until(
-            "delivery",
-            () -> {
-              a.transport().broadcast(TOPIC, frame("to all"));
-              return first.has(a.peer(), "to all") && second.has(a.peer(), "to all");
-            });
-    first.arrivals().forEach(arrival -> arrival.frame().position(0).limit(0));
-    for (Receiver.Arrival arrival : second.arrivals()) {
+    Endpoint first = started(1);
+    Endpoint second = started(2);
+    meet(a, first);
+    meet(a, second);
+    announce("delivery", a, TOPIC, "to all", first, second);
+    first.inbox().arrivals().forEach(arrival -> arrival.frame().position(0).limit(0));
+    for (Receiver.Arrival arrival : second.inbox().arrivals()) {
       assertEquals(
           "to all".length(), arrival.frame().remaining(), "receivers share a buffer position");
     }
@@ -114,13 +108,7 @@ public abstract class TransportTck extends TransportFixture {
     Endpoint c = started(2);
     Endpoint elsewhere = started(3, new Topic("elsewhere"));
     meet(a, b, c, elsewhere);
-    waiting()
-        .until(
-            "delivery to all subscribers",
-            () -> {
-              a.transport().broadcast(TOPIC, frame("news"));
-              return b.inbox().has(a.peer(), "news") && c.inbox().has(a.peer(), "news");
-            });
+    announce("delivery to all subscribers", a, TOPIC, "news", b, c);
     // A fence: what was sent before it to the same receiver would mostly have arrived.
     deliver(a, elsewhere, "fence".getBytes(ASCII));
     deliver(b, a, "fence".getBytes(ASCII));
@@ -137,25 +125,13 @@ public abstract class TransportTck extends TransportFixture {
     meet(a, b);
     b.transport().subscribe(Set.of(other));
     if (changesTopics()) {
-      waiting()
-          .until(
-              "delivery on the new topic",
-              () -> {
-                a.transport().broadcast(other, frame("new topic"));
-                return b.inbox().has(a.peer(), "new topic");
-              });
+      announce("delivery on the new topic", a, other, "new topic", b);
       a.transport().broadcast(TOPIC, frame("old topic"));
     }
     deliver(a, b, "fence".getBytes(ASCII));
     assertFalse(b.inbox().has(a.peer(), "old topic"), "received a frame of a former topic");
     b.transport().subscribe(Set.of(TOPIC, other));
-    waiting()
-        .until(
-            "delivery on the first topic",
-            () -> {
-              a.transport().broadcast(TOPIC, frame("again"));
-              return b.inbox().has(a.peer(), "again");
-            });
+    announce("delivery on the first topic", a, TOPIC, "again", b);
     meet(a, b);
   }
 

@@ -2,6 +2,9 @@ package io.hotshot4j.testkit;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.WriteBatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +57,18 @@ final class Waiting {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return fail(what + " was interrupted");
+    }
+  }
+
+  /** Appends a batch and waits until it is synced. */
+  void append(ConsensusStorage storage, WriteBatch batch) {
+    result("an append", storage.append(batch, Durability.SYNCED));
+  }
+
+  /** The same for the {@linkplain Records#step steps} in an inclusive range. */
+  void appendSteps(ConsensusStorage storage, long first, long last) {
+    for (long number = first; number <= last; number++) {
+      append(storage, Records.step(number));
     }
   }
 
