@@ -7,11 +7,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The options, output and error messages that all programs share. */
+@Command(sortOptions = false, usageHelpAutoWidth = true)
 abstract class ChaosProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 

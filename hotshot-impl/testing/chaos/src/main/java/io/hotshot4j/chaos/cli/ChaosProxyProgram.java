@@ -19,8 +19,6 @@ import picocli.CommandLine.Option;
 /** Runs a misbehaving proxy between a node and a CDN server. */
 @Command(
     name = "chaos-proxy",
-    sortOptions = false,
-    usageHelpAutoWidth = true,
     description =
         "Forwards TCP connections and injects faults, controlled by commands on standard "
             + "input or in a script. To put it between a node and the CDN server, listen on a "

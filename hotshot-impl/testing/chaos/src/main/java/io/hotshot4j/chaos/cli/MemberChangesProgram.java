@@ -15,8 +15,6 @@ import picocli.CommandLine.Parameters;
 /** Runs a scenario in which the members of a network change. */
 @Command(
     name = "member-changes",
-    sortOptions = false,
-    usageHelpAutoWidth = true,
     description =
         "Starts a CDN server and sequencers as local processes, submits transactions, and changes"
             + " the members with 'sequencer members'. Checks that every accepted transaction is"

@@ -15,8 +15,6 @@ import picocli.CommandLine.Option;
 /** Runs the long form of the restart matrix. */
 @Command(
     name = "restart-matrix",
-    sortOptions = false,
-    usageHelpAutoWidth = true,
     description =
         "Starts a CDN server and sequencers as local processes, submits transactions, and "
             + "kills, pauses and disconnects varying numbers of them. Uses only their HTTP API to"

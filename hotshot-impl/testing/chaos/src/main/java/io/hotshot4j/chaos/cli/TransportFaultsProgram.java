@@ -21,8 +21,6 @@ import picocli.CommandLine.Parameters;
 /** Runs a scenario in which the transport of a network is disturbed. */
 @Command(
     name = "transport-faults",
-    sortOptions = false,
-    usageHelpAutoWidth = true,
     description =
         "Starts four sequencers as local processes, submits transactions, and disturbs the paths"
             + " between them. Prints the longest pause and the paths after each stage. Checks that"

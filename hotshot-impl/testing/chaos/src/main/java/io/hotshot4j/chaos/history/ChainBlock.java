@@ -47,17 +47,13 @@ public record ChainBlock(
         leaf.path("view_number").longValue(),
         hash,
         leaf.path("parent_commitment").asText(),
-        digest(leaf, block),
+        Transactions.digest((leaf + "\n" + block).getBytes(StandardCharsets.UTF_8)),
         transactions);
   }
 
   /** The digest of a block alone, for comparing one reading with another. */
   public static String digest(JsonNode block) {
     return Transactions.digest(block.toString().getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static String digest(JsonNode leaf, JsonNode block) {
-    return Transactions.digest((leaf + "\n" + block).getBytes(StandardCharsets.UTF_8));
   }
 
   private static List<String> transactions(JsonNode block) {

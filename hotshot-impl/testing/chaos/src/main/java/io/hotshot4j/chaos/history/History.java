@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -16,13 +15,16 @@ public final class History {
   private static final int MOST_COMPLAINTS = 100;
 
   private final List<String> complaints = new ArrayList<>();
-  private final Map<String, String> submitted = new HashMap<>();
-  private final Map<String, Place> seen = new HashMap<>();
-  private final Map<Long, String> digests = new TreeMap<>();
-  private final Map<String, String> digestsByHash = new HashMap<>();
+
+  // HistoryChecker reads these while it holds the lock.
+  final Map<String, String> submitted = new HashMap<>();
+  final Map<String, Place> seen = new HashMap<>();
+  final Map<Long, String> digests = new TreeMap<>();
+  final Map<String, String> digestsByHash = new HashMap<>();
+  final Map<Integer, Long> reached = new TreeMap<>();
+  long strangersFrom = Long.MAX_VALUE;
+
   private final Map<Integer, Long> heights = new TreeMap<>();
-  private final Map<Integer, Long> reached = new TreeMap<>();
-  private long strangersFrom = Long.MAX_VALUE;
   private long readings;
   private long acknowledgements;
   private long forgotten;
@@ -62,14 +64,8 @@ public final class History {
     Place place = seen.get(hash);
     if (place != null && place.height() <= heightBefore) {
       complain(
-          "node "
-              + node
-              + " at height "
-              + heightBefore
-              + " does not know "
-              + name(hash)
-              + ", which is at "
-              + place);
+          "node %s at height %s does not know %s, which is at %s"
+              .formatted(node, heightBefore, name(hash), place));
     }
   }
 
@@ -146,16 +142,8 @@ public final class History {
 
   /** How much was recorded, in words. */
   public synchronized String summary() {
-    return submitted.size()
-        + " transactions submitted, "
-        + acknowledgements
-        + " acknowledgements, "
-        + forgotten
-        + " submitted again after a kill, "
-        + seen.size()
-        + " seen decided, "
-        + readings
-        + " reads";
+    return "%s transactions submitted, %s acknowledgements, %s submitted again after a kill, %s seen decided, %s reads"
+        .formatted(submitted.size(), acknowledgements, forgotten, seen.size(), readings);
   }
 
   /** How many transactions were seen decided. */
@@ -166,34 +154,6 @@ public final class History {
   /** How many transactions were submitted. */
   public synchronized int submitted() {
     return submitted.size();
-  }
-
-  synchronized boolean allowsStrangers(long height) {
-    return height >= strangersFrom;
-  }
-
-  synchronized Optional<String> submission(String hash) {
-    return Optional.ofNullable(submitted.get(hash));
-  }
-
-  synchronized List<String> submissions() {
-    return List.copyOf(submitted.keySet());
-  }
-
-  synchronized Map<String, Place> seen() {
-    return Map.copyOf(seen);
-  }
-
-  synchronized Map<Long, String> digests() {
-    return Map.copyOf(digests);
-  }
-
-  synchronized Map<String, String> digestsByHash() {
-    return Map.copyOf(digestsByHash);
-  }
-
-  synchronized Map<Integer, Long> reached() {
-    return Map.copyOf(reached);
   }
 
   private String name(String hash) {

@@ -32,14 +32,16 @@ public final class HistoryChecker {
    */
   public static List<String> check(
       History history, Collection<NodeChain> chains, boolean isComplete) {
-    HistoryChecker checker = new HistoryChecker(history);
-    chains.forEach(checker::checkLinks);
-    chains.stream()
-        .max(Comparator.comparingLong(NodeChain::height))
-        .ifPresentOrElse(
-            longest -> checker.checkAll(longest, chains, isComplete),
-            () -> checker.complaints.add("no chain was read"));
-    return List.copyOf(checker.complaints);
+    synchronized (history) {
+      HistoryChecker checker = new HistoryChecker(history);
+      chains.forEach(checker::checkLinks);
+      chains.stream()
+          .max(Comparator.comparingLong(NodeChain::height))
+          .ifPresentOrElse(
+              longest -> checker.checkAll(longest, chains, isComplete),
+              () -> checker.complaints.add("no chain was read"));
+      return List.copyOf(checker.complaints);
+    }
   }
 
   private void checkAll(NodeChain longest, Collection<NodeChain> chains, boolean isComplete) {
@@ -81,35 +83,31 @@ public final class HistoryChecker {
 
   /** Nothing that a node told is gone from it. */
   private void checkReached(NodeChain chain) {
-    long told = history.reached().getOrDefault(chain.node(), 0L);
+    long told = history.reached.getOrDefault(chain.node(), 0L);
     if (chain.height() < told) {
       complain(chain, "has height " + chain.height() + " after reporting " + told);
     }
   }
 
   private void checkReadings(NodeChain longest) {
-    history
-        .digests()
-        .forEach(
-            (height, digest) -> {
-              if (height > longest.height()) {
-                complaints.add("block " + height + " was read earlier and is gone");
-              } else if (!longest.digests().get(Math.toIntExact(height)).equals(digest)) {
-                complaints.add("block " + height + " was read earlier with different content");
-              }
-            });
+    history.digests.forEach(
+        (height, digest) -> {
+          if (height > longest.height()) {
+            complaints.add("block " + height + " was read earlier and is gone");
+          } else if (!longest.digests().get(Math.toIntExact(height)).equals(digest)) {
+            complaints.add("block " + height + " was read earlier with different content");
+          }
+        });
     Map<String, String> byHash = new HashMap<>();
     for (int i = 0; i < longest.blocks().size(); i++) {
       byHash.put(longest.blocks().get(i).hash(), longest.digests().get(i));
     }
-    history
-        .digestsByHash()
-        .forEach(
-            (hash, digest) -> {
-              if (!Objects.equals(byHash.get(hash), digest)) {
-                complaints.add("block " + hash + " was read earlier and is gone or has changed");
-              }
-            });
+    history.digestsByHash.forEach(
+        (hash, digest) -> {
+          if (!Objects.equals(byHash.get(hash), digest)) {
+            complaints.add("block " + hash + " was read earlier and is gone or has changed");
+          }
+        });
   }
 
   private void checkTransactions(NodeChain chain, boolean isComplete) {
@@ -122,29 +120,27 @@ public final class HistoryChecker {
         if (other != null) {
           complaints.add(name(hash) + " is decided twice, at " + other + " and at " + place);
         }
-        if (history.submission(hash).isEmpty() && !history.allowsStrangers(place.height())) {
+        if (!history.submitted.containsKey(hash) && place.height() < history.strangersFrom) {
           complaints.add("no client submitted transaction " + hash + " at " + place);
         }
       }
     }
-    history
-        .seen()
-        .forEach(
-            (hash, place) -> {
-              if (!place.equals(places.get(hash))) {
-                String now = places.containsKey(hash) ? "is at " + places.get(hash) : "is gone";
-                complaints.add(name(hash) + " was seen decided at " + place + " and " + now);
-              }
-            });
+    history.seen.forEach(
+        (hash, place) -> {
+          if (!place.equals(places.get(hash))) {
+            String now = places.containsKey(hash) ? "is at " + places.get(hash) : "is gone";
+            complaints.add(name(hash) + " was seen decided at " + place + " and " + now);
+          }
+        });
     if (isComplete) {
-      history.submissions().stream()
+      history.submitted.keySet().stream()
           .filter(hash -> !places.containsKey(hash))
           .forEach(hash -> complaints.add(name(hash) + " was never decided"));
     }
   }
 
   private String name(String hash) {
-    return "transaction " + history.submission(hash).orElse("") + " (" + hash + ")";
+    return "transaction " + history.submitted.getOrDefault(hash, "") + " (" + hash + ")";
   }
 
   private void complain(NodeChain chain, String what) {

@@ -1,8 +1,8 @@
 package io.hotshot4j.chaos.history;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Sha256;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class Transactions {
 
   /** SHA-256 of a text or bytes, in hex. */
   static String digest(byte[] bytes) {
-    return HexFormat.of().formatHex(sha256().digest(bytes));
+    return HexFormat.of().formatHex(Sha256.hash(Bytes.wrap(bytes)).toByteArray());
   }
 
   private static int number(ByteBuffer rest) {
@@ -57,16 +57,8 @@ public final class Transactions {
   }
 
   private static String hash(byte[] transaction) {
-    MessageDigest sha = sha256();
-    sha.update((byte) 0);
-    return "0x" + HexFormat.of().formatHex(sha.digest(transaction));
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is unavailable", e);
-    }
+    return "0x"
+        + digest(
+            ByteBuffer.allocate(1 + transaction.length).put((byte) 0).put(transaction).array());
   }
 }

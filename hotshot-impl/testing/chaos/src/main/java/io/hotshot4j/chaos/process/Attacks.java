@@ -166,11 +166,8 @@ final class Attacks {
     for (int node : network.running()) {
       boolean isReady = !network.isCdnOnly();
       Eventually.until(
-          "node "
-              + node
-              + " reports "
-              + (isReady ? "ready" : "not ready")
-              + " without a CDN server",
+          "node %s reports %s without a CDN server"
+              .formatted(node, isReady ? "ready" : "not ready"),
           () -> network.api(node).isReady() == isReady);
     }
   }

@@ -27,9 +27,7 @@ record Row(
 
   /** The heading over lines. */
   static String heading() {
-    return String.format(
-        Locale.ROOT,
-        FORMAT,
+    return FORMAT.formatted(
         "attack",
         "targets",
         "dead",
@@ -43,9 +41,7 @@ record Row(
 
   /** A line of a table. */
   String line() {
-    return String.format(
-        Locale.ROOT,
-        FORMAT,
+    return FORMAT.formatted(
         what,
         names(hit),
         names(dead),
@@ -54,7 +50,7 @@ record Row(
         sound(vitals.pause()),
         sound(vitals.slowest()),
         sound(vitals.unready()),
-        "" + height);
+        height);
   }
 
   /** What was not as it must be, each with what was done. */

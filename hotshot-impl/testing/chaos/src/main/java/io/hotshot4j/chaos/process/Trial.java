@@ -217,11 +217,8 @@ class Trial implements AutoCloseable {
       long after = now.values().stream().mapToLong(Long::longValue).max().orElse(0);
       if (after > before + LEFT_OVER_BLOCKS) {
         throw new ScenarioException(
-            when
-                + ": without a quorum the network advanced from height "
-                + before
-                + " to "
-                + after);
+            "%s: without a quorum the network advanced from height %s to %s"
+                .formatted(when, before, after));
       }
       if (System.nanoTime() > end) {
         throw new ScenarioException(when + ": the network did not halt: " + now);

@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -81,9 +80,7 @@ public final class ChaosProxy implements AutoCloseable {
 
   /** Connections that are open, oldest first. */
   public List<ProxiedConnection> connections() {
-    List<ProxiedConnection> all = new ArrayList<>(open);
-    all.sort(Comparator.comparingInt(ProxiedConnection::number));
-    return all;
+    return open.stream().sorted(Comparator.comparingInt(ProxiedConnection::number)).toList();
   }
 
   /** How many connections it has accepted so far. */
@@ -176,7 +173,7 @@ public final class ChaosProxy implements AutoCloseable {
       seed = random.nextLong();
       reset = endByReset;
       toServer = filter;
-      life = longestLife.map(longest -> random(longest));
+      life = longestLife.map(it -> Duration.ofNanos((long) (random.nextDouble() * it.toNanos())));
     }
     if (life.isPresent() && life.get().isZero()) {
       ProxiedConnection.close(client, reset);
@@ -215,10 +212,6 @@ public final class ChaosProxy implements AutoCloseable {
     conditions.forEach(connection::conditions);
     open.add(connection);
     return !closed;
-  }
-
-  private Duration random(Duration longest) {
-    return Duration.ofNanos((long) (random.nextDouble() * longest.toNanos()));
   }
 
   static Thread daemon(Runnable body, String name) {

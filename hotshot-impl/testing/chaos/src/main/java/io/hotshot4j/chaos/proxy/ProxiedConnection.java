@@ -121,12 +121,7 @@ public final class ProxiedConnection {
 
   @Override
   public String toString() {
-    return "connection "
-        + number
-        + ": "
-        + passed(Direction.TO_SERVER)
-        + " bytes to the server, "
-        + passed(Direction.TO_CLIENT)
-        + " to the client";
+    return "connection %s: %s bytes to the server, %s to the client"
+        .formatted(number, passed(Direction.TO_SERVER), passed(Direction.TO_CLIENT));
   }
 }
