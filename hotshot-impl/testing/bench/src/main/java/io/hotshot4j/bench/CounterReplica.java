@@ -3,22 +3,16 @@ package io.hotshot4j.bench;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.bench.load.Counters;
 import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Outcomes;
-import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
-import io.hotshot4j.transport.Transport;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
 
 /** One replica of a counter on the memory backend, to which each transaction adds 1. */
 final class CounterReplica implements LocalCluster.Replica {
@@ -30,25 +24,18 @@ final class CounterReplica implements LocalCluster.Replica {
   private final CountingTransport transport;
   private final Outcomes outcomes;
 
-  CounterReplica(
-      int index,
-      KeyPair key,
-      Genesis genesis,
-      Transport transport,
-      Optional<Path> directory,
-      ReplicaSettings settings,
-      Outcomes outcomes)
-      throws IOException {
-    this.outcomes = outcomes;
-    this.transport = new CountingTransport(transport);
+  CounterReplica(ReplicaParts parts) throws IOException {
+    outcomes = parts.outcomes();
+    transport = parts.transport();
     node =
         ReplicatedState.builder(COUNTER, Backend.memory())
-            .genesis(genesis)
-            .crypto(Ed25519.suite(key))
-            .storage(ReplicaUnderTest.storage(directory))
-            .transport(local -> this.transport)
+            .genesis(parts.genesis())
+            .crypto(parts.crypto())
+            .storage(ReplicaUnderTest.storage(parts.directory()))
+            .transport(local -> transport)
             // The blocks that are retained by default would not fit in the heap.
-            .options(defaults -> directory.isPresent() ? defaults : ReplicaUnderTest.OPTIONS)
+            .options(
+                defaults -> parts.directory().isPresent() ? defaults : ReplicaUnderTest.OPTIONS)
             // Otherwise each start waits for the later replicas to offer a snapshot.
             .options(options -> options.withStartMode(StartMode.FOUNDING))
             .start();

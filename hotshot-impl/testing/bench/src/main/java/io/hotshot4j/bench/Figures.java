@@ -87,10 +87,8 @@ final class Figures {
     values.put(
         "viewsPerSecond",
         ofHotShot(peer, delta(before, after, Counters::views) / replicas / seconds));
-    values.put(
-        "emptyBlocks",
-        ofHotShot(
-            peer, (double) Math.round(delta(before, after, Counters::emptyBlocks) / replicas)));
+    double emptyBlocks = Math.round(delta(before, after, Counters::emptyBlocks) / replicas);
+    values.put("emptyBlocks", ofHotShot(peer, emptyBlocks));
     values.put("rssMegabytes", rssMegabytes.stream().mapToDouble(mb -> mb).max().orElse(0));
     values.put("gcMillis", delta(before, after, Counters::gcMillis));
     values.put("full", after.full() - before.full());

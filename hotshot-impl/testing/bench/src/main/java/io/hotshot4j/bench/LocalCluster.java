@@ -9,8 +9,6 @@ import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.load.Workspace;
-import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
@@ -27,7 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,27 +45,21 @@ final class LocalCluster implements Cluster {
   }
 
   interface Factory {
-    Replica start(
-        int index,
-        KeyPair key,
-        Genesis genesis,
-        Transport transport,
-        Optional<Path> directory,
-        ReplicaSettings settings,
-        Outcomes outcomes)
-        throws IOException;
+    Replica start(ReplicaParts parts) throws IOException;
   }
 
   LocalCluster(Settings settings, Workspace workspace, Factory factory)
       throws IOException, InterruptedException, ExecutionException {
-    List<KeyPair> keys =
-        IntStream.range(0, settings.nodes()).mapToObj(Ed25519::insecureKeyPair).toList();
+
     Genesis genesis = settings.genesis();
     List<Transport> transports = new ArrayList<>();
     List<Connection> connections = new ArrayList<>();
     if (settings.transport() == Settings.TransportKind.memory) {
       MemoryNetwork memory = MemoryNetwork.create();
-      keys.forEach(key -> transports.add(memory.endpoint(key.publicKey().toPeerId())));
+      genesis
+          .committee()
+          .members()
+          .forEach(member -> transports.add(memory.endpoint(member.key().toPeerId())));
     } else {
       Relay started = Relay.start(settings);
       relay = Optional.of(started);
@@ -84,9 +75,10 @@ final class LocalCluster implements Cluster {
       LocalTarget target = new LocalTarget(settings.payload);
       Optional<Path> directory =
           settings.isDurable() ? Optional.of(workspace.directory(i)) : Optional.empty();
+      CountingTransport transport = new CountingTransport(transports.get(i));
       Replica replica =
           factory.start(
-              i, keys.get(i), genesis, transports.get(i), directory, settings.replica(), target);
+              new ReplicaParts(i, genesis, transport, directory, settings.replica(), target));
       target.replica = replica;
       replicas.add(replica);
       targets.add(target);
@@ -212,21 +204,14 @@ final class LocalCluster implements Cluster {
     }
 
     private void report(Consumer<Outcomes> outcome) {
-      Outcomes listener = results;
-      if (listener != null) {
-        lane.execute(() -> outcome.accept(listener));
-      }
+      lane.execute(() -> outcome.accept(Objects.requireNonNull(results)));
     }
 
     @Override
     public void submit(long[] ids) {
+      int length = LoadTransaction.ID_BYTES + payload;
       lane.execute(
-          () -> {
-            Replica to = replica;
-            if (to != null) {
-              to.submit(LoadTransaction.pack(ids, payload), LoadTransaction.ID_BYTES + payload);
-            }
-          });
+          () -> Objects.requireNonNull(replica).submit(LoadTransaction.pack(ids, payload), length));
     }
 
     @Override

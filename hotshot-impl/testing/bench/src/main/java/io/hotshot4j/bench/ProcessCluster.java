@@ -2,7 +2,6 @@ package io.hotshot4j.bench;
 
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.ChildCluster;
-import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.SocketTarget;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.load.Workspace;
@@ -55,8 +54,8 @@ final class ProcessCluster extends ChildCluster {
     }
   }
 
-  private static Child start(String name, Class<?> main, List<String> arguments)
-      throws IOException {
+  /** Starts the JVM of a replica or of the CDN. */
+  static Child start(String name, Class<?> main, List<String> arguments) throws IOException {
     return Child.start(name, main.getName(), arguments, jvmOptions(), List.of());
   }
 
@@ -69,7 +68,7 @@ final class ProcessCluster extends ChildCluster {
   void killTheIdle() throws InterruptedException {
     while (replicas.size() > loaded) {
       Child last = replicas.remove(replicas.size() - 1);
-      cpuOfTheDead += OperatingSystem.cpuSeconds(last.pid());
+      cpuOfTheDead += last.cpuSeconds();
       connections.remove(connections.size() - 1).close();
       last.kill();
     }

@@ -1,14 +1,15 @@
 package io.hotshot4j.bench;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.Settings.TransportKind;
 import io.hotshot4j.bench.load.Child;
-import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -39,18 +40,12 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
 
   private static Relay cdnProcess(Settings settings) throws IOException {
     List<String> arguments = List.of(settings.genesis().encoded().toHex());
-    Child cdn =
-        Child.start(
-            "the CDN",
-            CdnProcess.class.getName(),
-            arguments,
-            ProcessCluster.jvmOptions(),
-            List.of());
+    Child cdn = ProcessCluster.start("the CDN", Relay.class, arguments);
     return of(cdn.readPort(), cdn);
   }
 
   private static Relay of(int port, Child child) {
-    return new Relay(port, () -> OperatingSystem.cpuSeconds(child.pid()), child::end);
+    return new Relay(port, child::cpuSeconds, child::end);
   }
 
   private static Relay cdnInThisJvm(Settings settings) throws IOException {
@@ -59,11 +54,22 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
   }
 
   /** Starts a CDN server that starts the network without a delay. */
-  static CdnServer serveCdn(Genesis genesis) throws IOException {
+  private static CdnServer serveCdn(Genesis genesis) throws IOException {
     return CdnServer.start(
         CdnServerOptions.of(0, genesis.committee().size())
             .withStartDelay(Duration.ZERO)
             .withGenesis(genesis),
         Ed25519.verifier());
+  }
+
+  /**
+   * The CDN in a process of its own. Prints its port and ends when its standard input does. The
+   * argument is the genesis in hexadecimal.
+   */
+  public static void main(String[] arguments) throws Exception {
+    try (CdnServer server = serveCdn(Genesis.decode(Bytes.ofHex(arguments[0])))) {
+      System.out.println(server.port());
+      System.in.transferTo(OutputStream.nullOutputStream());
+    }
   }
 }

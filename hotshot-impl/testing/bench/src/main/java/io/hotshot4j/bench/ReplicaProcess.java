@@ -5,8 +5,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.load.LoadServer;
 import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Outbox;
-import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.crypto.KeyPair;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,20 +27,14 @@ final class ReplicaProcess {
     ReplicaSettings settings = ReplicaSettings.parse(List.of(arguments).subList(4, 7));
     Optional<Path> directory =
         arguments.length > 7 ? Optional.of(Path.of(arguments[7])) : Optional.empty();
-    KeyPair key = Ed25519.insecureKeyPair(index);
+
     Outbox outbox = new Outbox();
     try (LoadServer server = new LoadServer()) {
       Connection connection = Connection.open(kind, index, Integer.parseInt(arguments[2]), own);
       Genesis genesis = connection.genesis().get();
-      try (ReplicaUnderTest replica =
-          new ReplicaUnderTest(
-              index,
-              key,
-              genesis,
-              connection.transport().apply(genesis),
-              directory,
-              settings,
-              outbox)) {
+      CountingTransport transport = new CountingTransport(connection.transport().apply(genesis));
+      ReplicaParts parts = new ReplicaParts(index, genesis, transport, directory, settings, outbox);
+      try (ReplicaUnderTest replica = new ReplicaUnderTest(parts)) {
         server.serve(replica, outbox, LoadTransaction.ID_BYTES + settings.payload());
       }
     }

@@ -7,12 +7,12 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.bench.load.Counters;
 import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
@@ -21,7 +21,6 @@ import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -45,37 +44,32 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
   private final CountingTransport transport;
   private final Outcomes outcomes;
 
-  ReplicaUnderTest(
-      int index,
-      KeyPair key,
-      Genesis genesis,
-      Transport transport,
-      Optional<Path> directory,
-      ReplicaSettings settings,
-      Outcomes outcomes)
-      throws IOException {
-    this.outcomes = outcomes;
-    this.transport = new CountingTransport(transport);
-    this.application = new LoadApplication(index, settings.payload(), outcomes::decided);
-    ConsensusStorage storage = storage(directory);
+  ReplicaUnderTest(ReplicaParts parts) throws IOException {
+    outcomes = parts.outcomes();
+    transport = parts.transport();
+    application = new LoadApplication(parts.index(), parts.settings().payload(), outcomes::decided);
+    ConsensusStorage storage = storage(parts.directory());
+    Genesis genesis = parts.genesis();
+    ReplicaSettings settings = parts.settings();
+    PublicKey key = Ed25519.insecureKeyPair(parts.index()).publicKey();
     node =
         settings.withoutVid()
             ? NodeRuntime.start(
                 new NodeComponents(
                     genesis,
-                    Ed25519.suite(key),
-                    this.transport,
+                    parts.crypto(),
+                    transport,
                     storage,
                     application,
                     OPTIONS,
-                    new BareCustody(genesis, key.publicKey()),
+                    new BareCustody(genesis, key),
                     Voting.DEFAULT,
                     false,
                     EpochSettings.defaults()),
-                new SystemScheduling(key.publicKey().toPeerId().toString(), settings.spinWait()))
+                new SystemScheduling(key.toPeerId().toString(), settings.spinWait()))
             : HotShot.node(genesis)
-                .crypto(Ed25519.suite(key))
-                .transport(this.transport)
+                .crypto(parts.crypto())
+                .transport(transport)
                 .storage(storage)
                 .application(application)
                 .options(OPTIONS)

@@ -200,12 +200,9 @@ final class Settings {
   }
 
   Genesis genesis() {
-    return Connection.genesis(nodes(), availability()).withProtocolVersion(commitVotes ? 2 : 1);
-  }
-
-  /** Who keeps payloads. */
-  Availability availability() {
-    return daCommittee == null ? Availability.ALL : Availability.committee(daCommittee);
+    Availability keepers =
+        daCommittee == null ? Availability.ALL : Availability.committee(daCommittee);
+    return Connection.genesis(nodes(), keepers).withProtocolVersion(commitVotes ? 2 : 1);
   }
 
   /** Whether each replica is a process of its own. */

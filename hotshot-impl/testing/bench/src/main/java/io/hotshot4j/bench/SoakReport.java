@@ -35,10 +35,9 @@ record SoakReport(
         grows("latency is stable (p99)", P99, " ms", FLAT_LATENCY),
         all(steady, "offered load is decided"),
         none(steady, "no errors or rejections at 80% load", true),
-        kept(
-            overload,
+        atLeast(
             "overload: throughput stays within 10%",
-            HELD_THROUGHPUT * saturation.number(RATE)),
+            MarkdownTable.of(overload, RATE).median(), HELD_THROUGHPUT * saturation.number(RATE)),
         full(),
         none(overload, "overload: no other errors", false),
         boundedLatency(),
@@ -64,10 +63,6 @@ record SoakReport(
   /** On the whole: what one sample lacks another one may have too much. */
   private Verdict all(List<Figures> phase, String asked) {
     return atLeast(asked, sum(phase, RATE) / phase.size(), DECIDED * steadyRate);
-  }
-
-  private static Verdict kept(List<Figures> phase, String asked, double least) {
-    return atLeast(asked, MarkdownTable.of(phase, RATE).median(), least);
   }
 
   private static Verdict atLeast(String asked, double rate, double least) {

@@ -1,7 +1,6 @@
 package io.hotshot4j.bench.http;
 
 import io.hotshot4j.bench.load.Child;
-import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.Workspace;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
@@ -64,7 +63,7 @@ public final class Etcd implements AutoCloseable {
 
   /** Returns the CPU time of all members. */
   public double cpuSeconds() {
-    return members.stream().mapToDouble(member -> OperatingSystem.cpuSeconds(member.pid())).sum();
+    return members.stream().mapToDouble(Child::cpuSeconds).sum();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.hotshot4j.bench.http;
 
 import io.hotshot4j.bench.load.Child;
-import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.Workspace;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
@@ -131,7 +130,7 @@ public final class Sequencers implements AutoCloseable {
   /** Kills all members at once with SIGKILL, and starts them again. */
   public void killAndRestart() throws IOException, InterruptedException {
     List<Child> members = processes.subList(0, MEMBERS);
-    members.forEach(each -> ProcessHandle.of(each.pid()).ifPresent(ProcessHandle::destroyForcibly));
+    members.forEach(Child::signalKill);
     for (int member = 0; member < MEMBERS; member++) {
       members.get(member).close();
       members.set(member, start(member));
@@ -140,21 +139,17 @@ public final class Sequencers implements AutoCloseable {
 
   /** Returns the CPU time of all processes. */
   public double cpuSeconds() {
-    return processes.stream().mapToDouble(each -> OperatingSystem.cpuSeconds(each.pid())).sum();
+    return processes.stream().mapToDouble(Child::cpuSeconds).sum();
   }
 
   /** Returns the resident memory of the largest process. */
   public double rssMegabytes() {
-    return processes.stream()
-        .mapToDouble(each -> OperatingSystem.rssMegabytes(each.pid()))
-        .max()
-        .orElse(0);
+    return processes.stream().mapToDouble(Child::rssMegabytes).max().orElse(0);
   }
 
   @Override
   public void close() {
-    processes.forEach(
-        each -> ProcessHandle.of(each.pid()).ifPresent(ProcessHandle::destroyForcibly));
+    processes.forEach(Child::signalKill);
     processes.forEach(Child::close);
     apis.forEach(Api::close);
     workspace.close();

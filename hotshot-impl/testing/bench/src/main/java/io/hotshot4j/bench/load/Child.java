@@ -62,12 +62,8 @@ public final class Child implements AutoCloseable {
 
   /** Starts a program whose output nobody reads. */
   public static Child startWithoutAnswers(String name, List<String> command) throws IOException {
-    return new Child(
-        name,
-        new ProcessBuilder(command)
-            .redirectOutput(Redirect.DISCARD)
-            .redirectError(errors())
-            .start());
+    ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(Redirect.DISCARD);
+    return new Child(name, builder.redirectError(errors()).start());
   }
 
   private static Redirect errors() {
@@ -95,9 +91,19 @@ public final class Child implements AutoCloseable {
     return Integer.parseInt(readLine().trim());
   }
 
-  /** For the operating system's accounting. */
-  public long pid() {
-    return process.pid();
+  /** Returns the CPU time that it has used. */
+  public double cpuSeconds() {
+    return OperatingSystem.cpuSeconds(process.pid());
+  }
+
+  /** Returns its resident memory. */
+  public double rssMegabytes() {
+    return OperatingSystem.rssMegabytes(process.pid());
+  }
+
+  /** Sends SIGKILL and returns at once. */
+  public void signalKill() {
+    process.toHandle().destroyForcibly();
   }
 
   /** Ends it at once, as a power cut would. */

@@ -13,7 +13,7 @@ public abstract class ChildCluster implements Cluster {
 
   @Override
   public double replicaCpuSeconds() {
-    return replicas.stream().mapToDouble(child -> OperatingSystem.cpuSeconds(child.pid())).sum();
+    return replicas.stream().mapToDouble(Child::cpuSeconds).sum();
   }
 
   @Override
@@ -23,7 +23,7 @@ public abstract class ChildCluster implements Cluster {
 
   @Override
   public List<Double> rssMegabytes() {
-    return replicas.stream().map(child -> OperatingSystem.rssMegabytes(child.pid())).toList();
+    return replicas.stream().map(Child::rssMegabytes).toList();
   }
 
   @Override

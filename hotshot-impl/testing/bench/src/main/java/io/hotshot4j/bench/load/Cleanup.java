@@ -16,23 +16,17 @@ final class Cleanup {
 
   private Cleanup() {}
 
-  static void add(Runnable undo) {
-    synchronized (PENDING) {
-      PENDING.push(undo);
-    }
+  static synchronized void add(Runnable undo) {
+    PENDING.push(undo);
   }
 
-  static void remove(Runnable undone) {
-    synchronized (PENDING) {
-      PENDING.remove(undone);
-    }
+  static synchronized void remove(Runnable undone) {
+    PENDING.remove(undone);
   }
 
-  private static void run() {
-    synchronized (PENDING) {
-      while (!PENDING.isEmpty()) {
-        PENDING.pop().run();
-      }
+  private static synchronized void run() {
+    while (!PENDING.isEmpty()) {
+      PENDING.pop().run();
     }
   }
 }

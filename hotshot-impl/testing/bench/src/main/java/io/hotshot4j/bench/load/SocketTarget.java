@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -48,10 +49,7 @@ public final class SocketTarget implements Target {
   }
 
   private void report(int kind, long[] ids) {
-    Outcomes listener = results;
-    if (listener == null) {
-      return;
-    }
+    Outcomes listener = Objects.requireNonNull(results);
     switch (kind) {
       case Wire.DECIDED -> listener.decided(ids);
       case Wire.FULL -> listener.full(ids);

@@ -83,16 +83,12 @@ final class Members {
     return signatures;
   }
 
-  /** Who signs in {@link #signatures}. */
-  SignerSet signers() {
-    return SignerSet.of(IntStream.range(0, quorum).toArray());
-  }
-
   QuorumCertificate certificate(Block block) {
     Bytes proof =
         Ed25519.quorumScheme()
             .assemble(genesis.committee(), voteStatement(block), signatures(block));
-    return new QuorumCertificate(block.commitment(), block.view(), Epoch.FIRST, signers(), proof);
+    SignerSet signers = SignerSet.of(IntStream.range(0, quorum).toArray());
+    return new QuorumCertificate(block.commitment(), block.view(), Epoch.FIRST, signers, proof);
   }
 
   /** What the leader of the block's view sends. */

@@ -3,7 +3,6 @@ package io.hotshot4j.bench.micro;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.bench.traffic.OnceVerified;
 import io.hotshot4j.core.Input;
@@ -68,7 +67,9 @@ final class RecordedNetwork {
   }
 
   private Seat seat(int index, KeyPair key, boolean votes, Optional<Hash> nonce) {
-    ReplicaConfig config = config(key.publicKey(), votes);
+    ReplicaConfig config =
+        new ReplicaConfig(
+            members.genesis, key.publicKey(), votes, Timing.defaults(), rules, quorums);
     Recovered recovered =
         new Recovered(
             SafetyRecord.initial(members.genesis.quorumCertificate()),
@@ -77,10 +78,6 @@ final class RecordedNetwork {
             List.of(),
             nonce);
     return new Seat(this, index, key, config, recovered);
-  }
-
-  private ReplicaConfig config(PublicKey key, boolean votes) {
-    return new ReplicaConfig(members.genesis, key, votes, Timing.defaults(), rules, quorums);
   }
 
   List<Seat> seats() {

@@ -7,7 +7,6 @@ import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.load.Workspace;
 import io.hotshot4j.bench.peer.aeron.AeronReplica;
 import io.hotshot4j.bench.peer.aeron.AeronTarget;
-import io.hotshot4j.bench.peer.jraft.JraftJars;
 import io.hotshot4j.bench.peer.jraft.JraftReplica;
 import io.hotshot4j.bench.peer.ratis.RatisReplica;
 import java.io.IOException;
@@ -27,7 +26,7 @@ public enum Peer {
   jraft("bolt", JraftReplica.class, JraftReplica.JVM_OPTIONS) {
     @Override
     List<String> jarsFirst() throws IOException {
-      return JraftJars.find();
+      return JraftReplica.jars();
     }
   },
   /** Apache Ratis. */

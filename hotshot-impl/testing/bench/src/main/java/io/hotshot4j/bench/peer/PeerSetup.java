@@ -42,13 +42,10 @@ public record PeerSetup(
   }
 
   List<String> toArguments() {
-    return List.of(
-        Integer.toString(index),
-        Integer.toString(payload),
-        Boolean.toString(synced),
-        directory.toString(),
-        shared.toString(),
-        ports.stream().map(port -> Integer.toString(port)).collect(Collectors.joining(",")));
+    String allPorts = ports.stream().map(String::valueOf).collect(Collectors.joining(","));
+    return Stream.of(index, payload, synced, directory, shared, allPorts)
+        .map(String::valueOf)
+        .toList();
   }
 
   /** The reverse of what the launcher does. */

@@ -25,48 +25,29 @@ public final class Traffic {
 
   private final WireCodec codec;
   private final Map<Key, Count> counts = new HashMap<>();
-  private final Count other = new Count();
-  private final Count forwards = new Count();
+  private Count other = Count.NONE;
+  private Count forwards = Count.NONE;
 
-  /** Frames of one kind. */
-  public static final class Count {
-    private long firstNanos;
-    private long sent;
-    private long sentBytes;
-    private long delivered;
-    private long deliveredBytes;
+  /**
+   * Frames of one kind.
+   *
+   * @param sent frames handed to the transport, a broadcast counted once
+   * @param sentBytes their bytes: what the senders' uplinks carry if a relay makes the copies
+   * @param delivered frames that arrive, a broadcast counted at each receiver
+   * @param deliveredBytes their bytes
+   * @param firstNanos when the first one left, in virtual time
+   */
+  public record Count(
+      long sent, long sentBytes, long delivered, long deliveredBytes, long firstNanos) {
+    private static final Count NONE = new Count(0, 0, 0, 0, 0);
 
-    /** Frames handed to the transport, a broadcast counted once. */
-    public long sent() {
-      return sent;
-    }
-
-    /** Their bytes: what the senders' uplinks carry if a relay makes the copies. */
-    public long sentBytes() {
-      return sentBytes;
-    }
-
-    /** Frames that arrive, a broadcast counted at each receiver. */
-    public long delivered() {
-      return delivered;
-    }
-
-    /** Their bytes. */
-    public long deliveredBytes() {
-      return deliveredBytes;
-    }
-
-    /** When the first one left, in virtual time. */
-    public long firstNanos() {
-      return firstNanos;
-    }
-
-    private void add(int receivers, int bytes, long nanos) {
-      firstNanos = sent == 0 ? nanos : firstNanos;
-      sent++;
-      sentBytes += bytes;
-      delivered += receivers;
-      deliveredBytes += (long) receivers * bytes;
+    private Count plus(Count later) {
+      return new Count(
+          sent + later.sent,
+          sentBytes + later.sentBytes,
+          delivered + later.delivered,
+          deliveredBytes + later.deliveredBytes,
+          sent == 0 ? later.firstNanos : firstNanos);
     }
   }
 
@@ -76,15 +57,24 @@ public final class Traffic {
 
   void add(Bytes frame, int receivers, long nanos) {
     Message message = decode(frame);
-    countFor(message).add(receivers, frame.length(), nanos);
+    Count count = new Count(1, frame.length(), receivers, (long) receivers * frame.length(), nanos);
+    if (message instanceof Proposal proposal) {
+      counts.merge(new Key(proposal.view(), Kind.PROPOSAL), count, Count::plus);
+    } else if (message instanceof DaProposal payload) {
+      counts.merge(new Key(payload.view(), Kind.PAYLOAD), count, Count::plus);
+    } else if (message instanceof Vote vote) {
+      counts.merge(new Key(vote.view(), Kind.VOTE), count, Count::plus);
+    } else {
+      other = other.plus(count);
+    }
     if (message instanceof TransactionForward) {
-      forwards.add(receivers, frame.length(), nanos);
+      forwards = forwards.plus(count);
     }
   }
 
   /** The frames of a kind that were about a view. */
   public Count of(View view, Kind kind) {
-    return counts.computeIfAbsent(new Key(view, kind), key -> new Count());
+    return counts.getOrDefault(new Key(view, kind), Count.NONE);
   }
 
   /** All the rest: timeouts, certificates alone, requests, answers, forwarded transactions. */
@@ -103,16 +93,5 @@ public final class Traffic {
     } catch (DecodeException e) {
       throw new IllegalStateException("A node sent a frame that cannot be decoded", e);
     }
-  }
-
-  private Count countFor(Message message) {
-    if (message instanceof Proposal proposal) {
-      return of(proposal.view(), Kind.PROPOSAL);
-    } else if (message instanceof DaProposal payload) {
-      return of(payload.view(), Kind.PAYLOAD);
-    } else if (message instanceof Vote vote) {
-      return of(vote.view(), Kind.VOTE);
-    }
-    return other;
   }
 }

@@ -9,25 +9,19 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.rules.LeaderSchedule;
-import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.wire.WireCodec;
-import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Whole nodes in one thread and virtual time, where nothing goes wrong: each view decides a full
@@ -42,8 +36,8 @@ public final class VirtualNetwork {
   private static final long STORAGE_BYTES = 1 << 20;
   private static final Duration FOREVER = Duration.ofHours(1);
 
-  private final VirtualNodes nodes = new VirtualNodes(Dice.of(SEED));
-  private final Traffic traffic;
+  private final VirtualNodes nodes;
+
   private final long[] heights;
 
   /** Where a measurement looks into a node. */
@@ -81,38 +75,30 @@ public final class VirtualNetwork {
    * @param transactionBytes bytes of each, at least 12
    */
   public VirtualNetwork(int size, int transactions, int transactionBytes, Probe probe) {
-    Universe universe = nodes.universe;
+    nodes = new VirtualNodes(size, probe::genesis, (from, to) -> LATENCY.toNanos(), Dice.of(SEED));
     heights = new long[size];
-    List<KeyPair> keys = IntStream.range(0, size).mapToObj(Ed25519::insecureKeyPair).toList();
-    Genesis genesis = probe.genesis(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))));
-    OnceVerified crypto = new OnceVerified();
-    WireCodec codec = new WireCodec(WireLimits.of(genesis, crypto));
-    traffic = new Traffic(codec);
-    List<PeerId> peers = keys.stream().map(key -> key.publicKey().toPeerId()).toList();
-    VirtualWire wire =
-        new VirtualWire(universe.time, (from, to) -> LATENCY.toNanos(), traffic, peers);
     for (int i = 0; i < size; i++) {
       int node = i;
       FixedBlocks blocks =
           new FixedBlocks(transactions, transactionBytes, height -> heights[node] = height);
       NodeComponents parts =
           new NodeComponents(
-              genesis,
-              probe.crypto(i, new CryptoSuite(Ed25519.signer(keys.get(i)), crypto, crypto)),
-              wire.endpoint(i),
-              probe.storage(i, universe),
+              nodes.genesis,
+              probe.crypto(i, nodes.crypto(i)),
+              nodes.wire.endpoint(i),
+              probe.storage(i, nodes.universe),
               probe.application(i, blocks),
               options());
       nodes.start(parts, scheduling -> probe.scheduling(node, scheduling));
     }
     settle();
     Bytes waiting =
-        codec.encode(
+        nodes.codec.encode(
             new TransactionForward(Payload.of(List.of(FixedBlocks.NEVER_PROPOSED)).encoded()));
     for (int i = 0; i < size; i++) {
-      wire.endpoint((i + 1) % size).send(peers.get(i), waiting.toFrame());
+      nodes.wire.endpoint((i + 1) % size).send(nodes.peers.get(i), waiting.toFrame());
     }
-    HotShotNode first = nodes().get(LeaderSchedule.of(genesis).leader(new View(1)));
+    HotShotNode first = nodes().get(LeaderSchedule.of(nodes.genesis).leader(new View(1)));
     var unused =
         first.submit(
             new FixedBlocks(transactions, transactionBytes, height -> {}).transaction(0, 0));
@@ -139,20 +125,13 @@ public final class VirtualNetwork {
   /** Lets time pass until every node has decided a height. */
   public void runToHeight(long height) {
     nodes.run(
-        () -> {
-          for (long each : heights) {
-            if (each < height) {
-              return false;
-            }
-          }
-          return true;
-        },
+        () -> Arrays.stream(heights).allMatch(each -> each >= height),
         "every node decided height " + height);
   }
 
   /** What has been sent so far. */
   public Traffic traffic() {
-    return traffic;
+    return nodes.traffic;
   }
 
   /** The nodes by index of the member. */

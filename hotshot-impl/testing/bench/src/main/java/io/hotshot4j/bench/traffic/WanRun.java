@@ -7,23 +7,15 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
-import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
-import io.hotshot4j.runtime.internal.wire.WireCodec;
-import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /**
  * One measurement of whole nodes with default options on a wide-area network, in virtual time.
@@ -91,7 +82,7 @@ final class WanRun {
   private final Wan settings;
   private final Dice load;
   private final VirtualNodes nodes;
-  private final Traffic traffic;
+
   private final Map<Hash, Submission> submissions = new HashMap<>();
 
   /** The views of the blocks that member 0 has decided. */
@@ -104,25 +95,18 @@ final class WanRun {
     Dice dice = Dice.of(settings.seed);
     load = dice.split();
     Dice jitter = dice.split();
-    nodes = new VirtualNodes(dice);
-    List<KeyPair> keys =
-        IntStream.range(0, settings.members).mapToObj(Ed25519::insecureKeyPair).toList();
-    Genesis genesis =
-        Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))
-            .withProtocolVersion(settings.commitVotes ? 2 : 1);
-    OnceVerified crypto = new OnceVerified();
-    traffic = new Traffic(new WireCodec(WireLimits.of(genesis, crypto)));
-    List<PeerId> peers = keys.stream().map(key -> key.publicKey().toPeerId()).toList();
+
     VirtualWire.Delays delays =
         (from, to) ->
             (long) (settings.network.delayNanos(from, to) * (1 + JITTER * (2 * jitter.unit() - 1)));
-    VirtualWire wire = new VirtualWire(nodes.universe.time, delays, traffic, peers);
+    int version = settings.commitVotes ? 2 : 1;
+    nodes = new VirtualNodes(settings.members, it -> it.withProtocolVersion(version), delays, dice);
     for (int i = 0; i < settings.members; i++) {
       NodeComponents parts =
           new NodeComponents(
-              genesis,
-              new CryptoSuite(Ed25519.signer(keys.get(i)), crypto, crypto),
-              wire.endpoint(i),
+              nodes.genesis,
+              nodes.crypto(i),
+              nodes.wire.endpoint(i),
               MemoryStorage.create(STORAGE_BYTES),
               new Recorder(i),
               NodeOptions.defaults().withStartMode(StartMode.FOUNDING),
@@ -187,7 +171,7 @@ final class WanRun {
       failed += views.get(i).value() - previous.value() - 1;
       if (views.get(i).follows(previous)) {
         healthy++;
-        votes += traffic.of(previous, Traffic.Kind.VOTE).delivered();
+        votes += nodes.traffic.of(previous, Traffic.Kind.VOTE).delivered();
       }
     }
     return new Result(
@@ -199,7 +183,7 @@ final class WanRun {
         submissions.values().stream().filter(each -> each.duplicate).count(),
         measured.size() - millis.length,
         (double) votes / healthy / settings.members,
-        (double) traffic.forwards().sent() / submissions.size());
+        (double) nodes.traffic.forwards().sent() / submissions.size());
   }
 
   /** The application of one member: accepts every block and records what is decided. */

@@ -8,6 +8,7 @@ import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.peer.PeerSetup;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -87,11 +88,10 @@ public final class AeronTarget implements Target {
       }
       work += polled;
     }
-    Outcomes listener = results;
-    if (!echoed.isEmpty() && listener != null) {
+    if (!echoed.isEmpty()) {
       long[] ids = echoed.toLongArray();
       echoed.clear();
-      listener.decided(ids);
+      Objects.requireNonNull(results).decided(ids);
     }
     return work;
   }
@@ -127,10 +127,7 @@ public final class AeronTarget implements Target {
       lost = true;
       System.err.println("the Aeron client lost its connection; further submissions will fail");
     }
-    Outcomes listener = results;
-    if (listener != null) {
-      listener.failed(id);
-    }
+    Objects.requireNonNull(results).failed(id);
   }
 
   @Override

@@ -15,27 +15,19 @@ final class LogTrimmer {
   private static final long LOOK_EVERY_SECONDS = 2;
   private static final int CONSENSUS_MODULE = -1;
 
-  private final AeronSettings settings;
-  private final EchoService service;
-  private final ConsensusModule.Context consensus;
-  private long lastSnapshotAt;
-
-  private LogTrimmer(
-      AeronSettings settings, EchoService service, ConsensusModule.Context consensus) {
-    this.settings = settings;
-    this.service = service;
-    this.consensus = consensus;
-  }
+  private LogTrimmer() {}
 
   /** Trims as long as the process runs, on a thread of its own. */
   static void start(
       AeronSettings settings, EchoService service, ConsensusModule.Context consensus) {
-    Thread thread = new Thread(new LogTrimmer(settings, service, consensus)::run, "bench-trimmer");
+    Thread thread = new Thread(() -> run(settings, service, consensus), "bench-trimmer");
     thread.setDaemon(true);
     thread.start();
   }
 
-  private void run() {
+  private static void run(
+      AeronSettings settings, EchoService service, ConsensusModule.Context consensus) {
+    long lastSnapshotAt = 0;
     try (AeronArchive archive = AeronArchive.connect(settings.archiveClient());
         RecordingLog log = new RecordingLog(settings.clusterDirectory(), false)) {
       while (true) {

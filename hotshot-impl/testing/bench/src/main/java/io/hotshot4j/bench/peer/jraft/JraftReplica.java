@@ -17,8 +17,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A node of SOFAJRaft, embedded as its users embed it: {@code Node.apply} on the leader. Defaults,
@@ -29,6 +30,7 @@ public final class JraftReplica implements Loaded {
   public static final List<String> JVM_OPTIONS = List.of("-Dsofa.middleware.log.disable=true");
 
   private static final String GROUP = "bench";
+  private static final String PROPERTY = "bench.peers";
 
   private final EchoStateMachine stateMachine;
   private final Outcomes outcomes;
@@ -47,6 +49,22 @@ public final class JraftReplica implements Loaded {
     PeerProcess.run(arguments, JraftReplica::new);
   }
 
+  /**
+   * Returns JRaft and the versions of Netty, Protobuf and Guava that it was published with. This
+   * project's are newer, and measuring it with those would measure something its users do not run.
+   */
+  public static List<String> jars() throws IOException {
+    Path folder = Path.of(System.getProperty(PROPERTY, "target/peers"), "jraft");
+    if (!Files.isDirectory(folder)) {
+      throw new IOException(
+          "no JRaft jars in %s; run mvn package, or set -D%s to the benchmark's target/peers"
+              .formatted(folder, PROPERTY));
+    }
+    try (Stream<Path> jars = Files.list(folder)) {
+      return jars.map(Path::toString).filter(jar -> jar.endsWith(".jar")).sorted().toList();
+    }
+  }
+
   private static NodeOptions options(PeerSetup setup, EchoStateMachine stateMachine)
       throws IOException {
     Path directory = setup.directory();
@@ -54,10 +72,7 @@ public final class JraftReplica implements Loaded {
       Files.createDirectories(directory);
     }
 
-    List<PeerId> peers = new ArrayList<>();
-    for (int i = 0; i < setup.nodes(); i++) {
-      peers.add(peer(setup, i));
-    }
+    List<PeerId> peers = IntStream.range(0, setup.nodes()).mapToObj(i -> peer(setup, i)).toList();
     RaftOptions raft = new RaftOptions();
     raft.setSync(setup.synced());
     NodeOptions options = new NodeOptions();
