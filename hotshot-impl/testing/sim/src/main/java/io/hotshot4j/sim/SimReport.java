@@ -60,25 +60,17 @@ public record SimReport(
 
   /** Returns a summary for a log, including the replay command. */
   public String summary() {
-    return "seed "
-        + config.seed()
-        + ", n="
-        + config.nodes()
-        + ", mutant "
-        + config.mutant()
-        + ": "
-        + violation.map(Violation::getMessage).orElse("no violation")
-        + "; "
-        + views
-        + " views, "
-        + events
-        + " events, "
-        + decidedBlocks
-        + " blocks, trace "
-        + traceHash
-        + "\n  "
-        + scenario
-        + "\n  replay: "
-        + replayCommand();
+    return "seed %s, n=%s, mutant %s: %s; %s views, %s events, %s blocks, trace %s\n  %s\n  replay: %s"
+        .formatted(
+            config.seed(),
+            config.nodes(),
+            config.mutant(),
+            violation.map(Violation::getMessage).orElse("no violation"),
+            views,
+            events,
+            decidedBlocks,
+            traceHash,
+            scenario,
+            replayCommand());
   }
 }

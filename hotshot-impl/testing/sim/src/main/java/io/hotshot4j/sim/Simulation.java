@@ -257,31 +257,26 @@ public final class Simulation {
 
   private String describe() {
     StringBuilder text = new StringBuilder();
-    for (SimNode node : world.honest()) {
-      Incarnation running = node.running();
-      text.append(node.index).append(": ");
-      if (running == null) {
-        text.append("down; ");
-      } else {
-        var status = running.status();
-        text.append("epoch ")
-            .append(running.epoch())
-            .append(", view ")
-            .append(status.view())
-            .append(", voted ")
-            .append(status.record().lastVotedView())
-            .append(", timed out ")
-            .append(status.record().lastTimeoutView())
-            .append(", ")
-            .append(status.record().highQc())
-            .append(", TC ")
-            .append(status.record().highTcView())
-            .append(", height ")
-            .append(status.decided().height())
-            .append("; ");
-      }
-    }
+    world.honest().forEach(node -> text.append(node.index + ": " + describe(node) + "; "));
     return text + "" + world.checkers.delivery.outstanding() + " transactions pending";
+  }
+
+  private static String describe(SimNode node) {
+    Incarnation running = node.running();
+    if (running == null) {
+      return "down";
+    }
+    var status = running.status();
+    SafetyRecord record = status.record();
+    return "epoch %s, view %s, voted %s, timed out %s, %s, TC %s, height %s"
+        .formatted(
+            running.epoch(),
+            status.view(),
+            record.lastVotedView(),
+            record.lastTimeoutView(),
+            record.highQc(),
+            record.highTcView(),
+            status.decided().height());
   }
 
   private SimReport report(Optional<Violation> violation) {

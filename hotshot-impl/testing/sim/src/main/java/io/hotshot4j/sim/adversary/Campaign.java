@@ -23,7 +23,6 @@ import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.net.SimNetwork;
 import io.hotshot4j.sim.plan.FaultKind;
-import io.hotshot4j.sim.plan.FaultPlan;
 import io.hotshot4j.sim.world.Cluster;
 import io.hotshot4j.sim.world.Library;
 import io.hotshot4j.sim.world.Mouth;
@@ -41,15 +40,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** What the {@link Adversary} does with the Byzantine members of one epoch. */
-final class Campaign {
+final class Campaign extends Attacker {
   private static final int HISTORY = 400;
   private static final BitSet NOBODY = new BitSet();
 
-  private final World world;
-  private final Membership membership;
   private final SimNetwork network;
   private final Cluster cluster;
-  private final Dice dice;
   private final List<SimNode> members;
   private final List<SimNode> victims;
   private final Knowledge knowledge;
@@ -71,11 +67,9 @@ final class Campaign {
   private boolean stopped;
 
   Campaign(World world, Membership membership, SimNetwork network, Cluster cluster, Dice dice) {
-    this.world = world;
-    this.membership = membership;
+    super(world, membership, dice);
     this.network = network;
     this.cluster = cluster;
-    this.dice = dice;
     this.members =
         world.members(membership).stream().filter(node -> world.isScripted(node.index)).toList();
     this.victims = world.honest().stream().filter(node -> !cluster.isDead(node.index)).toList();
@@ -196,7 +190,7 @@ final class Campaign {
         || knockedOut.getOrDefault(victim.index, 0L) >= view
         || !victim.isUp()
         || !dice.chance(0.3)
-        || !world.plan.strikes(FaultKind.CRASH, 1, dice)) {
+        || !strikes(FaultKind.CRASH, 1)) {
       return;
     }
     knockedOut.put(victim.index, view);
@@ -231,10 +225,10 @@ final class Campaign {
                   request.nonce(),
                   world.seat(membership, world.nodes.get(from))));
     }
-    if (answer.isEmpty() || world.plan.strikes(FaultKind.UNANSWERED_REQUEST, 0.7, dice)) {
+    if (answer.isEmpty() || strikes(FaultKind.UNANSWERED_REQUEST, 0.7)) {
       return;
     }
-    boolean bad = world.plan.strikes(FaultKind.POISONED_ANSWER, 0.7, dice);
+    boolean bad = strikes(FaultKind.POISONED_ANSWER, 0.7);
     network.sendLater(
         member, from, bad ? Poison.answer(answer.get(), dice) : answer.get(), span(0, 0.1));
   }
@@ -244,7 +238,7 @@ final class Campaign {
   private void lead(SimNode member, long view) {
     if (world.leader(membership, new View(view + 2)).equals(member)
         && !ambushes.containsKey(view + 1)
-        && world.plan.strikes(FaultKind.AMBUSH, 1, dice)) {
+        && strikes(FaultKind.AMBUSH, 1)) {
       ambush(view + 1);
     }
     for (long next = Math.max(firstView, view); next <= view + 1; next++) {
@@ -288,8 +282,8 @@ final class Campaign {
       return;
     }
     Forger.Offer first = forger.propose(member, view);
-    offer(member, first, world.plan.strikes(FaultKind.SELECTIVE_SEND, 0.6, dice) ? 0.6 : 1);
-    if (world.plan.strikes(FaultKind.EQUIVOCATION, 0.7, dice)) {
+    offer(member, first, strikes(FaultKind.SELECTIVE_SEND, 0.6) ? 0.6 : 1);
+    if (strikes(FaultKind.EQUIVOCATION, 0.7)) {
       offer(member, forger.propose(member, view), 0.6);
     }
   }
@@ -300,9 +294,9 @@ final class Campaign {
     offers.computeIfAbsent(proposal.view().value(), view -> new ArrayList<>()).add(offer);
     served.put(proposal.block().commitment(), offer.response());
     voteFor(proposal);
-    boolean late = world.plan.strikes(FaultKind.SLOW_LEADER, 0.6, dice);
-    boolean fickle = world.plan.strikes(FaultKind.PAYLOAD_EQUIVOCATION, 0.5, dice);
-    boolean broken = world.plan.strikes(FaultKind.BAD_PAYLOAD, 0.3, dice);
+    boolean late = strikes(FaultKind.SLOW_LEADER, 0.6);
+    boolean fickle = strikes(FaultKind.PAYLOAD_EQUIVOCATION, 0.5);
+    boolean broken = strikes(FaultKind.BAD_PAYLOAD, 0.3);
     Proposal shown = broken ? forger.sibling(member, proposal, true) : proposal;
     DaProposal otherPayload = new DaProposal(proposal.view(), forger.payload().encoded());
     for (SimNode victim : victims) {
@@ -321,8 +315,7 @@ final class Campaign {
   /** A Byzantine leader has what it takes to let everybody vote. */
   private void certify(DaCertificate certificate) {
     SimNode leader = world.leader(membership, certificate.view());
-    if (world.isScripted(leader.index)
-        && !world.plan.strikes(FaultKind.WITHHELD_CERTIFICATE, 0.5, dice)) {
+    if (world.isScripted(leader.index) && !strikes(FaultKind.WITHHELD_CERTIFICATE, 0.5)) {
       say(leader, new DaCertified(certificate), FaultKind.SELECTIVE_SEND);
     }
   }
@@ -346,13 +339,13 @@ final class Campaign {
       }
       boolean another = knowledge.candidates(proposal.view().value()).size() > 1;
       for (SimNode member : members) {
-        if (another && !world.plan.strikes(FaultKind.CONFLICTING_VOTE, 1, dice)) {
+        if (another && !strikes(FaultKind.CONFLICTING_VOTE, 1)) {
           continue;
         }
         Message vote = forger.vote(member, proposal.view(), leaf);
         knowledge.learn(vote);
         if (!ambushes.containsKey(proposal.view().value())
-            && !world.plan.strikes(FaultKind.WITHHELD_VOTE, 0.8, dice)) {
+            && !strikes(FaultKind.WITHHELD_VOTE, 0.8)) {
           say(member, vote, FaultKind.SELECTIVE_SEND);
         }
       }
@@ -363,11 +356,11 @@ final class Campaign {
     if (dice.chance(0.2)) {
       return;
     }
-    boolean stale = world.plan.strikes(FaultKind.STALE_CERTIFICATE, 0.8, dice);
+    boolean stale = strikes(FaultKind.STALE_CERTIFICATE, 0.8);
     Timeout timeout = forger.timeout(member, view, stale);
     knowledge.learn(timeout);
     say(member, timeout, FaultKind.SELECTIVE_SEND);
-    if (world.plan.strikes(FaultKind.CONFLICTING_TIMEOUT, 0.7, dice)) {
+    if (strikes(FaultKind.CONFLICTING_TIMEOUT, 0.7)) {
       Timeout other = forger.timeout(member, view, !stale);
       if (!other.highQc().equals(timeout.highQc())) {
         say(member, other, FaultKind.CONFLICTING_TIMEOUT);
@@ -378,43 +371,43 @@ final class Campaign {
   // ---------------------------------------------------------------- for its own sake
 
   private void mischief(SimNode member, long view) {
-    FaultPlan plan = world.plan;
+
     SimNode victim = dice.pick(victims);
     QuorumCertificate highest = knowledge.highestQcBelow(Long.MAX_VALUE);
-    if (plan.strikes(FaultKind.WITHHELD_CERTIFICATE, 0.3, dice)) {
+    if (strikes(FaultKind.WITHHELD_CERTIFICATE, 0.3)) {
       later(member, victim, new Certificates(highest, Optional.empty()), 0.5);
-    } else if (!plan.has(FaultKind.WITHHELD_CERTIFICATE) && dice.chance(0.3)) {
+    } else if (!world.plan.has(FaultKind.WITHHELD_CERTIFICATE) && dice.chance(0.3)) {
       say(member, new Certificates(highest, knowledge.lowestTc(view)), FaultKind.SELECTIVE_SEND);
     }
-    if (plan.strikes(FaultKind.STALE_CERTIFICATE, 0.3, dice)) {
+    if (strikes(FaultKind.STALE_CERTIFICATE, 0.3)) {
       QuorumCertificate old = dice.pick(knowledge.qcsBelow(Long.MAX_VALUE));
       later(member, victim, new Certificates(old, knowledge.lowestTc(old.view().value())), 0.1);
     }
-    if (plan.strikes(FaultKind.FORGED_CERTIFICATE, 0.4, dice)) {
+    if (strikes(FaultKind.FORGED_CERTIFICATE, 0.4)) {
       later(member, victim, counterfeiter.forgery(member, view), 0.1);
     }
     if (world.dispersed()) {
       mischiefWithCertificates(member, victim, new View(view));
     }
-    if (plan.strikes(FaultKind.FLOOD, 0.2, dice)) {
+    if (strikes(FaultKind.FLOOD, 0.2)) {
       for (int i = 0; i < 60; i++) {
         later(member, victim, counterfeiter.ahead(member, view), 0.2);
       }
     }
-    if (plan.strikes(FaultKind.FOREIGN_REPLAY, 0.4, dice)) {
+    if (strikes(FaultKind.FOREIGN_REPLAY, 0.4)) {
       for (int i = 0; i < 5; i++) {
         later(member, dice.pick(victims), counterfeiter.fromAbroad(view), 0.2);
       }
     }
-    if (plan.strikes(FaultKind.BOGUS_FIRST_VOTE, 0.5, dice)) {
+    if (strikes(FaultKind.BOGUS_FIRST_VOTE, 0.5)) {
       for (int i = 0; i < 4 * membership.committee().size(); i++) {
         later(member, dice.pick(victims), counterfeiter.premature(member, view), 0.1);
       }
     }
-    if (plan.strikes(FaultKind.USURPATION, 0.3, dice)) {
+    if (strikes(FaultKind.USURPATION, 0.3)) {
       usurp(member, view);
     }
-    if (plan.strikes(FaultKind.REQUEST_STORM, 0.2, dice)) {
+    if (strikes(FaultKind.REQUEST_STORM, 0.2)) {
       for (int i = 0; i < 20; i++) {
         Message request =
             dice.chance(0.5)
@@ -423,7 +416,7 @@ final class Campaign {
         later(member, victim, request, 0.1);
       }
     }
-    if (!history.isEmpty() && plan.strikes(FaultKind.REPLAY, 0.4, dice)) {
+    if (!history.isEmpty() && strikes(FaultKind.REPLAY, 0.4)) {
       for (int i = 0; i < 5; i++) {
         later(member, dice.pick(victims), dice.pick(history), 0.2);
       }
@@ -437,12 +430,12 @@ final class Campaign {
             .findFirst();
     if (candidate.isPresent()
         && view.isAfter(View.GENESIS)
-        && world.plan.strikes(FaultKind.FORGED_DA_CERTIFICATE, 0.5, dice)) {
+        && strikes(FaultKind.FORGED_DA_CERTIFICATE, 0.5)) {
       QuorumCertificate real = knowledge.highestQcBelow(Long.MAX_VALUE);
       BlockHeader header = candidate.get().header();
       later(member, victim, dispersal.forgery(member, header, view, real), 0.1);
     }
-    if (world.plan.strikes(FaultKind.DA_CERTIFICATE_REPLAY, 0.4, dice)) {
+    if (strikes(FaultKind.DA_CERTIFICATE_REPLAY, 0.4)) {
       dispersal.replay(view).ifPresent(old -> later(member, victim, old, 0.1));
     }
   }
@@ -458,7 +451,7 @@ final class Campaign {
   }
 
   private void say(SimNode member, Message message, FaultKind choosy) {
-    boolean toSome = world.plan.strikes(choosy, 0.7, dice);
+    boolean toSome = strikes(choosy, 0.7);
     for (SimNode victim : victims) {
       if (!toSome || dice.chance(0.5)) {
         later(member, victim, message, 0.05);
@@ -467,7 +460,7 @@ final class Campaign {
   }
 
   private void later(SimNode member, SimNode victim, Message message, double most) {
-    if (world.plan.strikes(FaultKind.BAD_SIGNATURE, 0.1, dice)) {
+    if (strikes(FaultKind.BAD_SIGNATURE, 0.1)) {
       Poison.signature(message, dice)
           .ifPresent(bad -> network.sendLater(member.index, victim.index, bad, span(0, most)));
     }

@@ -40,15 +40,12 @@ import java.util.function.Function;
  * What the Byzantine members of one epoch do with commit votes and commit proofs. If the network is
  * yet to switch to version 2, they start early.
  */
-final class CommitAttacks {
+final class CommitAttacks extends Attacker {
   private static final long SALT = 0x0C0441750C044175L;
   private static final int LONGEST_RANGE = 8;
 
-  private final World world;
-  private final Membership membership;
   private final SimNetwork network;
   private final Knowledge knowledge;
-  private final Dice dice;
   private final List<SimNode> members;
   private final Set<Hash> votedFor = new HashSet<>();
   private final Map<Hash, SortedMap<Integer, Signature>> signatures = new HashMap<>();
@@ -57,12 +54,11 @@ final class CommitAttacks {
   private Optional<QuorumCertificate> commits = Optional.empty();
 
   CommitAttacks(World world, Membership membership, SimNetwork network, Knowledge knowledge) {
-    this.world = world;
-    this.membership = membership;
+    // Not split from the adversary's dice, which would change the runs of version 1.
+    super(
+        world, membership, Dice.of((world.config.seed() * 64 + membership.epoch().value()) ^ SALT));
     this.network = network;
     this.knowledge = knowledge;
-    // Not split from the adversary's dice, which would change the runs of version 1.
-    this.dice = Dice.of((world.config.seed() * 64 + membership.epoch().value()) ^ SALT);
     boolean active =
         membership.domain().hasCommitVotes()
             || world.changesAfter(membership).stream()
@@ -212,11 +208,7 @@ final class CommitAttacks {
   private CommitVote sign(SimNode member, View view, Hash leaf) {
     Statement statement = Statement.commit(membership.domain(), membership.epoch(), view, leaf);
     return new CommitVote(
-        view,
-        membership.epoch(),
-        leaf,
-        world.seat(membership, member),
-        world.crypto.sign(member.key, statement));
+        view, membership.epoch(), leaf, world.seat(membership, member), sign(member, statement));
   }
 
   private void sendToAny(Message message) {
@@ -228,9 +220,5 @@ final class CommitAttacks {
       network.sendLater(
           member.index, to.index, message, dice.between(1, world.scenario.mostLatencyNanos));
     }
-  }
-
-  private boolean strikes(FaultKind kind, double most) {
-    return world.plan.strikes(kind, most, dice);
   }
 }

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
@@ -30,20 +29,15 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Makes what must not be taken for real: by nobody, whatever else is in it. */
-final class Counterfeiter {
-  private final World world;
-  private final Membership membership;
+final class Counterfeiter extends Attacker {
   private final Knowledge knowledge;
   private final Forger forger;
   private final SigningDomain abroad;
-  private final Dice dice;
 
   Counterfeiter(World world, Membership membership, Knowledge knowledge, Forger forger, Dice dice) {
-    this.world = world;
-    this.membership = membership;
+    super(world, membership, dice);
     this.knowledge = knowledge;
     this.forger = forger;
-    this.dice = dice;
     this.abroad = world.genesis.withChainId(world.genesis.chainId() + 1).domain();
   }
 
@@ -56,7 +50,7 @@ final class Counterfeiter {
                 ? View.MAX_VALUE
                 : Math.min(View.MAX_VALUE, view + dice.between(1, most)));
     return switch (dice.below(3)) {
-      case 0 -> forger.vote(member, far, anyLeaf("ahead"));
+      case 0 -> forger.vote(member, far, anyHash("ahead"));
       case 1 -> forger.timeout(member, far, dice.chance(0.5));
       default -> new DaProposal(far, Payload.of(List.of(Transaction.ofUtf8("ahead"))).encoded());
     };
@@ -67,25 +61,16 @@ final class Counterfeiter {
     QuorumCertificate real = knowledge.highestQcBelow(Long.MAX_VALUE);
     SignerSet all = SignerSet.of(IntStream.range(0, membership.committee().size()).toArray());
     Bytes garbage = Bytes.copyOf(new byte[8 * membership.committee().size()]);
-    Hash leaf = anyLeaf("forged");
+    Hash leaf = anyHash("forged");
     View later = new View(view + 1 + dice.below(3));
     return switch (dice.below(9)) {
-      case 0 -> pair(new QuorumCertificate(leaf, later, membership.epoch(), all, garbage));
-      case 1 ->
-          pair(
-              new QuorumCertificate(
-                  leaf, real.view(), membership.epoch(), real.signers(), real.proof()));
-      case 2 ->
-          pair(
-              new QuorumCertificate(
-                  real.leaf(), later, membership.epoch(), real.signers(), real.proof()));
-      case 3 -> pair(alone(member, later, leaf));
+      case 0 -> certificate(leaf, later, all, garbage);
+      case 1 -> certificate(leaf, real.view(), real.signers(), real.proof());
+      case 2 -> certificate(real.leaf(), later, real.signers(), real.proof());
+      case 3 -> alone(member, later, leaf);
       case 4 -> inTheNameOfAnother(member, later, real);
-      case 5 ->
-          pair(
-              new QuorumCertificate(
-                  leaf, membership.root().view(), membership.epoch(), SignerSet.NONE, Bytes.EMPTY));
-      case 6 -> pair(outOfRange(member, later, leaf));
+      case 5 -> certificate(leaf, membership.root().view(), SignerSet.NONE, Bytes.EMPTY);
+      case 6 -> outOfRange(member, later, leaf);
       case 7 -> lowTc(member, later);
       default -> lyingTc(member, later);
     };
@@ -96,33 +81,24 @@ final class Counterfeiter {
     View later = new View(view + dice.below(3));
     int seat = dice.below(membership.committee().size());
     SimNode any = world.members(membership).get(seat);
-    Hash leaf = anyLeaf("abroad");
+    Hash leaf = anyHash("abroad");
     Statement vote = Statement.vote(abroad, membership.epoch(), later, leaf);
     QuorumCertificate real = knowledge.highestQcBelow(view);
     return switch (dice.below(4)) {
       case 0 -> new Vote(later, membership.epoch(), leaf, seat, sign(any, vote));
-      case 1 ->
-          new Timeout(
-              later.next(),
-              membership.epoch(),
-              seat,
-              real,
-              Optional.empty(),
-              Optional.empty(),
-              sign(any, Statement.timeout(abroad, membership.epoch(), later.next(), real.view())));
+      case 1 -> {
+        Statement timeout =
+            Statement.timeout(abroad, membership.epoch(), later.next(), real.view());
+        yield timeout(later.next(), seat, real, sign(any, timeout));
+      }
       case 2 -> proposalFromAbroad(later);
       default -> {
         SortedMap<Integer, Signature> signatures = new TreeMap<>();
         for (int i = 0; i < membership.committee().size(); i++) {
           signatures.put(i, sign(world.members(membership).get(i), vote));
         }
-        yield pair(
-            new QuorumCertificate(
-                leaf,
-                later,
-                membership.epoch(),
-                SignerSet.of(signatures.keySet().stream().mapToInt(Integer::intValue).toArray()),
-                world.crypto.assemble(membership.committee(), vote, signatures)));
+        Bytes proof = world.crypto.assemble(membership.committee(), vote, signatures);
+        yield certificate(leaf, later, Knowledge.signers(signatures), proof);
       }
     };
   }
@@ -133,73 +109,44 @@ final class Counterfeiter {
         forger
             .propose(leader, Math.max(membership.root().view().value() + 1, view.value()))
             .proposal();
+    Statement statement =
+        Statement.proposal(abroad, membership.epoch(), here.view(), here.block().commitment());
     return new Proposal(
         here.view(),
         here.block(),
         here.justify(),
         here.timeoutCertificate(),
-        sign(
-            leader,
-            Statement.proposal(
-                abroad, membership.epoch(), here.view(), here.block().commitment())));
+        sign(leader, statement));
   }
 
   /** A vote or timeout in the name of an honest member, before that one can speak (B-30). */
   Message premature(SimNode member, long view) {
     View soon = new View(view + dice.below(3));
     int other = dice.below(membership.committee().size());
-    Vote own = forger.vote(member, soon, anyLeaf("bogus"));
+    Vote own = forger.vote(member, soon, anyHash("bogus"));
     if (dice.chance(0.7)) {
       return new Vote(soon, membership.epoch(), own.leaf(), other, own.signature());
     }
-    return new Timeout(
-        soon.next(),
-        membership.epoch(),
-        other,
-        knowledge.highestQcBelow(soon.next().value()),
-        Optional.empty(),
-        Optional.empty(),
-        own.signature());
-  }
-
-  private Hash anyLeaf(String salt) {
-    return Sha256.hash(Bytes.ofUtf8(salt + " " + dice.below(1_000)));
-  }
-
-  private static Certificates pair(QuorumCertificate qc) {
-    return new Certificates(qc, Optional.empty());
+    return timeout(
+        soon.next(), other, knowledge.highestQcBelow(soon.next().value()), own.signature());
   }
 
   private Timeout inTheNameOfAnother(SimNode member, View view, QuorumCertificate real) {
-    return new Timeout(
-        view,
-        membership.epoch(),
-        (forger.seat(member) + 1) % membership.committee().size(),
-        real,
-        Optional.empty(),
-        Optional.empty(),
-        new Signature(Bytes.copyOf(new byte[8])));
+    int other = (forger.seat(member) + 1) % membership.committee().size();
+    return timeout(view, other, real, new Signature(Bytes.copyOf(new byte[8])));
   }
 
   /** One good signature under the name of many. */
-  private QuorumCertificate alone(SimNode member, View view, Hash leaf) {
+  private Certificates alone(SimNode member, View view, Hash leaf) {
     Bytes one = forger.vote(member, view, leaf).signature().encoded();
-    return new QuorumCertificate(
-        leaf, view, membership.epoch(), SignerSet.of(forger.seat(member)), one);
+    return certificate(leaf, view, SignerSet.of(forger.seat(member)), one);
   }
 
   /** A signer the committee has not got. */
-  private QuorumCertificate outOfRange(SimNode member, View view, Hash leaf) {
-    QuorumCertificate sound = alone(member, view, leaf);
+  private Certificates outOfRange(SimNode member, View view, Hash leaf) {
+    Bytes proof = Bytes.ofUtf8(alone(member, view, leaf).highQc().proof().toHex().repeat(2));
     int beyond = membership.committee().size() + dice.below(100);
-    return new QuorumCertificate(
-        leaf,
-        view,
-        membership.epoch(),
-        SignerSet.of(forger.seat(member), beyond),
-        Bytes.copyOf(
-            (sound.proof().toHex() + sound.proof().toHex())
-                .getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
+    return certificate(leaf, view, SignerSet.of(forger.seat(member), beyond), proof);
   }
 
   /** One member's timeouts, as if there were a quorum of it: as many groups as members. */
@@ -235,9 +182,5 @@ final class Counterfeiter {
     Statement statement = Statement.timeout(membership.domain(), membership.epoch(), view, signed);
     return new TimeoutCertificate.Group(
         signed, SignerSet.of(forger.seat(member)), sign(member, statement).encoded());
-  }
-
-  private Signature sign(SimNode member, Statement statement) {
-    return world.crypto.sign(member.key, statement);
   }
 }

@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
@@ -30,20 +29,15 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** The adversary's way with payloads that are dispersed. */
-final class Dispersal {
+final class Dispersal extends Attacker {
   private static final int VIEWS_KEPT = 40;
 
-  private final World world;
-  private final Membership membership;
-  private final Dice dice;
   private final DaCommittee committee;
-  private final TreeMap<View, Map<String, TreeMap<Integer, DaVote>>> votes = new TreeMap<>();
+  private final TreeMap<View, Map<String, SortedMap<Integer, Signature>>> votes = new TreeMap<>();
   private final TreeMap<View, List<DaCertificate>> certificates = new TreeMap<>();
 
   Dispersal(World world, Membership membership, Dice dice) {
-    this.world = world;
-    this.membership = membership;
-    this.dice = dice;
+    super(world, membership, dice);
     this.committee = membership.daCommittee();
   }
 
@@ -55,26 +49,20 @@ final class Dispersal {
     if (!(message instanceof DaVote vote) || !committee.contains(vote.signer())) {
       return Optional.empty();
     }
-    TreeMap<Integer, DaVote> same =
+    SortedMap<Integer, Signature> same =
         votes
             .computeIfAbsent(vote.view(), view -> new TreeMap<>())
             .computeIfAbsent(vote.payload() + " " + vote.vid(), key -> new TreeMap<>());
-    if (same.putIfAbsent(vote.signer(), vote) != null
-        || weight(same) < committee.quorum()
-        || weight(same) - stake(vote.signer()) >= committee.quorum()) {
+    long before = committee.weightOf(Knowledge.signers(same));
+    same.putIfAbsent(vote.signer(), vote.signature());
+    SignerSet signers = Knowledge.signers(same);
+    if (before >= committee.quorum() || committee.weightOf(signers) < committee.quorum()) {
       return Optional.empty();
     }
-    SortedMap<Integer, Signature> signatures = new TreeMap<>();
-    same.forEach((signer, each) -> signatures.put(signer, each.signature()));
+    Bytes proof =
+        world.crypto.assemble(membership.committee(), vote.statement(membership.domain()), same);
     DaCertificate certificate =
-        new DaCertificate(
-            vote.payload(),
-            vote.vid(),
-            vote.view(),
-            vote.epoch(),
-            SignerSet.of(same.keySet().stream().mapToInt(Integer::intValue).toArray()),
-            world.crypto.assemble(
-                membership.committee(), vote.statement(membership.domain()), signatures));
+        new DaCertificate(vote.payload(), vote.vid(), vote.view(), vote.epoch(), signers, proof);
     remember(certificate);
     return Optional.of(certificate);
   }
@@ -87,14 +75,6 @@ final class Dispersal {
     while (votes.size() > VIEWS_KEPT) {
       votes.pollFirstEntry();
     }
-  }
-
-  private long weight(Map<Integer, DaVote> same) {
-    return same.keySet().stream().mapToLong(this::stake).sum();
-  }
-
-  private long stake(int member) {
-    return membership.committee().member(member).stake();
   }
 
   /** What a member gets of a payload: the payload, its share, something else or nothing. */
@@ -116,13 +96,12 @@ final class Dispersal {
   /** A payload or share on its way: it may be withheld, or be no share. */
   Optional<Message> twist(Message part) {
     if (part instanceof VidShare share) {
-      if (world.plan.strikes(FaultKind.WITHHELD_SHARE, 0.5, dice)) {
+      if (strikes(FaultKind.WITHHELD_SHARE, 0.5)) {
         return Optional.empty();
       }
-      return Optional.of(
-          world.plan.strikes(FaultKind.INVALID_SHARE, 0.5, dice) ? spoilt(share) : share);
+      return Optional.of(strikes(FaultKind.INVALID_SHARE, 0.5) ? spoilt(share) : share);
     }
-    return world.dispersed() && world.plan.strikes(FaultKind.WITHHELD_PAYLOAD, 0.5, dice)
+    return world.dispersed() && strikes(FaultKind.WITHHELD_PAYLOAD, 0.5)
         ? Optional.empty()
         : Optional.of(part);
   }
@@ -143,24 +122,19 @@ final class Dispersal {
   DaVote vote(SimNode member, View view, Hash payload, Hash vid) {
     Statement statement =
         Statement.daVote(membership.domain(), membership.epoch(), view, payload, vid);
-    return new DaVote(
-        view,
-        membership.epoch(),
-        payload,
-        vid,
-        world.seat(membership, member),
-        world.crypto.sign(member.key, statement));
+    int seat = world.seat(membership, member);
+    return new DaVote(view, membership.epoch(), payload, vid, seat, sign(member, statement));
   }
 
   /** What a member of the committee may say of a header, true or not: nothing, one or two votes. */
   List<DaVote> votes(SimNode member, View view, BlockHeader header) {
     if (!committee.contains(world.seat(membership, member))
         || header.payloadLength() == 0
-        || world.plan.strikes(FaultKind.WITHHELD_DA_VOTE, 0.7, dice)) {
+        || strikes(FaultKind.WITHHELD_DA_VOTE, 0.7)) {
       return List.of();
     }
     DaVote first = vote(member, view, header.payloadCommitment(), header.vidCommitment());
-    return world.plan.strikes(FaultKind.CONFLICTING_DA_VOTE, 0.6, dice)
+    return strikes(FaultKind.CONFLICTING_DA_VOTE, 0.6)
         ? List.of(first, vote(member, view, header.payloadCommitment(), anyHash("other")))
         : List.of(first);
   }
@@ -206,9 +180,5 @@ final class Dispersal {
                 ? any
                 : new DaCertificate(
                     any.payload(), any.vid(), view, any.epoch(), any.signers(), any.proof())));
-  }
-
-  private Hash anyHash(String salt) {
-    return Sha256.hash(Bytes.ofUtf8(salt + " " + dice.below(1_000)));
   }
 }

@@ -11,7 +11,6 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Sha256;
-import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
@@ -26,7 +25,6 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.plan.FaultKind;
-import io.hotshot4j.sim.plan.FaultPlan;
 import io.hotshot4j.sim.world.SimApplication;
 import io.hotshot4j.sim.world.SimNode;
 import io.hotshot4j.sim.world.World;
@@ -34,34 +32,29 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes the adversary's messages: well signed, and as wrong as the plan of the seed asks for. */
-final class Forger {
-  private final World world;
-  private final Membership membership;
+final class Forger extends Attacker {
   private final Knowledge knowledge;
-  private final Dice dice;
   private long created;
 
   /** A proposal with everything that belongs to it. */
   record Offer(Proposal proposal, Optional<DaProposal> payload, BlockResponse response) {}
 
   Forger(World world, Membership membership, Knowledge knowledge, Dice dice) {
-    this.world = world;
-    this.membership = membership;
+    super(world, membership, dice);
     this.knowledge = knowledge;
-    this.dice = dice;
   }
 
   Offer propose(SimNode member, long view) {
-    FaultPlan plan = world.plan;
+
     Optional<TimeoutCertificate> tc = knowledge.lowestTc(view - 1);
     QuorumCertificate justify = knowledge.highestQcBelow(view);
     if (tc.isPresent() && dice.chance(0.4)) {
       justify = tc.get().highQc();
     }
-    boolean falseView = plan.strikes(FaultKind.FALSE_LEAF_VIEW, 0.5, dice);
+    boolean falseView = strikes(FaultKind.FALSE_LEAF_VIEW, 0.5);
     boolean falseHeight = falseView && dice.chance(0.4);
     falseView &= !falseHeight;
-    if (falseView || !falseHeight && plan.strikes(FaultKind.STALE_JUSTIFICATION, 0.6, dice)) {
+    if (falseView || !falseHeight && strikes(FaultKind.STALE_JUSTIFICATION, 0.6)) {
       List<QuorumCertificate> known = knowledge.qcsBelow(view);
       justify =
           falseView && tc.isPresent() && dice.chance(0.7)
@@ -80,11 +73,7 @@ final class Forger {
     }
     Optional<TimeoutCertificate> evidence =
         justify.view().value() == view - 1 && dice.chance(0.9) ? Optional.empty() : tc;
-    Statement statement =
-        Statement.proposal(
-            membership.domain(), membership.epoch(), new View(view), block.commitment());
-    Proposal proposal =
-        new Proposal(new View(view), block, justify, evidence, sign(member, statement));
+    Proposal proposal = proposal(member, new View(view), block, justify, evidence);
     Optional<DaProposal> part =
         payload.encoded().isEmpty()
             ? Optional.empty()
@@ -99,19 +88,19 @@ final class Forger {
 
   private boolean isClosing(Block parent) {
     return membership.isEndedBy(parent) || parent.header().isClosing()
-        ? !world.plan.strikes(FaultKind.CONTENT_ABOVE_END, 0.6, dice)
-        : world.plan.strikes(FaultKind.FALSE_CLOSING_BLOCK, 0.25, dice);
+        ? !strikes(FaultKind.CONTENT_ABOVE_END, 0.6)
+        : strikes(FaultKind.FALSE_CLOSING_BLOCK, 0.25);
   }
 
   /** Makes a header end the epoch, with the next committee or with one of the member's choice. */
   private BlockHeader maybeEnding(SimNode member, BlockHeader header) {
-    if (world.plan.strikes(FaultKind.FALSE_COMMITTEE, 0.25, dice)) {
+    if (strikes(FaultKind.FALSE_COMMITTEE, 0.25)) {
       Committee chosen =
           dice.chance(0.3) ? membership.committee() : Committee.ofEqualStake(List.of(member.key));
       return header.ending(NextEpoch.of(membership.protocolVersion(), chosen));
     }
     List<NextEpoch> changes = world.changesAfter(membership);
-    return !changes.isEmpty() && world.plan.strikes(FaultKind.RIVAL_ENDING_BLOCK, 0.7, dice)
+    return !changes.isEmpty() && strikes(FaultKind.RIVAL_ENDING_BLOCK, 0.7)
         ? header.ending(changes.get(0))
         : header;
   }
@@ -163,15 +152,8 @@ final class Forger {
         new Block(
             new Leaf(leaf.view(), leaf.epoch(), leaf.height(), leaf.parent(), header.commitment()),
             header);
-    Statement statement =
-        Statement.proposal(
-            membership.domain(), membership.epoch(), proposal.view(), block.commitment());
-    return new Proposal(
-        proposal.view(),
-        block,
-        proposal.justify(),
-        proposal.timeoutCertificate(),
-        sign(member, statement));
+    return proposal(
+        member, proposal.view(), block, proposal.justify(), proposal.timeoutCertificate());
   }
 
   /** Just below what a secret certificate commits, or any of the last few. */
@@ -193,7 +175,7 @@ final class Forger {
     long timestamp = parent.header().timestampMillis() + 1 + dice.below(1_000);
     Hash state = SimApplication.execute(parent.header().stateCommitment(), payload);
     BlockHeader header = SimApplication.header(payload, vid(payload), state, timestamp);
-    if (!world.plan.strikes(FaultKind.INVALID_BLOCK, 0.5, dice)) {
+    if (!strikes(FaultKind.INVALID_BLOCK, 0.5)) {
       return header;
     }
     return new BlockHeader(
@@ -210,8 +192,7 @@ final class Forger {
     if (!world.dispersed()) {
       return Hash.ZERO;
     }
-    boolean other =
-        !payload.encoded().isEmpty() && world.plan.strikes(FaultKind.VID_MISMATCH, 0.4, dice);
+    boolean other = !payload.encoded().isEmpty() && strikes(FaultKind.VID_MISMATCH, 0.4);
     return other ? world.vid.disperseNonsense(created++) : world.vid.disperse(payload);
   }
 
@@ -254,17 +235,6 @@ final class Forger {
             : knowledge.highestQcBelow(view.value());
     Statement statement =
         Statement.timeout(membership.domain(), membership.epoch(), view, highQc.view());
-    return new Timeout(
-        view,
-        membership.epoch(),
-        seat(member),
-        highQc,
-        Optional.empty(),
-        Optional.empty(),
-        sign(member, statement));
-  }
-
-  private Signature sign(SimNode member, Statement statement) {
-    return world.crypto.sign(member.key, statement);
+    return timeout(view, seat(member), highQc, sign(member, statement));
   }
 }

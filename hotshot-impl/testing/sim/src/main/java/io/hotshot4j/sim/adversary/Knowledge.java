@@ -1,6 +1,8 @@
 package io.hotshot4j.sim.adversary;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -18,7 +20,6 @@ import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.world.World;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ final class Knowledge {
   private final Membership membership;
   private final long firstView;
   private final Map<Hash, Block> blocks = new HashMap<>();
-  private final TreeMap<Long, Map<Hash, TreeMap<Integer, Vote>>> votes = new TreeMap<>();
+  private final TreeMap<Long, Map<Hash, SortedMap<Integer, Signature>>> votes = new TreeMap<>();
   private final TreeMap<Long, TreeMap<Integer, Timeout>> timeouts = new TreeMap<>();
   private final TreeMap<Long, QuorumCertificate> qcs = new TreeMap<>();
   private final TreeMap<Long, TimeoutCertificate> tcs = new TreeMap<>();
@@ -101,29 +102,16 @@ final class Knowledge {
   }
 
   private void learn(Vote vote) {
-    Map<Integer, Vote> same =
+    SortedMap<Integer, Signature> same =
         votes
             .computeIfAbsent(vote.view().value(), view -> new TreeMap<>())
             .computeIfAbsent(vote.leaf(), leaf -> new TreeMap<>());
-    if (same.putIfAbsent(vote.signer(), vote) == null
-        && weight(same.keySet()) >= membership.committee().quorum()) {
-      SortedMap<Integer, Signature> signatures = new TreeMap<>();
-      same.forEach((signer, one) -> signatures.put(signer, one.signature()));
-      learn(
-          new QuorumCertificate(
-              vote.leaf(),
-              vote.view(),
-              vote.epoch(),
-              signers(signatures),
-              world.crypto.assemble(
-                  membership.committee(), vote.statement(membership.domain()), signatures)));
+    Committee committee = membership.committee();
+    if (same.putIfAbsent(vote.signer(), vote.signature()) == null
+        && committee.weightOf(signers(same)) >= committee.quorum()) {
+      Bytes proof = world.crypto.assemble(committee, vote.statement(membership.domain()), same);
+      learn(new QuorumCertificate(vote.leaf(), vote.view(), vote.epoch(), signers(same), proof));
     }
-  }
-
-  private long weight(Collection<Integer> members) {
-    return members.stream()
-        .mapToLong(member -> membership.committee().member(member).stake())
-        .sum();
   }
 
   static SignerSet signers(SortedMap<Integer, Signature> signatures) {
@@ -184,7 +172,7 @@ final class Knowledge {
 
   /** A timeout certificate of a view whose highest certificate is as low as can be. */
   Optional<TimeoutCertificate> lowestTc(long view) {
-    List<Timeout> all = new ArrayList<>(timeouts.getOrDefault(view, new TreeMap<>()).values());
+    List<Timeout> all = new ArrayList<>(timeouts(view));
     all.sort(Comparator.comparing(timeout -> timeout.highQc().view()));
     long weight = 0;
     for (int i = 0; i < all.size(); i++) {

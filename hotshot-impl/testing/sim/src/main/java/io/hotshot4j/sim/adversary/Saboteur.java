@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -16,7 +15,6 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
-import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.net.SimNetwork;
 import io.hotshot4j.sim.plan.FaultKind;
@@ -30,14 +28,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The attacks of Byzantine members on the beginning and the end of one epoch. */
-final class Saboteur {
-  private final World world;
-  private final Membership membership;
+final class Saboteur extends Attacker {
   private final SimNetwork network;
   private final Cluster cluster;
   private final Knowledge knowledge;
   private final @Nullable Knowledge previous;
-  private final Dice dice;
   private boolean endSent;
 
   Saboteur(
@@ -48,18 +43,16 @@ final class Saboteur {
       Knowledge knowledge,
       @Nullable Knowledge previous,
       Dice dice) {
-    this.world = world;
-    this.membership = membership;
+    super(world, membership, dice);
     this.network = network;
     this.cluster = cluster;
     this.knowledge = knowledge;
     this.previous = previous;
-    this.dice = dice;
   }
 
   /** Lets a member attack while the honest nodes are in a view. */
   void act(SimNode member, List<SimNode> victims, long view) {
-    if (previous != null && world.plan.strikes(FaultKind.OLD_EPOCH_REPLAY, 0.7, dice)) {
+    if (previous != null && strikes(FaultKind.OLD_EPOCH_REPLAY, 0.7)) {
       for (Message message : fromPreviousEpoch(member, previous, new View(view).next())) {
         network.sendLater(member.index, dice.pick(victims).index, message, 1);
       }
@@ -75,11 +68,11 @@ final class Saboteur {
     }
     EpochEnd end = end(member, chain, highest);
     if (chain.size() > 1 && end.isLinked()) {
-      if (!endSent && world.plan.strikes(FaultKind.WITHHELD_END, 1, dice)) {
+      if (!endSent && strikes(FaultKind.WITHHELD_END, 1)) {
         endSent = true;
         cluster.sendEnds(member, dice.pick(victims), List.of(end));
       }
-    } else if (world.plan.strikes(FaultKind.FORGED_END, 1, dice)) {
+    } else if (strikes(FaultKind.FORGED_END, 1)) {
       victims.forEach(victim -> cluster.sendEnds(member, victim, List.of(end)));
     }
   }
@@ -118,27 +111,17 @@ final class Saboteur {
     QuorumCertificate root = membership.rootCertificate();
     return switch (dice.below(7)) {
       case 0 -> List.of(new Certificates(qc, tc));
-      case 1 ->
-          List.of(
-              new Certificates(
-                  new QuorumCertificate(qc.leaf(), qc.view(), epoch, qc.signers(), qc.proof()),
-                  Optional.empty()));
+      case 1 -> List.of(certificate(qc.leaf(), qc.view(), qc.signers(), qc.proof()));
       case 2 -> List.of(new Certificates(root, tc));
       case 3 ->
           List.of(
               new Certificates(
                   root,
                   tc.map(real -> new TimeoutCertificate(real.view(), epoch, real.groups(), root))));
-      case 4 ->
-          List.of(
-              new Timeout(
-                  after,
-                  epoch,
-                  world.seat(membership, member),
-                  qc,
-                  Optional.empty(),
-                  Optional.empty(),
-                  sign(member, Statement.timeout(membership.domain(), epoch, after, qc.view()))));
+      case 4 -> {
+        Statement timeout = Statement.timeout(membership.domain(), epoch, after, qc.view());
+        yield List.of(timeout(after, world.seat(membership, member), qc, sign(member, timeout)));
+      }
       case 5 -> List.of(proposal(member, old.block(qc.leaf()).orElseThrow(), qc, after));
       default ->
           old.timeouts(failed).stream()
@@ -146,14 +129,7 @@ final class Saboteur {
                   real ->
                       dice.chance(0.5)
                           ? real
-                          : new Timeout(
-                              real.view(),
-                              epoch,
-                              real.signer(),
-                              root,
-                              Optional.empty(),
-                              Optional.empty(),
-                              real.signature()))
+                          : timeout(real.view(), real.signer(), root, real.signature()))
               .toList();
     };
   }
@@ -167,24 +143,10 @@ final class Saboteur {
             .findFirst()
             .orElse(from);
     BlockHeader old = parent.header();
-    Block block =
-        Block.extending(
-            parent.leaf(),
-            view,
-            membership.epoch(),
-            SimApplication.header(
-                Payload.EMPTY, Hash.ZERO, old.stateCommitment(), old.timestampMillis()));
-    return new Proposal(
-        view,
-        block,
-        justify,
-        Optional.empty(),
-        sign(
-            member,
-            Statement.proposal(membership.domain(), membership.epoch(), view, block.commitment())));
-  }
-
-  private Signature sign(SimNode member, Statement statement) {
-    return world.crypto.sign(member.key, statement);
+    BlockHeader header =
+        SimApplication.header(
+            Payload.EMPTY, Hash.ZERO, old.stateCommitment(), old.timestampMillis());
+    Block block = Block.extending(parent.leaf(), view, membership.epoch(), header);
+    return proposal(member, view, block, justify, Optional.empty());
   }
 }

@@ -29,18 +29,15 @@ import java.util.Optional;
  * An honest replica's words in one epoch, twisted on their way out. The replica inside keeps up
  * with the others, so what it says is always nearly right: that reaches states a script does not.
  */
-final class Traitor implements Mouth {
+final class Traitor extends Attacker implements Mouth {
   private static final int HISTORY = 60;
 
-  private final World world;
-  private final Membership membership;
   private final SimNetwork network;
   private final Knowledge knowledge;
   private final SimNode self;
   private final Forger forger;
   private final Counterfeiter counterfeiter;
   private final Dispersal dispersal;
-  private final Dice dice;
   private final List<Message> history = new ArrayList<>();
 
   /** What is said to one half and what to the other; either may be nothing. */
@@ -69,12 +66,10 @@ final class Traitor implements Mouth {
       Knowledge knowledge,
       SimNode self,
       Dice dice) {
-    this.world = world;
-    this.membership = membership;
+    super(world, membership, dice);
     this.network = network;
     this.knowledge = knowledge;
     this.self = self;
-    this.dice = dice;
     this.dispersal = new Dispersal(world, membership, dice.split());
     this.forger = new Forger(world, membership, knowledge, dice.split());
     this.counterfeiter = new Counterfeiter(world, membership, knowledge, forger, dice.split());
@@ -260,10 +255,6 @@ final class Traitor implements Mouth {
       return Words.same(forger.timeout(self, timeout.view(), true));
     }
     return Words.same(timeout);
-  }
-
-  private boolean strikes(FaultKind kind, double most) {
-    return world.plan.strikes(kind, most, dice);
   }
 
   private long span(double share) {

@@ -1,7 +1,6 @@
 package io.hotshot4j.sim.check;
 
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.internal.CommitVote;
@@ -49,7 +48,7 @@ final class AuthenticityChecker {
   void onAccepted(int node, Message message) {
     if (message instanceof Proposal proposal) {
       checkSigned(node, leaders.leader(proposal.view()), proposal.statement(domain), proposal);
-      believe(proposal.justify());
+      certificates.onBelieved(proposal.justify());
       proposal.timeoutCertificate().ifPresent(certificates::onBelieved);
     } else if (message instanceof Vote vote) {
       checkSigned(node, vote.signer(), vote.statement(domain), vote);
@@ -61,7 +60,7 @@ final class AuthenticityChecker {
       checkSigned(node, vote.signer(), vote.statement(domain), vote);
     } else if (message instanceof Timeout timeout) {
       checkSigned(node, timeout.signer(), timeout.statement(domain), timeout);
-      believe(timeout.highQc());
+      certificates.onBelieved(timeout.highQc());
       timeout.timeoutCertificate().ifPresent(certificates::onBelieved);
       timeout.vote().ifPresent(vote -> onAccepted(node, vote));
     } else if (message instanceof DaVote vote) {
@@ -69,21 +68,17 @@ final class AuthenticityChecker {
     } else if (message instanceof DaCertified certified) {
       certificates.onBelieved(certified.certificate());
     } else if (message instanceof Certificates pair) {
-      believe(pair.highQc());
+      certificates.onBelieved(pair.highQc());
       pair.highTc().ifPresent(certificates::onBelieved);
     } else if (message instanceof Report report) {
       checkSigned(node, report.signer(), report.statement(domain), report);
-      believe(report.highQc());
+      certificates.onBelieved(report.highQc());
       report.highTc().ifPresent(certificates::onBelieved);
     } else if (message instanceof BlockResponse response) {
-      believe(response.justify());
+      certificates.onBelieved(response.justify());
     } else if (message instanceof RangeResponse response) {
       response.proof().ifPresent(certificates::onBelieved);
     }
-  }
-
-  private void believe(QuorumCertificate qc) {
-    certificates.onBelieved(qc);
   }
 
   private void checkSigned(int node, int signer, Statement statement, Message message) {

@@ -2,7 +2,9 @@ package io.hotshot4j.sim.check;
 
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.ReplicaStatus;
@@ -38,6 +40,8 @@ final class EvidenceChecker {
 
   private record Seen(int node, int signer, long view, boolean commit) {}
 
+  private record Signed(int signer, Statement statement, Signature signature) {}
+
   private record Accusation(int node, int member) {}
 
   EvidenceChecker(
@@ -58,8 +62,8 @@ final class EvidenceChecker {
     int member = told.member();
     Violation.unless(
         byzantine.get(member), NAME, () -> "node " + node + " accused honest member " + member);
-    Statement one = statement(told.first());
-    Statement other = statement(told.second());
+    Statement one = signed(told.first()).statement();
+    Statement other = signed(told.second()).statement();
     Violation.unless(
         one.type() == other.type()
             && one.view().equals(other.view())
@@ -68,10 +72,7 @@ final class EvidenceChecker {
         NAME,
         () -> "the statements in the evidence do not conflict: " + told);
     Violation.unless(
-        signer(told.first()) == member
-            && signer(told.second()) == member
-            && isSigned(member, one, signature(told.first()))
-            && isSigned(member, other, signature(told.second())),
+        isSignedBy(member, signed(told.first())) && isSignedBy(member, signed(told.second())),
         NAME,
         () -> "the evidence is not validly signed: " + told);
     accused.add(new Accusation(node, member));
@@ -87,9 +88,11 @@ final class EvidenceChecker {
   /** It has taken it. */
   void after(int node, Message message, ReplicaStatus before) {
     Message known = isKeptVote(message, before) ? first.get(seen(node, message)) : null;
-    if (known != null && !known.equals(message) && !statement(known).equals(statement(message))) {
+    if (known != null
+        && !known.equals(message)
+        && !signed(known).statement().equals(signed(message).statement())) {
       Violation.unless(
-          accused.contains(new Accusation(node, signer(message))),
+          accused.contains(new Accusation(node, signed(message).signer())),
           NAME,
           () ->
               "node %s saw %s and %s but reported no equivocation".formatted(node, known, message));
@@ -98,7 +101,10 @@ final class EvidenceChecker {
 
   private Seen seen(int node, Message vote) {
     return new Seen(
-        node, signer(vote), ((ViewMessage) vote).view().value(), vote instanceof CommitVote);
+        node,
+        signed(vote).signer(),
+        ((ViewMessage) vote).view().value(),
+        vote instanceof CommitVote);
   }
 
   private boolean isKeptVote(Message message, ReplicaStatus status) {
@@ -119,53 +125,25 @@ final class EvidenceChecker {
         && view <= current + Limits.VIEW_WINDOW;
   }
 
-  private boolean isSigned(int member, Statement statement, Signature signature) {
-    return signatures.verify(membership.committee().member(member).key(), statement, signature);
+  private boolean isSignedBy(int member, Signed signed) {
+    PublicKey key = membership.committee().member(member).key();
+    return signed.signer() == member
+        && signatures.verify(key, signed.statement(), signed.signature());
   }
 
-  private Statement statement(Message message) {
+  private Signed signed(Message message) {
+    SigningDomain domain = membership.domain();
     if (message instanceof Vote vote) {
-      return vote.statement(membership.domain());
+      return new Signed(vote.signer(), vote.statement(domain), vote.signature());
+    } else if (message instanceof CommitVote vote) {
+      return new Signed(vote.signer(), vote.statement(domain), vote.signature());
+    } else if (message instanceof DaVote vote) {
+      return new Signed(vote.signer(), vote.statement(domain), vote.signature());
+    } else if (message instanceof Timeout timeout) {
+      return new Signed(timeout.signer(), timeout.statement(domain), timeout.signature());
     }
-    if (message instanceof Timeout timeout) {
-      return timeout.statement(membership.domain());
-    }
-    if (message instanceof CommitVote vote) {
-      return vote.statement(membership.domain());
-    }
-    if (message instanceof DaVote vote) {
-      return vote.statement(membership.domain());
-    }
-    return ((Proposal) message).statement(membership.domain());
-  }
-
-  private int signer(Message message) {
-    if (message instanceof Vote vote) {
-      return vote.signer();
-    }
-    if (message instanceof CommitVote vote) {
-      return vote.signer();
-    }
-    if (message instanceof DaVote vote) {
-      return vote.signer();
-    }
-    return message instanceof Timeout timeout
-        ? timeout.signer()
-        : leaders.leader(((Proposal) message).view());
-  }
-
-  private static Signature signature(Message message) {
-    if (message instanceof Vote vote) {
-      return vote.signature();
-    }
-    if (message instanceof CommitVote vote) {
-      return vote.signature();
-    }
-    if (message instanceof DaVote vote) {
-      return vote.signature();
-    }
-    return message instanceof Timeout timeout
-        ? timeout.signature()
-        : ((Proposal) message).signature();
+    Proposal proposal = (Proposal) message;
+    return new Signed(
+        leaders.leader(proposal.view()), proposal.statement(domain), proposal.signature());
   }
 }

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.rules.AvailabilityRule;
 import io.hotshot4j.core.rules.Ballot;
 import io.hotshot4j.core.rules.CommitRule;
@@ -14,6 +15,7 @@ import io.hotshot4j.core.rules.VoteRule;
 import io.hotshot4j.core.safety.SafetyRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Deliberate defects in a replica. The checkers must detect each of them, which shows that the
@@ -191,21 +193,7 @@ public enum Mutant {
       case LEAF_VIEW_UNCHECKED ->
           withVoting(sound, VoteRule.V3_WELL_FORMED, Mutant::sitsOnCertified);
       case TC_MAXIMUM_IGNORED ->
-          withVoting(
-              sound,
-              VoteRule.V4_SAFE_JUSTIFICATION,
-              ballot -> {
-                View view = ballot.proposal().view();
-                boolean any =
-                    ballot
-                        .proposal()
-                        .timeoutCertificate()
-                        .filter(tc -> view.follows(tc.view()))
-                        .isPresent();
-                return any || view.follows(ballot.proposal().justify().view())
-                    ? Optional.empty()
-                    : Optional.of("V4: no reason to be in this view");
-              });
+          withVoting(sound, VoteRule.V4_SAFE_JUSTIFICATION, Mutant::followsAnyCertificate);
       case QUORUM_TOO_SMALL ->
           new Ruleset(
               sound.voting(),
@@ -216,32 +204,12 @@ public enum Mutant {
         CommitRule any = (parent, child) -> child.view().isAfter(parent.view());
         yield new Ruleset(sound.voting(), any, sound.restart(), sound.thresholds());
       }
-      case VOTE_AFTER_TIMEOUT ->
-          withVoting(
-              sound,
-              VoteRule.V2_FIRST_ACT,
-              ballot ->
-                  ballot.proposal().view().isAfter(ballot.record().lastVotedView())
-                      ? Optional.empty()
-                      : Optional.of("V2: already voted"));
-      case VOTE_TWICE ->
-          withVoting(
-              sound,
-              VoteRule.V2_FIRST_ACT,
-              ballot ->
-                  ballot.proposal().view().isAfter(ballot.record().lastTimeoutView())
-                      ? Optional.empty()
-                      : Optional.of("V2: given up"));
+      case VOTE_AFTER_TIMEOUT -> onlyAbove(sound, SafetyRecord::lastVotedView, "V2: already voted");
+      case VOTE_TWICE -> onlyAbove(sound, SafetyRecord::lastTimeoutView, "V2: given up");
       case JUSTIFICATION_UNCHECKED ->
           withVoting(sound, VoteRule.V4_SAFE_JUSTIFICATION, ballot -> Optional.empty());
       case TIMEOUTS_NEVER_JUSTIFY ->
-          withVoting(
-              sound,
-              VoteRule.V4_SAFE_JUSTIFICATION,
-              ballot ->
-                  ballot.proposal().view().follows(ballot.proposal().justify().view())
-                      ? Optional.empty()
-                      : Optional.of("V4: not of the view before"));
+          withVoting(sound, VoteRule.V4_SAFE_JUSTIFICATION, Mutant::followsItsJustification);
       case HEIGHT_UNCHECKED -> withVoting(sound, VoteRule.V3_WELL_FORMED, Mutant::sitsAtAnyHeight);
       case QUORUM_BY_HEADS -> {
         int members = committee.size();
@@ -290,59 +258,15 @@ public enum Mutant {
 
   /** Returns the safety record that a node with this defect recovers after a crash. */
   public SafetyRecord recovered(SafetyRecord stored, Genesis genesis) {
-    return switch (this) {
-      case LOST_LOCK ->
-          new SafetyRecord(
-              stored.epoch(),
-              stored.lastVote(),
-              stored.lastTimeout(),
-              stored.lastProposal(),
-              stored.lastDaVote(),
-              genesis.quorumCertificate(),
-              stored.highTc(),
-              stored.floor());
-      case LOST_VOTE ->
-          new SafetyRecord(
-              stored.epoch(),
-              Optional.empty(),
-              stored.lastTimeout(),
-              stored.lastProposal(),
-              stored.lastDaVote(),
-              stored.highQc(),
-              stored.highTc(),
-              stored.floor());
-      case LOST_TIMEOUT ->
-          new SafetyRecord(
-              stored.epoch(),
-              stored.lastVote(),
-              Optional.empty(),
-              stored.lastProposal(),
-              stored.lastDaVote(),
-              stored.highQc(),
-              stored.highTc(),
-              stored.floor());
-      case LOST_PROPOSAL ->
-          new SafetyRecord(
-              stored.epoch(),
-              stored.lastVote(),
-              stored.lastTimeout(),
-              Optional.empty(),
-              stored.lastDaVote(),
-              stored.highQc(),
-              stored.highTc(),
-              stored.floor());
-      case LOST_DA_VOTE ->
-          new SafetyRecord(
-              stored.epoch(),
-              stored.lastVote(),
-              stored.lastTimeout(),
-              stored.lastProposal(),
-              Optional.empty(),
-              stored.highQc(),
-              stored.highTc(),
-              stored.floor());
-      default -> stored;
-    };
+    return new SafetyRecord(
+        stored.epoch(),
+        this == LOST_VOTE ? Optional.empty() : stored.lastVote(),
+        this == LOST_TIMEOUT ? Optional.empty() : stored.lastTimeout(),
+        this == LOST_PROPOSAL ? Optional.empty() : stored.lastProposal(),
+        this == LOST_DA_VOTE ? Optional.empty() : stored.lastDaVote(),
+        this == LOST_LOCK ? genesis.quorumCertificate() : stored.highQc(),
+        stored.highTc(),
+        stored.floor());
   }
 
   /** Returns whether the safety guard in front of the signing key is disabled too. */
@@ -365,6 +289,31 @@ public enum Mutant {
     List<VoteRule> voting =
         sound.voting().stream().map(rule -> rule.equals(replaced) ? by : rule).toList();
     return new Ruleset(voting, sound.commit(), sound.restart(), sound.thresholds());
+  }
+
+  /** Replaces V2 with one of its two comparisons. */
+  private static Ruleset onlyAbove(Ruleset sound, Function<SafetyRecord, View> last, String why) {
+    VoteRule half =
+        ballot -> unless(ballot.proposal().view().isAfter(last.apply(ballot.record())), why);
+    return withVoting(sound, VoteRule.V2_FIRST_ACT, half);
+  }
+
+  private static Optional<String> unless(boolean holds, String objection) {
+    return holds ? Optional.empty() : Optional.of(objection);
+  }
+
+  private static Optional<String> followsItsJustification(Ballot ballot) {
+    Proposal proposal = ballot.proposal();
+    return unless(proposal.view().follows(proposal.justify().view()), "V4: not of the view before");
+  }
+
+  private static Optional<String> followsAnyCertificate(Ballot ballot) {
+    View view = ballot.proposal().view();
+    boolean afterTimeouts =
+        ballot.proposal().timeoutCertificate().filter(tc -> view.follows(tc.view())).isPresent();
+    return unless(
+        afterTimeouts || view.follows(ballot.proposal().justify().view()),
+        "V4: no reason to be in this view");
   }
 
   private static View pastLastVote(SafetyRecord record) {

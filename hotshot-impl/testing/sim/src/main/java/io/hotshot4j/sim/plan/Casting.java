@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The stakes of the members and who plays which part, so that less than a third of it is faulty.
@@ -65,10 +66,7 @@ final class Casting {
   }
 
   static List<Integer> shuffled(int members, Dice dice) {
-    List<Integer> left = new ArrayList<>();
-    for (int i = 0; i < members; i++) {
-      left.add(i);
-    }
+    List<Integer> left = new ArrayList<>(IntStream.range(0, members).boxed().toList());
     List<Integer> shuffled = new ArrayList<>();
     while (!left.isEmpty()) {
       shuffled.add(left.remove(dice.below(left.size())));

@@ -5,6 +5,7 @@ import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.Verification;
@@ -27,17 +28,11 @@ final class Letter {
 
   /** The first round in which it may arrive. */
   private static long viewOf(Message message) {
-    if (message instanceof Proposal proposal) {
-      return proposal.view().value();
-    }
-    if (message instanceof Vote vote) {
-      return vote.view().value();
-    }
-    if (message instanceof CommitVote vote) {
-      return vote.view().value();
-    }
-    if (message instanceof Timeout timeout) {
-      return timeout.view().value();
+    if (message instanceof Proposal
+        || message instanceof Vote
+        || message instanceof CommitVote
+        || message instanceof Timeout) {
+      return ((ViewMessage) message).view().value();
     }
     if (message instanceof Certificates pair) {
       long tc = pair.highTc().map(highTc -> highTc.view().value()).orElse(0L);

@@ -7,6 +7,7 @@ import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.sim.kit.Dice;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -61,10 +62,7 @@ final class Post {
   void deliver() {
     while (head < queue.size()) {
       if (order != null) {
-        int other = head + order.below(queue.size() - head);
-        Parcel first = queue.get(head);
-        queue.set(head, queue.get(other));
-        queue.set(other, first);
+        Collections.swap(queue, head, head + order.below(queue.size() - head));
       }
       Parcel next = queue.get(head++);
       if (arrives(next)) {

@@ -78,8 +78,7 @@ public final class Shrinker {
     }
     runsLeft--;
     SimReport report = Simulation.run(smaller);
-    Optional<Violation> violation = report.violation();
-    if (violation.filter(found -> found.checker().equals(checker)).isEmpty()) {
+    if (report.violation().filter(found -> found.checker().equals(checker)).isEmpty()) {
       return false;
     }
     best = report;

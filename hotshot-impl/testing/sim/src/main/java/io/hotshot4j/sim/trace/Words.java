@@ -77,47 +77,29 @@ public final class Words {
 
   private static String of(Message message) {
     if (message instanceof Proposal proposal) {
-      return "proposal in view "
-          + proposal.view()
-          + " of "
-          + proposal.block()
-          + " with "
-          + proposal.justify()
-          + " "
-          + proposal.timeoutCertificate();
+      return "proposal in view %s of %s with %s %s"
+          .formatted(
+              proposal.view(), proposal.block(), proposal.justify(), proposal.timeoutCertificate());
     }
     if (message instanceof Vote vote) {
-      return "vote of "
-          + vote.signer()
-          + " in view "
-          + vote.view()
-          + " for "
-          + vote.leaf().abbreviated();
+      return "vote of %s in view %s for %s"
+          .formatted(vote.signer(), vote.view(), vote.leaf().abbreviated());
     }
     if (message instanceof CommitVote vote) {
       return "commit vote of %d in view %s for %s"
           .formatted(vote.signer(), vote.view(), vote.leaf().abbreviated());
     }
     if (message instanceof Timeout timeout) {
-      return "timeout of "
-          + timeout.signer()
-          + " of view "
-          + timeout.view()
-          + " with "
-          + timeout.highQc()
-          + " "
-          + timeout.timeoutCertificate();
+      return "timeout of %s of view %s with %s %s"
+          .formatted(
+              timeout.signer(), timeout.view(), timeout.highQc(), timeout.timeoutCertificate());
     }
     if (message instanceof Certificates pair) {
       return "certificates " + pair.highQc() + " " + pair.highTc();
     }
     if (message instanceof DaVote vote) {
-      return "DA vote of "
-          + vote.signer()
-          + " in view "
-          + vote.view()
-          + " for "
-          + vote.payload().abbreviated();
+      return "DA vote of %s in view %s for %s"
+          .formatted(vote.signer(), vote.view(), vote.payload().abbreviated());
     }
     if (message instanceof DaCertified certified) {
       return certified.certificate().toString();

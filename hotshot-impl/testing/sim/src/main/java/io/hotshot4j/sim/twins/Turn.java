@@ -48,21 +48,15 @@ public record Turn(int leader, Round round, int restart) {
 
   @Override
   public String toString() {
-    return "leader="
-        + leader
-        + " far="
-        + round.farSide()
-        + " muted="
-        + round.muted()
-        + " hasty="
-        + round.hasty()
-        + " timeoutsLost="
-        + (round.timeoutsLost() ? 1 : 0)
-        + " stale="
-        + (round.stale() ? 1 : 0)
-        + " order="
-        + round.order()
-        + " restart="
-        + restart;
+    return "leader=%s far=%s muted=%s hasty=%s timeoutsLost=%s stale=%s order=%s restart=%s"
+        .formatted(
+            leader,
+            round.farSide(),
+            round.muted(),
+            round.hasty(),
+            round.timeoutsLost() ? 1 : 0,
+            round.stale() ? 1 : 0,
+            round.order(),
+            restart);
   }
 }

@@ -38,11 +38,8 @@ public record TwinsScenario(int members, int twins, List<Turn> turns) {
 
   @Override
   public String toString() {
-    return "members="
-        + members
-        + " twins="
-        + twins
-        + "\n"
-        + turns.stream().map(turn -> turn + "\n").collect(Collectors.joining());
+    return "members=%s twins=%s\n%s"
+        .formatted(
+            members, twins, turns.stream().map(turn -> turn + "\n").collect(Collectors.joining()));
   }
 }

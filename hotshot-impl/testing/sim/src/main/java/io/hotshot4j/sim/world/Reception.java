@@ -112,7 +112,7 @@ final class Reception {
       return Outcome.SERVED;
     }
     if (message instanceof RangeRequest request) {
-      serve(from, request);
+      mouth.send(from, Library.range(disk, request.from()));
       return Outcome.SERVED;
     }
     if (message instanceof ShareRequest request) {
@@ -180,9 +180,5 @@ final class Reception {
             : Library.block(disk, request.leaf()))
         .map(response -> request.withPayload() ? response : Library.withoutPayload(response))
         .ifPresent(response -> mouth.send(to, response));
-  }
-
-  private void serve(int to, RangeRequest request) {
-    mouth.send(to, Library.range(disk, request.from()));
   }
 }

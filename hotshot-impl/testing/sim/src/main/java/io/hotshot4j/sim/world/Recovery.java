@@ -35,13 +35,9 @@ public final class Recovery {
     }
     List<Recovered.Undecided> undecided = new ArrayList<>();
     for (SimDisk.Stored stored : disk.blocks()) {
-      if (stored.block().view().isAfter(decided.view())) {
-        stored
-            .justify()
-            .ifPresent(
-                justify ->
-                    undecided.add(
-                        new Recovered.Undecided(stored.block(), justify, stored.isAvailable())));
+      if (stored.block().view().isAfter(decided.view()) && stored.justify().isPresent()) {
+        undecided.add(
+            new Recovered.Undecided(stored.block(), stored.justify().get(), stored.isAvailable()));
       }
     }
     undecided.sort(Comparator.comparing(entry -> entry.block().view()));

@@ -109,12 +109,7 @@ public final class SimApplication {
 
   private void decide(Block block, Hash state) {
     Violation.unless(
-        block.header().stateCommitment().equals(state)
-            && !block.header().application().equals(POISON),
-        "I-2 validity",
-        () -> block + " is decided but invalid");
-    states.put(block.commitment(), state);
-    timestamps.put(block.commitment(), block.header().timestampMillis());
+        validate(block, state), "I-2 validity", () -> block + " is decided but invalid");
   }
 
   private Hash stateAfter(Block block) {

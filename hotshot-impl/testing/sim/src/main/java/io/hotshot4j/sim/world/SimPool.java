@@ -5,10 +5,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.sim.disk.SimDisk;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -72,12 +70,10 @@ public final class SimPool {
       stored.get().payload().transactions().forEach(transaction -> taken.add(transaction.hash()));
       at = stored.get().block().leaf().parent();
     }
-    List<Transaction> chosen = new ArrayList<>();
-    for (Transaction transaction : pending.values()) {
-      if (chosen.size() < PER_BLOCK && !taken.contains(transaction.hash())) {
-        chosen.add(transaction);
-      }
-    }
-    return Payload.of(chosen);
+    return Payload.of(
+        pending.values().stream()
+            .filter(transaction -> !taken.contains(transaction.hash()))
+            .limit(PER_BLOCK)
+            .toList());
   }
 }
