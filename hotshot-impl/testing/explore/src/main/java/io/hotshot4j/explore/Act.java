@@ -73,6 +73,13 @@ final class Act {
         | (long) learnt << 44;
   }
 
+  /**
+   * Returns the same act after learning the certificate of a leaf. It must have learnt none yet.
+   */
+  static long withLearnt(long act, int leaf) {
+    return act | of(0, 0, 0, 0, 0, 0, leaf + 1);
+  }
+
   static int kind(long act) {
     return (int) (act & 15);
   }

@@ -85,12 +85,7 @@ final class BoundaryStep {
   /** Returns the record after a statement, or {@link LocalStep#REFUSED}. */
   long after(int node, long bits, int root, long act) {
     long key = NodeBits.record(bits) | (long) node << NodeBits.RECORD_BITS;
-    long known = memo.get(key, root, act);
-    if (known == Memo.NONE) {
-      known = ask(node, bits, root, act);
-      memo.put(key, root, act, known);
-    }
-    return known;
+    return memo.answer(key, root, act, () -> ask(node, bits, root, act));
   }
 
   private long ask(int node, long bits, int root, long act) {
@@ -133,13 +128,14 @@ final class BoundaryStep {
 
   /** Returns the record with which the guard begins the second epoch, or that there is none. */
   long entered(long bits, int root) {
-    long known = memo.get(NodeBits.record(bits), root, ENTER);
-    if (known == Memo.NONE) {
-      SafetyGuard guard = first.mutant.guard(record(bits, root), epoch(root).membership);
-      known = guard.hasRecord() ? packed(guard.record()) : NodeBits.NO_RECORD;
-      memo.put(NodeBits.record(bits), root, ENTER, known);
-    }
-    return known;
+    return memo.answer(
+        NodeBits.record(bits),
+        root,
+        ENTER,
+        () -> {
+          SafetyGuard guard = first.mutant.guard(record(bits, root), epoch(root).membership);
+          return guard.hasRecord() ? packed(guard.record()) : NodeBits.NO_RECORD;
+        });
   }
 
   /**
@@ -202,12 +198,8 @@ final class BoundaryStep {
 
   /** Returns what a node that has a leaf and its ancestors concludes from its certificate. */
   Outcome outcome(int leaf, int root) {
-    Outcome known = outcomes.get(leaf);
-    if (known == null) {
-      known = observe(leaves.epoch(leaf) == 1 ? first : epoch(root), leaf);
-      outcomes.put(leaf, known);
-    }
-    return known;
+    return outcomes.computeIfAbsent(
+        leaf, key -> observe(leaves.epoch(leaf) == 1 ? first : epoch(root), leaf));
   }
 
   private Outcome observe(Evidence epoch, int leaf) {
@@ -230,7 +222,7 @@ final class BoundaryStep {
   }
 
   private int verified(EpochEnd end) {
-    new Epochs(first.genesis, first.crypto, end.next().protocolVersion())
+    new Epochs(first.genesis, first.crypto.quorums, end.next().protocolVersion())
         .add(end)
         .ifPresent(why -> complaints.add("a light client rejects the " + end + ": " + why));
     int root = leaves.of(end.block().commitment());

@@ -1,5 +1,7 @@
 package io.hotshot4j.explore;
 
+import java.util.Arrays;
+
 /**
  * Makes states that no rule can tell apart equal. Each step is argued for in {@code
  * doc/spec/safety.md}; without {@link Bounds#reduced} only the first is taken.
@@ -53,6 +55,20 @@ final class Canonicalizer {
       }
     }
     return least;
+  }
+
+  /** Returns the certified leaves, by view and slot. */
+  int[] certified(State state) {
+    int[] found = new int[State.SLOTS * state.views];
+    int count = 0;
+    for (int view = 1; view <= state.views; view++) {
+      for (int slot = 0; slot < State.SLOTS; slot++) {
+        if (state.leaf(view, slot) > 0 && isCertified(state, view, slot)) {
+          found[count++] = state.leaf(view, slot) - 1;
+        }
+      }
+    }
+    return Arrays.copyOf(found, count);
   }
 
   /** The leaf that the certificate of a view is of; the first if there are two. */

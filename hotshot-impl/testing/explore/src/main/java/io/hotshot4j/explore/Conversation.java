@@ -90,7 +90,7 @@ final class Conversation {
                 Timing.defaults(),
                 rules,
                 any -> Evidence.BYZANTINE,
-                evidence.crypto),
+                evidence.crypto.quorums),
             membership,
             recovered,
             Limits.VOTE_TO_EVERYONE_MEMBERS);

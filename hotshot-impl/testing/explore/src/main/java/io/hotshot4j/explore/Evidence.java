@@ -78,7 +78,7 @@ final class Evidence {
     this.previous = previous;
     genesis = membership.genesis();
     rules = mutant.rules(membership.committee());
-    CertificateCheck real = new CertificateVerifier(membership, rules.thresholds(), crypto);
+    CertificateCheck real = new CertificateVerifier(membership, rules.thresholds(), crypto.quorums);
     certificates = previous.map(old -> mutant.certificates(real, old.certificates)).orElse(real);
     verifier =
         new MessageVerifier(
@@ -157,7 +157,8 @@ final class Evidence {
 
   /** Whether the votes of these honest members and the Byzantine one make a certificate. */
   boolean certifies(int honest) {
-    VoteCollector votes = new VoteCollector(membership, crypto, rules.thresholds().quorum());
+    VoteCollector votes =
+        new VoteCollector(membership, crypto.quorums, rules.thresholds().quorum());
     Hash leaf = genesis.hash();
     signers(honest).forEach(i -> votes.add(vote(i, 1, leaf)));
     Optional<QuorumCertificate> qc = votes.certificate(new View(1), leaf);
@@ -166,7 +167,8 @@ final class Evidence {
 
   /** Whether the timeouts of these honest members and the Byzantine one make a certificate. */
   boolean givesUp(int honest) {
-    TimeoutCollector timeouts = new TimeoutCollector(membership, crypto, rules.thresholds());
+    TimeoutCollector timeouts =
+        new TimeoutCollector(membership, crypto.quorums, rules.thresholds());
     signers(honest).forEach(i -> timeouts.add(timeout(i, 1, Leaves.GENESIS)));
     Optional<TimeoutCertificate> tc = timeouts.certificate(new View(1));
     return tc.isPresent() && accepts(qc(root), tc);
@@ -187,7 +189,8 @@ final class Evidence {
     if (leaves.epoch(leaf) < membership.epoch().value()) {
       return previous().qc(leaf);
     }
-    VoteCollector votes = new VoteCollector(membership, crypto, rules.thresholds().quorum());
+    VoteCollector votes =
+        new VoteCollector(membership, crypto.quorums, rules.thresholds().quorum());
     Hash hash = leaves.block(leaf).commitment();
     signers(3).forEach(i -> votes.add(vote(i, leaves.view(leaf), hash)));
     return votes.certificate(new View(leaves.view(leaf)), hash).orElseThrow();
@@ -199,7 +202,8 @@ final class Evidence {
   }
 
   private TimeoutCertificate assembledTc(int view, int leaf) {
-    TimeoutCollector timeouts = new TimeoutCollector(membership, crypto, rules.thresholds());
+    TimeoutCollector timeouts =
+        new TimeoutCollector(membership, crypto.quorums, rules.thresholds());
     timeouts.add(timeout(0, view, leaf));
     timeouts.add(timeout(1, view, leaf));
     timeouts.add(timeout(BYZANTINE, view, root));
@@ -244,7 +248,7 @@ final class Evidence {
             statement.view(),
             membership.epoch(),
             SignerSet.of(signers),
-            crypto.assemble(membership.committee(), statement, signatures));
+            crypto.quorums.assemble(membership.committee(), statement, signatures));
     return proofs.isValid(CommitProof.of(List.of(subject), certificate));
   }
 

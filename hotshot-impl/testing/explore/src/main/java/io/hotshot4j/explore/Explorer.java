@@ -61,7 +61,9 @@ public final class Explorer {
     long told = began;
     State state = model.initial();
     Frontier frontier = new Frontier(state.cells.length);
-    found(state, -1, frontier);
+    seen.add(state.fingerprint());
+    record(state.fingerprint(), -1);
+    frontier.add(state);
     int depth = 0;
     int lastOfDepth = 0;
     int at = 0;
@@ -148,12 +150,6 @@ public final class Explorer {
   /** What the states mean. */
   Model model() {
     return model;
-  }
-
-  private void found(State state, int parent, Frontier frontier) {
-    seen.add(state.fingerprint());
-    record(state.fingerprint(), parent);
-    frontier.add(state);
   }
 
   private void record(long fingerprint, int parent) {

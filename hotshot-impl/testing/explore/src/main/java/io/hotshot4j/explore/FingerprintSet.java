@@ -5,18 +5,6 @@ final class FingerprintSet {
   private long[] table = new long[1 << 16];
   private int size;
 
-  /** Spreads the bits of a number. */
-  static long mix(long value) {
-    long z = value + 0x9e3779b97f4a7c15L;
-    z = (z ^ z >>> 30) * 0xbf58476d1ce4e5b9L;
-    z = (z ^ z >>> 27) * 0x94d049bb133111ebL;
-    return z ^ z >>> 31;
-  }
-
-  int size() {
-    return size;
-  }
-
   /** Whether it was not in the set yet. */
   boolean add(long fingerprint) {
     long wanted = fingerprint == 0 ? 1 : fingerprint;

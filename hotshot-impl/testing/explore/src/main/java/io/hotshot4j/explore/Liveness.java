@@ -1,5 +1,6 @@
 package io.hotshot4j.explore;
 
+import io.hotshot4j.sim.kit.FakeCrypto;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,7 @@ final class Liveness implements Explorer.StateCheck {
   public Optional<String> violation(State state) {
     long members = 0;
     for (int i = 0; i < state.members; i++) {
-      members = FingerprintSet.mix(members ^ state.member(i));
+      members = FakeCrypto.mix(members ^ state.member(i));
     }
     if (!asked.add(members) || asked.size() % oneIn != 0) {
       return Optional.empty();

@@ -3,6 +3,7 @@ package io.hotshot4j.explore;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Report;
+import io.hotshot4j.core.rules.RestartRule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.SafetyRecord.LeafChoice;
@@ -12,6 +13,7 @@ import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * What one honest member does: asks a real replica. It is made from the member's record in the
@@ -54,23 +56,16 @@ final class LocalStep {
    */
   long after(long member, int highLeaf, long act) {
     long own = member & ~Commits.COUNTED;
-    long known = memo.get(own, highLeaf, act);
-    if (known == Memo.NONE) {
-      known = ask(own, highLeaf, act);
-      memo.put(own, highLeaf, act, known);
-    }
+    long known = memo.answer(own, highLeaf, act, () -> ask(own, highLeaf, act));
     return known == REFUSED ? REFUSED : known | (member & Commits.COUNTED);
   }
 
   /** The view a member comes back in, as the real rule has it. */
   int resumes(long member, int highLeaf) {
     long act = Act.of(Act.CRASH, 0, 0, 0, 0, 0, 0);
-    long known = memo.get(member, highLeaf, act);
-    if (known == Memo.NONE) {
-      known = evidence.rules.restart().resume(record(member, highLeaf)).value();
-      memo.put(member, highLeaf, act, known);
-    }
-    return (int) known;
+    RestartRule rule = evidence.rules.restart();
+    return (int)
+        memo.answer(member, highLeaf, act, () -> rule.resume(record(member, highLeaf)).value());
   }
 
   /** The rules, for a member that is in a view and did not come back just now. */
@@ -81,8 +76,7 @@ final class LocalStep {
 
   /** The record that the bits stand for. */
   SafetyRecord record(long member, int highLeaf) {
-    SafetyRecord record =
-        SafetyRecord.initial(evidence.genesis.quorumCertificate()).learning(evidence.qc(highLeaf));
+    SafetyRecord record = evidence.initial().learning(evidence.qc(highLeaf));
     int tc = MemberBits.get(member, MemberBits.HIGH_TC);
     int voted = MemberBits.get(member, MemberBits.VOTED);
     int timeout = MemberBits.get(member, MemberBits.TIMEOUT);
@@ -115,29 +109,26 @@ final class LocalStep {
   /** The highest view in the real report of a member, or {@link #REFUSED} if it does not count. */
   long reports(long member, int highLeaf) {
     long act = Act.of(Act.RECOVERY, Act.REPORT, 0, 0, 0, 0, 0);
-    long known = memo.get(member, highLeaf, act);
-    if (known == Memo.NONE) {
-      Report report = report(record(member, highLeaf));
-      known = report.isPlausible() ? report.highestView().value() : REFUSED;
-      memo.put(member, highLeaf, act, known);
-    }
-    return known;
+    return memo.answer(
+        member,
+        highLeaf,
+        act,
+        () -> {
+          Report report = report(record(member, highLeaf));
+          return report.isPlausible() ? report.highestView().value() : REFUSED;
+        });
   }
 
   /** Whether the real report of a member shows no start of the network. */
   boolean knowsNoStart(long member, int highLeaf) {
     long act = Act.of(Act.RECOVERY, Act.FOUND, 0, 0, 0, 0, 0);
-    long known = memo.get(member, highLeaf, act);
-    if (known == Memo.NONE) {
-      known = report(record(member, highLeaf)).knowsNoStart() ? 1 : 0;
-      memo.put(member, highLeaf, act, known);
-    }
-    return known == 1;
+    LongSupplier ask = () -> report(record(member, highLeaf)).knowsNoStart() ? 1 : 0;
+    return memo.answer(member, highLeaf, act, ask) == 1;
   }
 
   /** Whether the real rule lets a member found the network with these, who know of no start. */
   boolean isFounding(int member, int others) {
-    SafetyRecord blank = SafetyRecord.initial(evidence.genesis.quorumCertificate());
+    SafetyRecord blank = evidence.initial();
     List<Report> reports = new ArrayList<>();
     for (int other = 0; other < Evidence.HONEST; other++) {
       if ((others >> other & 1) != 0) {
@@ -149,7 +140,7 @@ final class LocalStep {
 
   /** The floor that the real rule sets when this is the highest view reported. */
   int floor(int highest) {
-    SafetyRecord blank = SafetyRecord.initial(evidence.genesis.quorumCertificate());
+    SafetyRecord blank = evidence.initial();
     View view = new View(highest);
     return (int) SigningFloor.of(List.of(report(blank.withVote(view, Hash.ZERO)))).value();
   }

@@ -1,6 +1,9 @@
 package io.hotshot4j.explore;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The explorer for the command line; {@code hotshot-impl/testing/explore/run} starts it. */
 public final class Main {
@@ -32,7 +35,8 @@ public final class Main {
   /** See {@code --help}. */
   public static void main(String[] args) {
     if (args.length == 0 || args[0].equals("--help") || args[0].equals("-h")) {
-      System.out.print(help());
+      System.out.print(
+          HELP.formatted(Stream.of(Mutant.values()).map(Main::name).collect(joining(", "))));
       return;
     }
     try {
@@ -43,16 +47,8 @@ public final class Main {
     }
   }
 
-  private static String help() {
-    StringBuilder names = new StringBuilder();
-    for (Mutant mutant : Mutant.values()) {
-      names.append(names.length() == 0 ? "" : ", ").append(name(mutant));
-    }
-    return HELP.formatted(names);
-  }
-
-  private static String name(Mutant mutant) {
-    return mutant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  private static String name(Enum<?> choice) {
+    return choice.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static boolean explore(String[] args) {
@@ -68,8 +64,8 @@ public final class Main {
       switch (option) {
         case "version" -> bounds = bounds.withVersion(number(option, value));
         case "variants" -> bounds = bounds.withVariants(number(option, value));
-        case "mutant" -> bounds = bounds.withMutant(mutant(value));
-        case "aim" -> bounds = bounds.withAim(aim(value));
+        case "mutant" -> bounds = bounds.withMutant(choice(option, value, Mutant.values()));
+        case "aim" -> bounds = bounds.withAim(choice(option, value, Bounds.Aim.values()));
         case "wipes" -> bounds = bounds.withWipes(number(option, value));
         case "reduced" -> bounds = flag(option, value) ? bounds : bounds.unreduced();
         case "live" -> live = number(option, value);
@@ -99,22 +95,11 @@ public final class Main {
     return report.violation().isEmpty();
   }
 
-  private static Mutant mutant(String value) {
-    for (Mutant mutant : Mutant.values()) {
-      if (name(mutant).equals(value)) {
-        return mutant;
-      }
-    }
-    throw new IllegalArgumentException("unknown mutant \"" + value + "\"");
-  }
-
-  private static Bounds.Aim aim(String value) {
-    for (Bounds.Aim aim : Bounds.Aim.values()) {
-      if (aim.name().toLowerCase(Locale.ROOT).equals(value)) {
-        return aim;
-      }
-    }
-    throw new IllegalArgumentException("unknown aim \"" + value + "\"");
+  private static <E extends Enum<E>> E choice(String what, String value, E[] choices) {
+    return Stream.of(choices)
+        .filter(each -> name(each).equals(value))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unknown " + what + " \"" + value + "\""));
   }
 
   private static boolean flag(String what, String value) {

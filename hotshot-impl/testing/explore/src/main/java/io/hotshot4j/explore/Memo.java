@@ -1,10 +1,12 @@
 package io.hotshot4j.explore;
 
+import io.hotshot4j.sim.kit.FakeCrypto;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 
 /** What the real replica answered, by question: two longs and a leaf. Open addressing. */
 final class Memo {
-  static final long NONE = Long.MIN_VALUE;
+  private static final long NONE = Long.MIN_VALUE;
 
   private long[] members = new long[1 << 12];
   private long[] acts = new long[1 << 12];
@@ -16,11 +18,17 @@ final class Memo {
     return size;
   }
 
-  long get(long member, int leaf, long act) {
-    return answers[find(member, leaf, act)];
+  /** Returns the answer to a question, which is asked only the first time. */
+  long answer(long member, int leaf, long act, LongSupplier ask) {
+    long known = answers[find(member, leaf, act)];
+    if (known == NONE) {
+      known = ask.getAsLong();
+      put(member, leaf, act, known);
+    }
+    return known;
   }
 
-  void put(long member, int leaf, long act, long answer) {
+  private void put(long member, int leaf, long act, long answer) {
     if (2 * size > members.length) {
       grow();
     }
@@ -34,7 +42,7 @@ final class Memo {
 
   private int find(long member, int leaf, long act) {
     int mask = members.length - 1;
-    int at = (int) FingerprintSet.mix(member * 31 + leaf + FingerprintSet.mix(act)) & mask;
+    int at = (int) FakeCrypto.mix(member * 31 + leaf + FakeCrypto.mix(act)) & mask;
     while (answers[at] != NONE
         && (members[at] != member || acts[at] != act || leaves[at] != leaf)) {
       at = at + 1 & mask;

@@ -10,15 +10,10 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recovered;
-import io.hotshot4j.core.rules.CommitRule;
-import io.hotshot4j.core.rules.RestartRule;
 import io.hotshot4j.core.rules.Ruleset;
-import io.hotshot4j.core.rules.Thresholds;
-import io.hotshot4j.core.rules.VoteRule;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.verify.CertificateCheck;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -175,77 +170,30 @@ public enum Mutant {
 
   /** The rules to follow. Commit votes are on, which must have no effect in version 1. */
   Ruleset rules(Committee committee) {
-    Ruleset rules = chainRules(committee).withCommitVotes();
-    return needsCommitVotes()
-        ? new Ruleset(
-            rules.voting(),
-            new BrokenCommitRule(this, rules.commit()),
-            rules.restart(),
-            rules.thresholds())
-        : rules;
+    var defect = inRules();
+    return defect.withCommitVotes(defect.rules(committee));
   }
 
-  private Ruleset chainRules(Committee committee) {
-    Ruleset real = Ruleset.of(committee);
+  /**
+   * Returns the simulator's mutant that has the same defect in its rules, if it is in the rules.
+   */
+  private io.hotshot4j.sim.mutant.Mutant inRules() {
     return switch (this) {
-      case QUORUM_OF_ONE_LESS ->
-          new Ruleset(
-              real.voting(),
-              real.commit(),
-              real.restart(),
-              new Thresholds(real.thresholds().quorum() - 1, real.thresholds().oneHonest()));
-      case VOTE_AFTER_TIMEOUT ->
-          voting(
-              real,
-              VoteRule.V2_FIRST_ACT,
-              ballot ->
-                  ballot.proposal().view().isAfter(ballot.record().lastVotedView())
-                      ? Optional.empty()
-                      : Optional.of("voted already"));
-      case TC_MAXIMUM_IGNORED ->
-          voting(
-              real,
-              VoteRule.V4_SAFE_JUSTIFICATION,
-              ballot ->
-                  ballot.proposal().view().follows(ballot.proposal().justify().view())
-                          || ballot.proposal().leastJustification().value() < View.MAX_VALUE
-                      ? Optional.empty()
-                      : Optional.of("no certificate of the view before"));
-      case LEAF_VIEW_UNCHECKED ->
-          voting(
-              real,
-              VoteRule.V3_WELL_FORMED,
-              ballot ->
-                  ballot.leaf().parent().equals(ballot.proposal().justify().leaf())
-                          && ballot.parent().commitment().equals(ballot.leaf().parent())
-                          && ballot.leaf().height().equals(ballot.parent().height().next())
-                      ? Optional.empty()
-                      : Optional.of("not on the certified leaf"));
-      case COMMIT_OVER_A_GAP ->
-          new Ruleset(
-              real.voting(),
-              (CommitRule) (parent, child) -> child.view().isAfter(parent.view()),
-              real.restart(),
-              real.thresholds());
-      case RESTART_PAST_LAST_VOTE ->
-          new Ruleset(
-              real.voting(),
-              real.commit(),
-              (RestartRule)
-                  record ->
-                      View.max(
-                              View.max(record.lastVotedView(), record.lastTimeoutView()),
-                              View.max(record.highQc().view(), record.highTcView()))
-                          .next(),
-              real.thresholds());
-      default -> real;
+      case QUORUM_OF_ONE_LESS -> io.hotshot4j.sim.mutant.Mutant.QUORUM_TOO_SMALL;
+      case VOTE_AFTER_TIMEOUT -> io.hotshot4j.sim.mutant.Mutant.VOTE_AFTER_TIMEOUT;
+      case TC_MAXIMUM_IGNORED -> io.hotshot4j.sim.mutant.Mutant.TC_MAXIMUM_IGNORED;
+      case LEAF_VIEW_UNCHECKED -> io.hotshot4j.sim.mutant.Mutant.LEAF_VIEW_UNCHECKED;
+      case COMMIT_OVER_A_GAP -> io.hotshot4j.sim.mutant.Mutant.COMMIT_ACROSS_VIEW_GAP;
+      case RESTART_PAST_LAST_VOTE -> io.hotshot4j.sim.mutant.Mutant.RESTART_PAST_LAST_VOTE;
+      case COMMIT_VOTE_AFTER_TIMEOUT -> io.hotshot4j.sim.mutant.Mutant.COMMIT_VOTE_AFTER_TIMEOUT;
+      case COMMIT_VOTE_AFTER_LATER_TIMEOUT ->
+          io.hotshot4j.sim.mutant.Mutant.COMMIT_VOTE_AFTER_LATER_TIMEOUT;
+      case COMMIT_VOTE_WITHOUT_CERTIFICATE ->
+          io.hotshot4j.sim.mutant.Mutant.COMMIT_VOTE_WITHOUT_CERTIFICATE;
+      case COMMIT_VOTE_BELOW_THE_FLOOR -> io.hotshot4j.sim.mutant.Mutant.COMMIT_VOTE_BELOW_FLOOR;
+      case COMMIT_VOTE_FOR_THE_END -> io.hotshot4j.sim.mutant.Mutant.COMMIT_VOTE_FOR_ENDING_BLOCK;
+      default -> io.hotshot4j.sim.mutant.Mutant.NONE;
     };
-  }
-
-  private static Ruleset voting(Ruleset real, VoteRule left, VoteRule instead) {
-    List<VoteRule> voting = new ArrayList<>(real.voting());
-    voting.replaceAll(rule -> rule == left ? instead : rule);
-    return new Ruleset(voting, real.commit(), real.restart(), real.thresholds());
   }
 
   /** Whether a restart makes a member forget what it signed or knew. */

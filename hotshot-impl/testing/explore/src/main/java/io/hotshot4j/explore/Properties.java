@@ -22,19 +22,14 @@ final class Properties {
 
   /** What is wrong with a state, if anything. */
   Optional<String> violation(State state) {
-    for (int view = 1; view <= state.views; view++) {
-      for (int slot = 0; slot < State.SLOTS; slot++) {
-        if (state.leaf(view, slot) == 0 || !canonicalizer.isCertified(state, view, slot)) {
-          continue;
-        }
-        int leaf = state.leaf(view, slot) - 1;
-        Optional<String> wrong = violation(state, view, slot, leaf);
-        if (wrong.isEmpty() && state.hasCommitCertificate()) {
-          wrong = besideCommitted(state, leaf);
-        }
-        if (wrong.isPresent()) {
-          return wrong;
-        }
+    int[] certified = canonicalizer.certified(state);
+    for (int leaf : certified) {
+      Optional<String> wrong = violation(leaf, certified);
+      if (wrong.isEmpty() && state.hasCommitCertificate()) {
+        wrong = besideCommitted(state, leaf);
+      }
+      if (wrong.isPresent()) {
+        return wrong;
       }
     }
     return bounds.aim() == Bounds.Aim.ANYTHING
@@ -45,7 +40,9 @@ final class Properties {
   private Optional<String> besideCommitted(State state, int certified) {
     int decided = Commits.decided(state);
     int parent = leaves.parent(certified);
-    if (decidesParent(certified) && !extend(parent, decided) && !extend(decided, parent)) {
+    if (decidesParent(certified)
+        && !leaves.extendsLeaf(parent, decided)
+        && !leaves.extendsLeaf(decided, parent)) {
       return Optional.of(
           "a fork: %s is decided by commit votes, and %s by the certificate of %s"
               .formatted(leaves.label(decided), leaves.label(parent), leaves.label(certified)));
@@ -53,51 +50,42 @@ final class Properties {
     return bounds.aim() == Bounds.Aim.FORK ? Optional.empty() : commits.conflict(state, certified);
   }
 
-  private Optional<String> violation(State state, int view, int slot, int leaf) {
-    if (bounds.aim() != Bounds.Aim.FORK
-        && slot == 0
-        && state.leaf(view, 1) > 0
-        && canonicalizer.isCertified(state, view, 1)) {
-      return Optional.of("two certificates in view " + view);
+  private Optional<String> violation(int leaf, int[] certified) {
+    for (int other : certified) {
+      if (bounds.aim() != Bounds.Aim.FORK
+          && other != leaf
+          && leaves.view(other) == leaves.view(leaf)) {
+        return Optional.of("two certificates in view " + leaves.view(leaf));
+      }
     }
     if (!decidesParent(leaf)) {
       return Optional.empty();
     }
     int decided = leaves.parent(leaf);
-    for (int other = 1; other <= state.views; other++) {
-      for (int of = 0; of < State.SLOTS; of++) {
-        int second = state.leaf(other, of) - 1;
-        if (second < 0 || !canonicalizer.isCertified(state, other, of)) {
-          continue;
-        }
-        if (bounds.aim() != Bounds.Aim.FORK
-            && other > leaves.view(decided)
-            && !extend(second, decided)) {
-          return Optional.of(
-              leaves.label(decided)
-                  + " is decided, and the later certificate of "
-                  + leaves.label(second)
-                  + " does not extend it");
-        }
-        int parent = leaves.parent(second);
-        if (decidesParent(second) && !extend(parent, decided) && !extend(decided, parent)) {
-          return Optional.of(
-              "a fork: "
-                  + leaves.label(decided)
-                  + " is decided by the certificate of "
-                  + leaves.label(leaf)
-                  + ", and "
-                  + leaves.label(parent)
-                  + " by that of "
-                  + leaves.label(second));
-        }
+    for (int second : certified) {
+      if (bounds.aim() != Bounds.Aim.FORK
+          && leaves.view(second) > leaves.view(decided)
+          && !leaves.extendsLeaf(second, decided)) {
+        return Optional.of(
+            leaves.label(decided)
+                + " is decided, and the later certificate of "
+                + leaves.label(second)
+                + " does not extend it");
+      }
+      int parent = leaves.parent(second);
+      if (decidesParent(second)
+          && !leaves.extendsLeaf(parent, decided)
+          && !leaves.extendsLeaf(decided, parent)) {
+        return Optional.of(
+            "a fork: %s is decided by the certificate of %s, and %s by that of %s"
+                .formatted(
+                    leaves.label(decided),
+                    leaves.label(leaf),
+                    leaves.label(parent),
+                    leaves.label(second)));
       }
     }
     return Optional.empty();
-  }
-
-  private boolean extend(int leaf, int ancestor) {
-    return leaves.extendsLeaf(leaf, ancestor);
   }
 
   boolean decidesParent(int leaf) {

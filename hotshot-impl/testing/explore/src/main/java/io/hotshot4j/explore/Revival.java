@@ -125,7 +125,7 @@ final class Revival {
         membership,
         LeaderSchedule.of(membership),
         crypto,
-        new CertificateVerifier(membership, Thresholds.of(membership.committee()), crypto),
+        new CertificateVerifier(membership, Thresholds.of(membership.committee()), crypto.quorums),
         (header, payload) -> true);
   }
 
@@ -180,7 +180,7 @@ final class Revival {
               TIMING,
               rules,
               LeaderSchedule.of(membership),
-              crypto),
+              crypto.quorums),
           membership,
           mutant.recovered(
               membership,

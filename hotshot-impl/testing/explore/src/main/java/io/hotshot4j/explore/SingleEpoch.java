@@ -101,12 +101,8 @@ final class SingleEpoch implements Model {
   /** A certified block can be fetched from the honest ones that voted for it; all hold it here. */
   private List<Recovered.Undecided> known(State state) {
     Set<Recovered.Undecided> known = new LinkedHashSet<>();
-    for (int view = 1; view <= state.views; view++) {
-      for (int slot = 0; slot < State.SLOTS; slot++) {
-        if (state.leaf(view, slot) > 0 && canonicalizer.isCertified(state, view, slot)) {
-          known.addAll(evidence.stored(state.leaf(view, slot) - 1));
-        }
-      }
+    for (int leaf : canonicalizer.certified(state)) {
+      known.addAll(evidence.stored(leaf));
     }
     return List.copyOf(known);
   }

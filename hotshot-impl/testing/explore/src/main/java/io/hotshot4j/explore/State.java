@@ -1,5 +1,7 @@
 package io.hotshot4j.explore;
 
+import io.hotshot4j.sim.kit.FakeCrypto;
+
 /**
  * One state of the whole network: what was signed and sent, ever, and the honest members. Sent
  * messages stay: delay, loss, duplication and reordering are all in what is delivered when.
@@ -77,7 +79,11 @@ final class State {
   }
 
   long member(int member) {
-    int at = members(member);
+    return word(members(member));
+  }
+
+  /** Reads four cells as one number. */
+  private long word(int at) {
     return (cells[at] & 0xffffL)
         | (cells[at + 1] & 0xffffL) << 16
         | (cells[at + 2] & 0xffffL) << 32
@@ -114,16 +120,12 @@ final class State {
     long hash = 0x243f6a8885a308d3L;
     int i = 0;
     for (; i + 3 < cells.length; i += 4) {
-      long word =
-          (cells[i] & 0xffffL)
-              | (cells[i + 1] & 0xffffL) << 16
-              | (cells[i + 2] & 0xffffL) << 32
-              | (cells[i + 3] & 0xffffL) << 48;
-      hash = FingerprintSet.mix(hash ^ word) + hash * 0x9e3779b97f4a7c15L;
+
+      hash = FakeCrypto.mix(hash ^ word(i)) + hash * 0x9e3779b97f4a7c15L;
     }
     for (; i < cells.length; i++) {
-      hash = FingerprintSet.mix(hash ^ cells[i]) + hash * 0x9e3779b97f4a7c15L;
+      hash = FakeCrypto.mix(hash ^ cells[i]) + hash * 0x9e3779b97f4a7c15L;
     }
-    return FingerprintSet.mix(hash);
+    return FakeCrypto.mix(hash);
   }
 }

@@ -103,15 +103,12 @@ final class Story {
   }
 
   private static String standing(State state, int member) {
-    return " (in view "
-        + state.field(member, MemberBits.VIEW)
-        + ", voted "
-        + state.field(member, MemberBits.VOTED)
-        + ", timed out "
-        + state.field(member, MemberBits.TIMEOUT)
-        + ", lock "
-        + state.field(member, MemberBits.HIGH_QC)
-        + ") ";
+    return " (in view %s, voted %s, timed out %s, lock %s) "
+        .formatted(
+            state.field(member, MemberBits.VIEW),
+            state.field(member, MemberBits.VOTED),
+            state.field(member, MemberBits.TIMEOUT),
+            state.field(member, MemberBits.HIGH_QC));
   }
 
   private String consequences(State before, State after) {

@@ -121,18 +121,13 @@ final class Successors {
   }
 
   private void commitVotes(State state, int member, Sink sink) {
-    for (int view = 1; view <= bounds.views(); view++) {
-      for (int slot = 0; slot < State.SLOTS; slot++) {
-        int leaf = state.leaf(view, slot) - 1;
-        if (leaf >= 0 && canonicalizer.isCertified(state, view, slot)) {
-          commits.acts(
-              state,
-              state.member(member),
-              leaf,
-              bounds.views(),
-              act -> attempt(state, member, act, sink));
-        }
-      }
+    for (int leaf : canonicalizer.certified(state)) {
+      commits.acts(
+          state,
+          state.member(member),
+          leaf,
+          bounds.views(),
+          act -> attempt(state, member, act, sink));
     }
   }
 
@@ -142,21 +137,11 @@ final class Successors {
     if (!bounds.reduced()) {
       for (int learnt = 1; learnt < Act.view(act); learnt++) {
         if (isCertified(state, learnt)) {
-          attempt(state, member, withLearnt(act, canonicalizer.certifiedLeaf(state, learnt)), sink);
+          attempt(
+              state, member, Act.withLearnt(act, canonicalizer.certifiedLeaf(state, learnt)), sink);
         }
       }
     }
-  }
-
-  private static long withLearnt(long act, int leaf) {
-    return Act.of(
-        Act.kind(act),
-        Act.view(act),
-        Act.other(act),
-        Act.slot(act),
-        Act.leaf(act),
-        Act.tcLeaf(act),
-        leaf + 1);
   }
 
   private boolean isCertified(State state, int view) {
