@@ -24,10 +24,9 @@ import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.lifecycle.Resources;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,8 +41,7 @@ public final class Adaptor implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Closed in the opposite order. */
-  private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+  private final Resources parts = new Resources(e -> LOG.warn("closing failed", e));
 
   private final RpcServer server;
 
@@ -56,7 +54,8 @@ public final class Adaptor implements AutoCloseable {
     try {
       Hash genesis =
           KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers());
-      HotShotClient anybody = add(KnownNetwork.connect(genesis, settings.sequencers(), checkpoint));
+      HotShotClient anybody =
+          parts.add(KnownNetwork.connect(genesis, settings.sequencers(), checkpoint));
       HotShotClient hotshot = settings.token().map(anybody::withToken).orElse(anybody);
       JsonRpc rollup = new JsonRpc(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));
@@ -70,24 +69,27 @@ public final class Adaptor implements AutoCloseable {
           contract.isPresent() ? Optional.empty() : Optional.of(settings.opening());
       Feed feed = new Feed(hotshot, id, rules, new AnvilNode(rollup), opening, settings.storage());
       Outbox outbox =
-          add(Outbox.open(Hotshot.of(hotshot, namespace), rollup, feed, settings.storage()));
-      add(feed).start(outbox);
+          parts.add(Outbox.open(Hotshot.of(hotshot, namespace), rollup, feed, settings.storage()));
+      parts.add(feed).start(outbox);
       boolean release2 = facts.filter(ContractFacts::isOfRelease2).isPresent();
       Supplier<TransactionBatches> phase1 =
           () -> TransactionBatches.of(hotshot, id, feed::reached, feed::stage, release2);
       Optional<BatchWriter> writer =
-          settings.writer().map(how -> add(write(how, settings, hotshot, id, feed, phase1.get())));
+          settings
+              .writer()
+              .map(how -> parts.add(write(how, settings, hotshot, id, feed, phase1.get())));
       Optional<FinalityPoller> settlement =
           settings
               .contract()
               .filter(where -> !where.providers().isEmpty())
-              .map(where -> add(follow(where, phase1.get())));
+              .map(where -> parts.add(follow(where, phase1.get())));
       if (contract.isPresent() && writer.isEmpty()) {
         LOG.info("following {} without writing batches: no --sequencer-mnemonic", contract.get());
       }
       Backend backend = new Backend(rollup, rules, outbox, feed, writer, settlement);
       server =
-          add(new RpcServer(settings.host(), settings.port(), settings.trustedProxies(), backend));
+          parts.add(
+              new RpcServer(settings.host(), settings.port(), settings.trustedProxies(), backend));
       LOG.info(
           "rollup chain {} uses namespace {} of network {}; serving wallets on port {}",
           rules.chainId(),
@@ -103,11 +105,6 @@ public final class Adaptor implements AutoCloseable {
   /** Returns the JSON-RPC port that wallets connect to. */
   public int port() {
     return server.port();
-  }
-
-  private <T extends AutoCloseable> T add(T part) {
-    parts.push(part);
-    return part;
   }
 
   private static Optional<ContractFacts> check(
@@ -159,12 +156,6 @@ public final class Adaptor implements AutoCloseable {
 
   @Override
   public void close() {
-    while (!parts.isEmpty()) {
-      try {
-        parts.pop().close();
-      } catch (Exception e) {
-        LOG.warn("closing failed", e);
-      }
-    }
+    parts.close();
   }
 }

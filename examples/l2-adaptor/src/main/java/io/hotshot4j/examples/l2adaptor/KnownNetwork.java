@@ -42,13 +42,8 @@ public final class KnownNetwork {
     Optional<Hash> kept = file.filter(Files::exists).map(KnownNetwork::read);
     if (told.isPresent() && kept.isPresent() && !told.equals(kept)) {
       throw new IllegalArgumentException(
-          "--genesis is "
-              + told.get()
-              + ", but "
-              + file.get()
-              + " belongs to the network "
-              + kept.get()
-              + ": use another --storage directory");
+          "--genesis is %s, but %s belongs to the network %s: use another --storage directory"
+              .formatted(told.get(), file.get(), kept.get()));
     }
     Hash genesis = told.or(() -> kept).orElseGet(() -> ask(nodes));
     file.filter(path -> kept.isEmpty()).ifPresent(path -> keep(path, genesis));

@@ -9,6 +9,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import java.math.BigInteger;
 import java.util.Optional;
 
 /**
@@ -82,6 +83,16 @@ public final class Rules {
     if (content.nonce() == Long.MAX_VALUE) {
       throw new DecodeException("nonce has max value: the limit is 2^63-2");
     }
+  }
+
+  /** Returns the base fee after a block. It moves by at most one eighth (EIP-1559). */
+  public static BigInteger nextBaseFee(BigInteger baseFee, long gasUsed, long gasLimit) {
+    long target = Math.max(1, gasLimit / 2);
+    BigInteger change =
+        baseFee
+            .multiply(BigInteger.valueOf(gasUsed - target))
+            .divide(BigInteger.valueOf(target).multiply(BigInteger.valueOf(8)));
+    return baseFee.add(gasUsed > target ? change.max(BigInteger.ONE) : change);
   }
 
   private SignedTransaction underBothRules(Bytes raw) throws DecodeException {

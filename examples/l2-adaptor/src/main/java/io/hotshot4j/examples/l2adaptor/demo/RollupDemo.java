@@ -96,13 +96,8 @@ public final class RollupDemo {
     URI adaptor = adaptor(first + 2, genesis, sequencers, chain, rollup, contract);
     show(wallet, adaptor, chain, rollup, contract);
     demo.say(
-        "connect wallets to "
-            + adaptor
-            + " with chain id "
-            + CHAIN
-            + "; the accounts of '"
-            + MNEMONIC
-            + "' are funded");
+        "connect wallets to %s with chain id %s; the accounts of '%s' are funded"
+            .formatted(adaptor, CHAIN, MNEMONIC));
     return adaptor;
   }
 

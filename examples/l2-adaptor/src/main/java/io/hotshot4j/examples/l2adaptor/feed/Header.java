@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
+import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -18,7 +19,6 @@ record Header(
     long gasLimit,
     long gasUsed,
     List<String> transactions) {
-  private static final BigInteger FEE_CHANGE_DENOMINATOR = BigInteger.valueOf(8);
 
   /** Reads a result of {@code eth_getBlockByNumber} without full transactions. */
   static Header of(Json block) throws IOException {
@@ -43,15 +43,9 @@ record Header(
 
   /** Returns the next block's base fee by EIP-1559. Anvil keeps that of block 0, and a zero. */
   BigInteger nextBaseFee() {
-    long target = gasLimit / 2;
-    if (number == 0 || baseFee.signum() == 0) {
-      return baseFee;
-    }
-    BigInteger change =
-        baseFee
-            .multiply(BigInteger.valueOf(gasUsed - target))
-            .divide(BigInteger.valueOf(target).multiply(FEE_CHANGE_DENOMINATOR));
-    return baseFee.add(gasUsed > target ? change.max(BigInteger.ONE) : change);
+    return number == 0 || baseFee.signum() == 0
+        ? baseFee
+        : Rules.nextBaseFee(baseFee, gasUsed, gasLimit);
   }
 
   /** Returns the tip of a chain that ends with this block. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
+import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.http.JsonRpc.Call;
@@ -19,9 +20,6 @@ import java.util.Optional;
  */
 public record AccountState(long nonce, BigInteger balance, BigInteger baseFee, long gasLimit) {
   private static final String LATEST = "latest";
-
-  /** A block moves the base fee by at most one part in this many (EIP-1559). */
-  private static final int FEE_CHANGE_DIVISOR = 8;
 
   /** Reads states from the rollup node. */
   interface Source {
@@ -45,21 +43,11 @@ public record AccountState(long nonce, BigInteger balance, BigInteger baseFee, l
     Json block = results.get(2);
     long gasLimit = block.field("gasLimit").quantity().longValue();
     long gasUsed = block.field("gasUsed").quantity().longValue();
+    // Computed here because anvil answers for the pending block by executing it.
+    BigInteger baseFee =
+        Rules.nextBaseFee(block.field("baseFeePerGas").quantity(), gasUsed, gasLimit);
     return new AccountState(
-        results.get(0).quantity().longValue(),
-        results.get(1).quantity(),
-        nextBaseFee(block.field("baseFeePerGas").quantity(), gasUsed, Math.max(1, gasLimit / 2)),
-        gasLimit);
-  }
-
-  /** Computed here because anvil answers for the pending block by executing it. */
-  private static BigInteger nextBaseFee(BigInteger baseFee, long gasUsed, long target) {
-    BigInteger change =
-        baseFee
-            .multiply(BigInteger.valueOf(gasUsed - target))
-            .divide(BigInteger.valueOf(target))
-            .divide(BigInteger.valueOf(FEE_CHANGE_DIVISOR));
-    return baseFee.add(gasUsed > target ? change.max(BigInteger.ONE) : change);
+        results.get(0).quantity().longValue(), results.get(1).quantity(), baseFee, gasLimit);
   }
 
   /**

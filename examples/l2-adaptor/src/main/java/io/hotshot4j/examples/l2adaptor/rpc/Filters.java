@@ -86,11 +86,8 @@ final class Filters {
     if (last - from >= MAX_RANGE) {
       throw new RpcError(
           RpcError.LIMIT,
-          "the block range may span at most "
-              + MAX_RANGE
-              + " blocks, not "
-              + (last - from + 1)
-              + "; split it");
+          "the block range may span at most %s blocks, not %s; split it"
+              .formatted(MAX_RANGE, last - from + 1));
     }
     return from > last
         ? Values.JSON.arrayNode()

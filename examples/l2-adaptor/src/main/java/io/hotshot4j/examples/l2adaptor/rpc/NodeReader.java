@@ -180,7 +180,7 @@ final class NodeReader {
         RpcError.LIMIT, "too many reads are waiting for the rollup node; try again later");
   }
 
-  private static RpcError unavailable() {
+  static RpcError unavailable() {
     return new RpcError(RpcError.UNAVAILABLE, "the rollup node is unavailable; try again later");
   }
 }

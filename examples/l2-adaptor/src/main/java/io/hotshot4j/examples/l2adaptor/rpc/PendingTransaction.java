@@ -9,6 +9,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction.Type;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.json.Json;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +23,20 @@ final class PendingTransaction {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.putNull("blockHash").putNull("blockNumber").putNull("transactionIndex");
     json.put("hash", signed.hash().toString())
-        .put("type", quantity(transaction.type().ordinal()))
-        .put("chainId", quantity(transaction.chainId()))
+        .put("type", Json.quantity(transaction.type().ordinal()))
+        .put("chainId", Json.quantity(transaction.chainId()))
         .put("from", signed.sender().toString())
         .put("to", to)
-        .put("nonce", quantity(transaction.nonce()))
-        .put("gas", quantity(transaction.gasLimit()))
+        .put("nonce", Json.quantity(transaction.nonce()))
+        .put("gas", Json.quantity(transaction.gasLimit()))
         .put("gasPrice", quantity(transaction.maxFee()))
         .put("value", quantity(transaction.value()))
         .put("input", "0x" + transaction.data().toHex());
     int parity = signed.signature().parity();
     if (transaction.type() == Type.LEGACY) {
-      json.put("v", quantity(2 * transaction.chainId() + 35 + parity));
+      json.put("v", Json.quantity(2 * transaction.chainId() + 35 + parity));
     } else {
-      json.put("v", quantity(parity)).put("yParity", quantity(parity));
+      json.put("v", Json.quantity(parity)).put("yParity", Json.quantity(parity));
       accessList(json.putArray("accessList"), transaction);
     }
     if (transaction.type() == Type.DYNAMIC_FEE) {
@@ -52,10 +53,6 @@ final class PendingTransaction {
           json.addObject().put("address", entry.address().toString()).putArray("storageKeys");
       entry.keys().stream().map(Hash::toString).forEach(keys::add);
     }
-  }
-
-  private static String quantity(long value) {
-    return "0x" + Long.toHexString(value);
   }
 
   private static String quantity(BigInteger value) {

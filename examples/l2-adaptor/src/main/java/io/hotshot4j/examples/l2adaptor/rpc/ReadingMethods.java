@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.JsonRpc.Call;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -54,11 +52,6 @@ final class ReadingMethods {
 
   Filters filters() {
     return filters;
-  }
-
-  /** Sends the adaptor's own calls in one request, unchanged. */
-  List<JsonNode> batch(List<Call> calls) throws RpcError {
-    return node.read(calls);
   }
 
   JsonNode call(String method, JsonNode parameters) throws RpcError {

@@ -72,11 +72,8 @@ final class Requests {
   private static JsonNode notRun(String method, JsonNode parameters) throws RpcError {
     throw new RpcError(
         RpcError.LIMIT,
-        "not run: the batch exceeded "
-            + MAX_BATCH_TIME.toSeconds()
-            + " s or "
-            + (MAX_BATCH_RESPONSE >> 20)
-            + " MiB of responses; send smaller batches");
+        "not run: the batch exceeded %s s or %s MiB of responses; send smaller batches"
+            .formatted(MAX_BATCH_TIME.toSeconds(), MAX_BATCH_RESPONSE >> 20));
   }
 
   private static Optional<String> refusal(int code, String message) {

@@ -88,12 +88,12 @@ final class Submissions {
   private AccountState state(EthereumAddress account) throws RpcError {
     try {
       List<Json> results = new ArrayList<>();
-      for (JsonNode result : reading.batch(AccountState.calls(account))) {
+      for (JsonNode result : reading.node().read(AccountState.calls(account))) {
         results.add(NodeReader.parsed(result));
       }
       return AccountState.parse(results);
     } catch (IOException e) {
-      throw new RpcError(RpcError.UNAVAILABLE, "the rollup node is unavailable; try again later");
+      throw NodeReader.unavailable();
     }
   }
 }

@@ -87,15 +87,10 @@ final class Backlog {
 
   /** Stops at the first block with a transaction, since checking signatures is expensive. */
   private boolean extend(NamespaceBlocks blocks) {
-    List<OrderedTransaction> envelopes = blocks.transactions();
-    for (int first = 0, end = 0; first < envelopes.size(); first = end) {
-      long height = envelopes.get(first).height();
-      while (end < envelopes.size() && envelopes.get(end).height() == height) {
-        end++;
-      }
-      if (derivation.read(envelopes.subList(first, end)).stream()
+    for (OrderedTransaction envelope : blocks.transactions()) {
+      if (derivation.read(List.of(envelope)).stream()
           .anyMatch(inputs -> !inputs.transactions().isEmpty())) {
-        emptyUntil = height;
+        emptyUntil = envelope.height();
         found = true;
         return false;
       }

@@ -34,12 +34,9 @@ public final class FixedBlocks {
   /** The L1 transaction that has fixed what the block at a height has of the rollup. */
   public Optional<Fixed> find(long height) throws IOException {
     String sequenced = Keccak.hash(Bytes.ofUtf8(SEQUENCED)) + "";
-    Json events =
-        contract
-            .provider()
-            .call(
-                "eth_getLogs",
-                Map.of("address", contract.address().toString(), "fromBlock", "0x0"));
+    Map<String, String> filter =
+        Map.of("address", contract.address().toString(), "fromBlock", "0x0");
+    Json events = contract.provider().call("eth_getLogs", filter);
     for (Json event : events.items()) {
       Bytes words = event.field("data").bytes();
       long from = Contract.number(words, 0);

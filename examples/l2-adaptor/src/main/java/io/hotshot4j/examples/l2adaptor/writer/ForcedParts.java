@@ -51,10 +51,6 @@ final class ForcedParts {
     return true;
   }
 
-  boolean isEmpty() {
-    return parts.isEmpty();
-  }
-
   /** The call's data. */
   Bytes call() {
     return new AbiWriter().number(nextHeight).number(nextPart).list(parts).call(FORCE);

@@ -125,20 +125,17 @@ public final class PostedBlocks implements AutoCloseable {
   }
 
   private static List<Json> events(Contract contract, long from, long to) throws IOException {
-    return contract
-        .provider()
-        .call(
-            "eth_getLogs",
-            Map.of(
-                "address",
-                contract.address().toString(),
-                "topics",
-                List.of(FORCED),
-                "fromBlock",
-                "0x" + Long.toHexString(from),
-                "toBlock",
-                "0x" + Long.toHexString(to)))
-        .items();
+    Map<String, Object> filter =
+        Map.of(
+            "address",
+            contract.address().toString(),
+            "topics",
+            List.of(FORCED),
+            "fromBlock",
+            Json.quantity(from),
+            "toBlock",
+            Json.quantity(to));
+    return contract.provider().call("eth_getLogs", filter).items();
   }
 
   /** An event's data is the height, the part's number, an offset, a length and the part. */
