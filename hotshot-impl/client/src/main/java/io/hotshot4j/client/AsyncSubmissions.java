@@ -24,13 +24,13 @@ final class AsyncSubmissions {
 
   private final Ring ring;
   private final Connections connections;
-  private final Intervals pace;
+  private final Pace pace;
   private final Semaphore room = new Semaphore(MAX_BYTES, true);
 
   /** The latest pause before each retry, shared so that batches form again. Guarded by this. */
   private final Map<Integer, CompletableFuture<Void>> pauses = new HashMap<>();
 
-  AsyncSubmissions(Ring ring, Connections connections, Intervals pace) {
+  AsyncSubmissions(Ring ring, Connections connections, Pace pace) {
     this.ring = ring;
     this.connections = connections;
     this.pace = pace;

@@ -45,7 +45,7 @@ final class EndsFetch {
       Connections connections,
       FinalityVerifier verifier,
       Epoch target,
-      Intervals pace,
+      Pace pace,
       LongSupplier nanos) {
     this.nanos = nanos;
     this.uri = uri;
@@ -62,7 +62,7 @@ final class EndsFetch {
    * verify. Fails with a {@link NodeFault} if the verifier still lacks its checkpoint then.
    */
   static CompletableFuture<Void> start(
-      URI uri, Connections connections, FinalityVerifier verifier, Epoch target, Intervals pace) {
+      URI uri, Connections connections, FinalityVerifier verifier, Epoch target, Pace pace) {
     return new EndsFetch(uri, connections, verifier, target, pace, System::nanoTime).nextPage();
   }
 

@@ -28,7 +28,7 @@ public final class EpochEnds {
       for (URI uri : uris) {
         try {
           HotShotClient.await(
-              uri, EndsFetch.start(uri, connections, verifier, EndsFetch.ALL, Intervals.DEFAULT));
+              uri, EndsFetch.start(uri, connections, verifier, EndsFetch.ALL, Pace.DEFAULT));
         } catch (NodeFault e) {
           problems.add(NodeUrls.shown(uri) + ": " + e.reason());
         }

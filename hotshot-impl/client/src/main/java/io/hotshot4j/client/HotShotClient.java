@@ -29,7 +29,7 @@ public final class HotShotClient implements AutoCloseable {
   private final Network network;
   private final List<URI> uris;
   private final Connections connections;
-  private final Intervals pace;
+  private final Pace pace;
   private final ClientListener listener;
   private final Optional<String> token;
   private final Ring ring;
@@ -39,7 +39,7 @@ public final class HotShotClient implements AutoCloseable {
       Network network,
       List<URI> uris,
       Connections connections,
-      Intervals pace,
+      Pace pace,
       ClientListener listener,
       Optional<String> token) {
     this.network = network;
@@ -64,10 +64,10 @@ public final class HotShotClient implements AutoCloseable {
    *     address is not an HTTP or HTTPS URL
    */
   public static HotShotClient of(Genesis genesis, List<URI> nodes) {
-    return of(genesis, nodes, Intervals.DEFAULT);
+    return of(genesis, nodes, Pace.DEFAULT);
   }
 
-  static HotShotClient of(Genesis genesis, List<URI> nodes, Intervals pace) {
+  static HotShotClient of(Genesis genesis, List<URI> nodes, Pace pace) {
     Network network = new Network(genesis, Network.defaultScheme());
     return new HotShotClient(
         network, checked(nodes), new Connections(), pace, new ListenerLog(), Optional.empty());
@@ -85,7 +85,7 @@ public final class HotShotClient implements AutoCloseable {
     try {
       Network network = new Network(fetch(genesis, uris, connections), Network.defaultScheme());
       return new HotShotClient(
-          network, uris, connections, Intervals.DEFAULT, new ListenerLog(), Optional.empty());
+          network, uris, connections, Pace.DEFAULT, new ListenerLog(), Optional.empty());
     } catch (RuntimeException e) {
       connections.close();
       throw e;
@@ -97,7 +97,7 @@ public final class HotShotClient implements AutoCloseable {
     NodeFault last = NodeFault.of("not asked");
     for (URI uri : uris) {
       try {
-        Genesis found = await(uri, Node.genesis(uri, connections, Intervals.DEFAULT.answer()));
+        Genesis found = await(uri, Node.genesis(uri, connections, Pace.DEFAULT.answer()));
         if (found.hash().equals(wanted)) {
           return found;
         }

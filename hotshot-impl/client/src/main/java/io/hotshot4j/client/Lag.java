@@ -31,7 +31,7 @@ final class Lag {
 
   private record Claim(Node node, long height, long taken, long received) {}
 
-  Lag(Ring ring, Intervals pace) {
+  Lag(Ring ring, Pace pace) {
     this.ring = ring;
     this.most = pace.lag().toNanos();
   }

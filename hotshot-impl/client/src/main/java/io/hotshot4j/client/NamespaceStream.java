@@ -22,7 +22,7 @@ public final class NamespaceStream implements AutoCloseable {
   private final long namespace;
   private final Connections connections;
   private final Ring ring;
-  private final Intervals pace;
+  private final Pace pace;
   private final Lag lag;
 
   /** Height of the first block that was not given yet. */
@@ -33,7 +33,7 @@ public final class NamespaceStream implements AutoCloseable {
   private volatile @Nullable Request request;
   private volatile boolean closed;
 
-  NamespaceStream(long namespace, long from, Connections connections, Ring ring, Intervals pace) {
+  NamespaceStream(long namespace, long from, Connections connections, Ring ring, Pace pace) {
     if (from < 0) {
       throw new IllegalArgumentException(
           "a stream must start at height 0 or above, not at " + from);

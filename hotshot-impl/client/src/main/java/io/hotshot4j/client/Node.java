@@ -47,7 +47,7 @@ final class Node {
   private final URI uri;
   private final Connections connections;
   private final Network network;
-  private final Intervals pace;
+  private final Pace pace;
   private final Optional<String> token;
   private final SubmitQueue submissions;
 
@@ -57,7 +57,7 @@ final class Node {
   /** The latest fetch of ends; there is one at a time. Guarded by this. */
   private CompletableFuture<Void> fetching = CompletableFuture.completedFuture(null);
 
-  Node(URI uri, Connections connections, Network network, Intervals pace, Optional<String> token) {
+  Node(URI uri, Connections connections, Network network, Pace pace, Optional<String> token) {
     this.uri = uri;
     this.connections = connections;
     this.network = network;

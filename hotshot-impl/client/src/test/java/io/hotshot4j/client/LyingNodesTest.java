@@ -37,8 +37,8 @@ class LyingNodesTest {
     good.close();
   }
 
-  private static Intervals pace(long answerMillis, long lagMillis) {
-    return new Intervals(
+  private static Pace pace(long answerMillis, long lagMillis) {
+    return new Pace(
         Duration.ofMillis(50),
         Duration.ofMillis(answerMillis),
         Duration.ofMillis(lagMillis),
@@ -46,7 +46,7 @@ class LyingNodesTest {
         Duration.ofMillis(20));
   }
 
-  private HotShotClient client(Intervals pace) {
+  private HotShotClient client(Pace pace) {
     return HotShotClient.of(chain.genesis(), List.of(bad.uri(), good.uri()), pace)
         .withListener(
             new ClientListener() {

@@ -21,8 +21,8 @@ import net.jqwik.api.Property;
  * lies when. A failure prints the seed.
  */
 class StreamProperties {
-  private static final Intervals PACE =
-      new Intervals(
+  private static final Pace PACE =
+      new Pace(
           Duration.ofMillis(50),
           Duration.ofSeconds(20),
           Duration.ofSeconds(20),

@@ -12,10 +12,10 @@ import java.time.Duration;
  * @param longestPause the most it grows to, and how long a node gets no batches after it has
  *     rejected one
  */
-record Intervals(
+record Pace(
     Duration poll, Duration answer, Duration lag, Duration firstPause, Duration longestPause) {
-  static final Intervals DEFAULT =
-      new Intervals(
+  static final Pace DEFAULT =
+      new Pace(
           Duration.ofSeconds(5),
           Duration.ofSeconds(10),
           Duration.ofSeconds(2),
