@@ -27,23 +27,13 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** A committee keeps payloads and the others keep shares: sends both, retrieves what is missing. */
-final class DispersedMode implements Retrieval.Destination {
-
-  private final NodeContext node;
-
-  private final DispersedApplication application;
-  private final BlockLog log;
-  private final Lane applicationLane;
-  private final ReplicaLoop loop;
-
-  DispersedMode(NodeContext node, BlockLog log, Lane applicationLane, ReplicaLoop loop) {
-    this.node = node;
-
-    this.application = (DispersedApplication) node.components().application();
-    this.log = log;
-    this.applicationLane = applicationLane;
-    this.loop = loop;
-  }
+record DispersedMode(
+    NodeContext node,
+    DispersedApplication application,
+    BlockLog log,
+    Lane applicationLane,
+    ReplicaLoop loop)
+    implements Retrieval.Destination {
 
   /** Makes the parts; called once. */
   AvailabilityMode assemble(TransactionPool pool) {

@@ -21,25 +21,13 @@ import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
 
 /** Admits or refuses incoming frames, on transport threads. */
-final class Network implements InboundHandler {
-  private final Networking net;
-  private final SnapshotSync snapshotSync;
-  private final Arrivals arrivals;
-  private final ReplicaLoop loop;
-  private final ReadinessTracker readiness;
-
-  Network(
-      Networking net,
-      SnapshotSync snapshotSync,
-      Arrivals arrivals,
-      ReplicaLoop loop,
-      ReadinessTracker readiness) {
-    this.net = net;
-    this.snapshotSync = snapshotSync;
-    this.arrivals = arrivals;
-    this.loop = loop;
-    this.readiness = readiness;
-  }
+record Network(
+    Networking net,
+    SnapshotSync snapshotSync,
+    Arrivals arrivals,
+    ReplicaLoop loop,
+    ReadinessTracker readiness)
+    implements InboundHandler {
 
   @Override
   public Admission onFrame(PeerId from, ByteBuffer frame) {

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
@@ -144,7 +145,8 @@ final class Parts {
       States states = new States(log.last(), height);
       mode =
           own.custody().isDispersed()
-              ? new DispersedMode(node, log, lane, base.loop).assemble(base.pool)
+              ? new DispersedMode(node, (DispersedApplication) app, log, lane, base.loop)
+                  .assemble(base.pool)
               : AvailabilityMode.replicated(
                   node.net().outbound(),
                   new WholeBlocks(app, base.startup.snapshots(), states, lane));

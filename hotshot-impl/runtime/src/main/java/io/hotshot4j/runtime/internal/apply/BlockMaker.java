@@ -22,16 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Makes blocks of drafts. Any thread. */
-final class BlockMaker {
-  private final Application application;
-  private final Genesis genesis;
-  private final PayloadMemory memory;
-
-  BlockMaker(Application application, Genesis genesis, PayloadMemory memory) {
-    this.application = application;
-    this.genesis = genesis;
-    this.memory = memory;
-  }
+record BlockMaker(Application application, Genesis genesis, PayloadMemory memory) {
 
   /**
    * Returns the header for a draft.

@@ -9,14 +9,7 @@ import io.hotshot4j.core.Limits;
 import java.util.Optional;
 
 /** What a block must satisfy whatever the application. */
-final class BlockValidator {
-  private final Genesis genesis;
-  private final Hash emptyCommitment;
-
-  BlockValidator(Genesis genesis, Hash emptyCommitment) {
-    this.genesis = genesis;
-    this.emptyCommitment = emptyCommitment;
-  }
+record BlockValidator(Genesis genesis, Hash emptyCommitment) {
 
   /**
    * The first objection that every honest node shares. Where payloads are dispersed it is one to

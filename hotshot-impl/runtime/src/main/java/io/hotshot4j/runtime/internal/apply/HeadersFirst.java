@@ -13,37 +13,23 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Payloads are dispersed: the application gets headers, and payloads as they come. */
-public final class HeadersFirst implements Execution {
-  private final DispersedApplication application;
-  private final Consumer<BlockHeight> retrieval;
-  private final boolean retrievesAll;
-  private final Predicate<BlockHeight> onlySearched;
-  private final Consumer<BlockHeight> onCompleted;
-  private final Lane lane;
-
-  /**
-   * With the lane that it is called on.
-   *
-   * @param retrieval fetches the payload of a block that was applied without
-   * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
-   * @param onlySearched whether a retrieved payload is kept from the application
-   * @param onCompleted called when a late payload has been delivered
-   */
-  public HeadersFirst(
-      DispersedApplication application,
-      Consumer<BlockHeight> retrieval,
-      boolean retrievesAll,
-      Predicate<BlockHeight> onlySearched,
-      Consumer<BlockHeight> onCompleted,
-      Lane lane) {
-    this.application = application;
-    this.retrieval = retrieval;
-    this.retrievesAll = retrievesAll;
-    this.onlySearched = onlySearched;
-    this.onCompleted = onCompleted;
-    this.lane = lane;
-  }
+/**
+ * Payloads are dispersed: the application gets headers, and payloads as they come.
+ *
+ * @param retrieval fetches the payload of a block that was applied without
+ * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
+ * @param onlySearched whether a retrieved payload is kept from the application
+ * @param onCompleted called when a late payload has been delivered
+ * @param lane the lane that it is called on
+ */
+public record HeadersFirst(
+    DispersedApplication application,
+    Consumer<BlockHeight> retrieval,
+    boolean retrievesAll,
+    Predicate<BlockHeight> onlySearched,
+    Consumer<BlockHeight> onCompleted,
+    Lane lane)
+    implements Execution {
 
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {

@@ -13,20 +13,13 @@ import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import java.util.concurrent.CompletionStage;
 
-/** Every node has every payload: the application gets whole blocks, and may give snapshots. */
-public final class WholeBlocks implements Execution {
-  private final Application application;
-  private final Snapshots snapshots;
-  private final States states;
-  private final Lane lane;
-
-  /** With the lane that it is called on. */
-  public WholeBlocks(Application application, Snapshots snapshots, States states, Lane lane) {
-    this.application = application;
-    this.snapshots = snapshots;
-    this.states = states;
-    this.lane = lane;
-  }
+/**
+ * Every node has every payload: the application gets whole blocks, and may give snapshots.
+ *
+ * @param lane the lane that it is called on
+ */
+public record WholeBlocks(Application application, Snapshots snapshots, States states, Lane lane)
+    implements Execution {
 
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {

@@ -3,7 +3,6 @@ package io.hotshot4j.runtime.internal.boundary;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.runtime.internal.attest.Attestations;
@@ -106,8 +105,7 @@ final class Takeover {
   }
 
   private Membership membership(Epoch epoch) {
-    EpochHistory history = node.epochs().history();
-    return history.membership(epoch).orElseThrow();
+    return node.epochs().history().membership(epoch).orElseThrow();
   }
 
   private void serveNext() {

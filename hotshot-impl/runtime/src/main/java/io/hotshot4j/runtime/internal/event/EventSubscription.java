@@ -50,11 +50,6 @@ final class EventSubscription implements Flow.Subscription {
     }
   }
 
-  private void fail(Throwable cause) {
-    failure = cause;
-    loop.wake();
-  }
-
   /** Waits for the callback that runs, then says that there is nothing more to come. */
   void close() {
     loop.close();
@@ -71,19 +66,15 @@ final class EventSubscription implements Flow.Subscription {
   @Override
   public synchronized void request(long count) {
     if (count <= 0) {
-      fail(new IllegalArgumentException("requested " + count + " events; must be at least 1"));
+      failure = new IllegalArgumentException("requested " + count + " events; must be at least 1");
     } else {
       demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
-      loop.wake();
     }
+    loop.wake();
   }
 
   @Override
   public void cancel() {
-    end();
-  }
-
-  private void end() {
     synchronized (this) {
       ended = true;
       events.clear();
@@ -114,7 +105,7 @@ final class EventSubscription implements Flow.Subscription {
     Throwable cause = failure;
     if (cause != null) {
       return () -> {
-        end();
+        cancel();
         subscriber.onError(cause);
       };
     }
@@ -130,6 +121,6 @@ final class EventSubscription implements Flow.Subscription {
     // Events are telemetry: a subscriber that throws is not told anything any more, and the node
     // goes on.
     LOG.warn("An event subscriber failed and was unsubscribed", cause);
-    end();
+    cancel();
   }
 }

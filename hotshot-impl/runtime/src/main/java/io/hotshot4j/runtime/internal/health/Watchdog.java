@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks twice a second whether the node is stalled, logs each stall once, and adds stalls and the
@@ -27,7 +26,7 @@ public final class Watchdog {
   private final long limitNanos;
   private final Loop checks;
   private final Loop questions;
-  private volatile @Nullable Supplier<Optional<String>> undecided;
+  private volatile Supplier<Optional<String>> undecided = Optional::empty;
   private volatile Optional<String> ownReason = Optional.empty();
 
   // On the loop of the checks.
@@ -84,7 +83,7 @@ public final class Watchdog {
       }
     }
     loggedMethods.retainAll(overdue.stream().map(Callbacks.Overdue::method).toList());
-    Optional<String> work = undecided();
+    Optional<String> work = undecided.get();
     if (!stalled && overdue.isEmpty()) {
       work.ifPresent(why -> node.reports().warn("stalled: " + why));
     }
@@ -94,11 +93,6 @@ public final class Watchdog {
       node.reports().info("no longer stalled");
     }
     return PERIOD_NANOS;
-  }
-
-  private Optional<String> undecided() {
-    Supplier<Optional<String>> check = undecided;
-    return check == null ? Optional.empty() : check.get();
   }
 
   /** Returns the node's readiness, given the answer from comparing it with the other nodes. */
@@ -116,7 +110,7 @@ public final class Watchdog {
     if (own.isPresent() && reason != Reason.REJOINING && reason != Reason.NOT_CONNECTED) {
       return NodeReadiness.of(Reason.APPLICATION_NOT_READY, own.get());
     }
-    return compared.isReady() ? undecided().map(Watchdog::stall).orElse(compared) : compared;
+    return compared.isReady() ? undecided.get().map(Watchdog::stall).orElse(compared) : compared;
   }
 
   private static NodeReadiness stall(String why) {

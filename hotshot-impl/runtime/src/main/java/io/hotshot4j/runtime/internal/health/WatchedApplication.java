@@ -19,14 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Reports every call of an application to {@link Callbacks}. It is a dynamic proxy, because it must
  * implement exactly the interfaces that the application does, and must miss no method. Any thread.
  */
-public final class WatchedApplication implements InvocationHandler {
-  private final Object target;
-  private final Callbacks callbacks;
-
-  private WatchedApplication(Object target, Callbacks callbacks) {
-    this.target = target;
-    this.callbacks = callbacks;
-  }
+public record WatchedApplication(Object target, Callbacks callbacks) implements InvocationHandler {
 
   /** Returns an application of the same kinds, which forwards all calls. */
   public static Application of(Application application, Callbacks callbacks) {

@@ -145,9 +145,8 @@ public final class Forwarder {
 
   /** The timer needs no flush of its own: every turn of the replica's loop ends with one. */
   private void gather(Timers timers) {
-    Timers.Timer before = gathered;
-    if (before != null) {
-      timers.cancel(before);
+    if (gathered != null) {
+      timers.cancel(gathered);
     }
     gathering = true;
     gathered = timers.set(nanoTime.getAsLong() + GATHER_NANOS, () -> gathering = false);

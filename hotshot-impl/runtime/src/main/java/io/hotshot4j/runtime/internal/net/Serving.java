@@ -47,7 +47,7 @@ public final class Serving {
   private final Outbound outbound;
   private final Strangers strangers;
   private final TokenBucket allowance;
-  private final Turns ofMembers;
+  private final Turns ofMembers = new Turns(Integer.MAX_VALUE, MEMBER_REQUESTS);
   private final Turns ofStrangers = new Turns(Accounts.MOST, STRANGER_REQUESTS);
   private final TokenBucket streamAllowance;
   private final Turns ofStreams = new Turns(Accounts.MOST, MEMBER_REQUESTS);
@@ -67,7 +67,6 @@ public final class Serving {
         new TokenBucket(MEMBER_BURST_BYTES, MEMBER_BYTES_PER_SECOND, scheduling::nanoTime);
     this.streamAllowance =
         new TokenBucket(Strangers.BURST_BYTES, STREAM_BYTES_PER_SECOND, scheduling::nanoTime);
-    this.ofMembers = new Turns(Integer.MAX_VALUE, MEMBER_REQUESTS);
     this.loop = scheduling.loop("serve", this::turn, onFailure);
     loop.start();
   }

@@ -83,7 +83,6 @@ final class ForwardQueue {
 
   ForwardQueue(PoolLimits limits, Membership membership, boolean seesPayloads) {
     this.limits = limits;
-    this.membership = membership;
     onEpoch(membership, seesPayloads);
   }
 

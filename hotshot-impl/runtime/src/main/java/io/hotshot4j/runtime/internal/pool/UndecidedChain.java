@@ -53,12 +53,10 @@ final class UndecidedChain {
 
     /** By a table that is made when it is first needed. */
     boolean contains(Hash transaction) {
-      RecentHashes made = hashes;
-      if (made == null) {
-        made = RecentHashes.of(transactions);
-        hashes = made;
+      if (hashes == null) {
+        hashes = RecentHashes.of(transactions);
       }
-      return made.contains(transaction);
+      return hashes.contains(transaction);
     }
   }
 

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.runtime.internal.wire.FormatVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,11 +66,7 @@ public record BlockRecord(
   /** Reads the pieces put together. */
   public static BlockRecord decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    int version = reader.u8();
-    if (version != VERSION && version != VERSION_WITHOUT_SHARE) {
-      throw new DecodeException(
-          "unsupported block record version " + version + "; expected 1 to " + VERSION);
-    }
+    int version = FormatVersion.read(reader, "block record", VERSION);
     Block block = Block.read(reader);
     int present = reader.u8();
     if (present > 1) {

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.runtime.internal.wire.FormatVersion;
 
 /** The stored form of a commit proof. */
 public final class ProofRecord {
@@ -20,11 +21,7 @@ public final class ProofRecord {
   /** Reads what {@link #encode} gave. */
   public static CommitProof decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    int version = reader.u8();
-    if (version != VERSION) {
-      throw new DecodeException(
-          "unsupported proof record version " + version + "; expected " + VERSION);
-    }
+    FormatVersion.read(reader, "proof record", VERSION);
     CommitProof proof = CommitProof.read(reader);
     reader.end();
     return proof;

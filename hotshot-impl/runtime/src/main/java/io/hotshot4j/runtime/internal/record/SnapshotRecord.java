@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.runtime.internal.wire.FormatVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -101,11 +102,7 @@ public record SnapshotRecord(
   /** Reads what {@link #encoded} gave. */
   public static SnapshotRecord decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    int version = reader.u8();
-    if (version != VERSION && version != STREAMED_VERSION) {
-      throw new DecodeException(
-          "unsupported snapshot record version " + version + "; expected 1 to 2");
-    }
+    int version = FormatVersion.read(reader, "snapshot record", STREAMED_VERSION);
     Block block = Block.read(reader);
     CommitProof proof = CommitProof.read(reader);
     if (version == VERSION) {

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.wire.FormatVersion;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
 
@@ -48,11 +49,7 @@ public record StoredSafety(
   /** Reads what {@link #encoded} gave. */
   public static StoredSafety decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    int version = reader.u8();
-    if (version != VERSION) {
-      throw new DecodeException(
-          "unsupported safety state version " + version + "; expected " + VERSION);
-    }
+    FormatVersion.read(reader, "safety state", VERSION);
     Hash genesis = reader.hash();
     Bytes encodedKey = reader.bytes(PeerId.MAX_LENGTH, "length of a public key");
     if (encodedKey.isEmpty()) {

@@ -13,27 +13,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Gives the application the state of a snapshot. */
-public final class Restorer {
-  private final Snapshots snapshots;
-  private final PayloadCheck payloads;
-  private final Lane lane;
-  private final Scheduling scheduling;
-  private final Consumer<String> warn;
-
-  /** Calls the application on {@code lane}. */
-  public Restorer(
-      Snapshots snapshots,
-      PayloadCheck payloads,
-      Lane lane,
-      Scheduling scheduling,
-      Consumer<String> warn) {
-    this.snapshots = snapshots;
-    this.payloads = payloads;
-    this.lane = lane;
-    this.scheduling = scheduling;
-    this.warn = warn;
-  }
+/** Gives the application the state of a snapshot, on {@code lane}. */
+public record Restorer(
+    Snapshots snapshots,
+    PayloadCheck payloads,
+    Lane lane,
+    Scheduling scheduling,
+    Consumer<String> warn) {
 
   /** Restores a snapshot of a final block and returns whether that succeeded. Blocks. */
   public boolean restore(SnapshotRecord record) {

@@ -22,21 +22,16 @@ import java.util.Optional;
  * members are not a quorum. The record says that the member has timed out in a view far above any
  * that the network has used. The others follow it there (L7c).
  */
-final class ForcedRejoin {
+record ForcedRejoin(NodeComponents components, Membership membership) {
   /** Covers the views since a backup was taken if the clock is behind. */
   private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
-
-  private final NodeComponents components;
-  private final Membership membership;
 
   /**
    * Checks that this node may be forced, before its record is discarded.
    *
    * @throws HotShotException if it may not
    */
-  ForcedRejoin(NodeComponents components, Membership membership) {
-    this.components = components;
-    this.membership = membership;
+  ForcedRejoin {
     Committee committee = membership.committee();
     if (committee.indexOf(components.self()).isEmpty()) {
       throw new HotShotException(

@@ -8,7 +8,6 @@ import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
@@ -17,50 +16,35 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Starts the chain at a snapshot, for a node that has no chain or that stopped while it was
- * switching to a snapshot. On the thread that starts the node.
+ * switching to a snapshot. On the thread that starts the node, with the transport started.
  *
  * <p>The application is restored first, then the snapshot is stored, and last the block becomes the
  * first decided one. After a crash before that the storage has no chain, or one below the stored
  * snapshot, so all is done once more, with the stored snapshot if no peer has one.
+ *
+ * @param height the last decided height in the storage, or genesis
+ * @param last the block at that height, or an earlier one if it is unreadable
  */
-final class Joining {
-  private final NodeContext node;
-  private final BlockHeight height;
-  private final Block last;
-
-  /**
-   * With the transport started.
-   *
-   * @param height the last decided height in the storage, or genesis
-   * @param last the block at that height, or an earlier one if it is unreadable
-   */
-  Joining(NodeContext node, BlockHeight height, Block last) {
-    this.height = height;
-    this.node = node;
-    this.last = last;
-  }
+record Joining(
+    NodeContext node, Snapshots snapshots, Restorer restorer, BlockHeight height, Block last) {
 
   /**
    * The height of the block the chain begins with, if there is a snapshot.
    *
    * @throws HotShotException if the storage cannot be written
    */
-  Optional<BlockHeight> begin(
-      SnapshotFetch fetch, Restorer restorer, Snapshots snapshots, Predicate<CommitProof> proofs) {
+  Optional<BlockHeight> begin(SnapshotFetch fetch) {
     Optional<BlockHeight> stored = snapshots.load().map(record -> record.block().height());
     boolean storesFirst =
         !isGenesis() && !snapshots.isUnreadable() && !stored.orElse(height).isAfter(height);
     Optional<SnapshotRecord> next = node.await(fetch.next(), "Cannot fetch a snapshot");
     while (next.isPresent()) {
       requireNoFork(next.get());
-      if (storesFirst
-          ? storeAndRestore(next.get(), restorer, snapshots)
-          : restorer.restore(next.get())) {
-        return Optional.of(install(next.get(), snapshots));
+      if (storesFirst ? storeAndRestore(next.get()) : restorer.restore(next.get())) {
+        return Optional.of(install(next.get()));
       }
       next = node.await(fetch.next(), "Cannot fetch a snapshot");
     }
@@ -69,7 +53,7 @@ final class Joining {
             .load()
             .filter(record -> record.block().height().isAfter(height))
             .filter(record -> record.proof().fits(record.block()))
-            .filter(record -> proofs.test(record.proof()));
+            .filter(record -> node.epochs().mayBeginAt(record.proof()));
     own.ifPresent(this::requireNoFork);
     own = own.filter(restorer::restore);
     if (own.isEmpty() && !fetch.isAbandoned()) {
@@ -78,12 +62,11 @@ final class Joining {
               "continuing from %s: no member offered a snapshot"
                   .formatted(isGenesis() ? "genesis" : "height " + height));
     }
-    return own.map(record -> install(record, snapshots));
+    return own.map(this::install);
   }
 
   /** After a crash, only a stored snapshot explains why the application is ahead of a chain. */
-  private static boolean storeAndRestore(
-      SnapshotRecord record, Restorer restorer, Snapshots snapshots) {
+  private boolean storeAndRestore(SnapshotRecord record) {
     try {
       Optional<SnapshotRecord> own = snapshots.replaceBy(record);
       boolean restored = restorer.restore(record);
@@ -109,7 +92,7 @@ final class Joining {
     }
   }
 
-  private BlockHeight install(SnapshotRecord record, Snapshots snapshots) {
+  private BlockHeight install(SnapshotRecord record) {
     ConsensusStorage storage = node.components().storage();
     try {
       snapshots.keep(record);

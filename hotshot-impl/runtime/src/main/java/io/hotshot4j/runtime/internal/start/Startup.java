@@ -166,8 +166,7 @@ public final class Startup {
     loop.add(replies);
     fetch.start();
     Optional<BlockHeight> begun =
-        new Joining(node, last, readableBlock(last))
-            .begin(fetch, restorer, snapshots, node.epochs()::mayBeginAt);
+        new Joining(node, snapshots, restorer, last, readableBlock(last)).begin(fetch);
     loop.remove(replies);
     fetch.close();
     if (begun.isPresent()) {

@@ -8,26 +8,15 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
 import io.hotshot4j.runtime.internal.apply.LateValidations;
 import io.hotshot4j.runtime.internal.apply.Resumption;
-import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
-import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Compares the application's state with the stored chain. On the thread that starts the node. */
-public final class StartupCheck {
-  private final NodeContext node;
-  private final NodeComponents components;
-  private final BlockLog log;
-
-  public StartupCheck(NodeContext node, BlockLog log) {
-    this.node = node;
-    this.components = node.components();
-    this.log = log;
-  }
+public record StartupCheck(NodeContext node, BlockLog log) {
 
   /**
    * Returns the setting in which later blocks are checked.
@@ -38,7 +27,7 @@ public final class StartupCheck {
   public DivergenceCheck.Setting run(BlockHeight applied, Lane applicationLane) {
     CompletableFuture<Optional<Hash>> asked =
         CompletableFuture.supplyAsync(
-            () -> Objects.requireNonNull(components.application().stateCommitmentAtStart()),
+            () -> Objects.requireNonNull(node.components().application().stateCommitmentAtStart()),
             applicationLane::execute);
     Resumption resumption =
         node.await(asked, "The application failed in stateCommitmentAtStart")
@@ -48,7 +37,7 @@ public final class StartupCheck {
     node.onClose(validations::close);
     return new DivergenceCheck.Setting(
         node.isMember(),
-        components.genesis().initialState(),
+        node.components().genesis().initialState(),
         resumption,
         this::block,
         validations,
@@ -86,7 +75,7 @@ public final class StartupCheck {
   private Resumption unverified() {
     BlockHeight stored = log.lastDecided();
     return stored.equals(BlockHeight.GENESIS)
-            || components.options().startMode() == StartMode.REJOINING
+            || node.components().options().startMode() == StartMode.REJOINING
         ? Resumption.onReplacedStorage(stored, node.scheduling().wallMillis())
         : Resumption.onIntactStorage(stored);
   }
@@ -98,16 +87,13 @@ public final class StartupCheck {
   /** Returns a decided block, unless it is pruned or unreadable. Any thread. */
   private Optional<Block> block(BlockHeight height) {
     if (height.equals(BlockHeight.GENESIS)) {
-      return Optional.of(components.genesis().block());
+      return Optional.of(node.components().genesis().block());
     }
     Block last = log.last();
     if (!last.height().isAfter(height)) {
       return Optional.of(last).filter(block -> block.height().equals(height));
     }
-    try {
-      return log.decided(height).map(stored -> stored.record().block());
-    } catch (UncheckedIOException e) {
-      return Optional.empty(); // The next block is checked instead.
-    }
+    // If it is unreadable, the next block is checked instead.
+    return log.readable(height).map(stored -> stored.record().block());
   }
 }

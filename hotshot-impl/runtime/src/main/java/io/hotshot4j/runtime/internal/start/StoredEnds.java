@@ -12,14 +12,7 @@ import io.hotshot4j.runtime.internal.record.BlockLog;
  * Reads ends from the decided blocks. That is needed if the storage keeps no ends of its own, or
  * was populated without them.
  */
-final class StoredEnds {
-  private final EpochTable epochs;
-  private final BlockLog log;
-
-  StoredEnds(EpochTable epochs, BlockLog log) {
-    this.epochs = epochs;
-    this.log = log;
-  }
+record StoredEnds(EpochTable epochs, BlockLog log) {
 
   /**
    * Adds the ends that the table lacks, up to the last decided block.

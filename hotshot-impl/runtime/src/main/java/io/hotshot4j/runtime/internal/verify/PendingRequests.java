@@ -52,16 +52,9 @@ public final class PendingRequests {
 
   /** Whether a share answers a request; each of those admits one. */
   synchronized boolean admitsShare(PeerId from) {
-    Integer asked = shares.get(from);
-    if (asked == null) {
-      return false;
-    }
-    if (asked > 1) {
-      shares.put(from, asked - 1);
-    } else {
-      shares.remove(from);
-    }
-    return true;
+    boolean asked = shares.containsKey(from);
+    shares.computeIfPresent(from, (peer, count) -> count > 1 ? count - 1 : null);
+    return asked;
   }
 
   /** Whether a message is no answer, or the answer to a request. */

@@ -45,9 +45,6 @@ public final class Rejections {
 
   /** The latest, in words. */
   public Optional<String> last() {
-    Rejection rejection = last;
-    return rejection == null
-        ? Optional.empty()
-        : Optional.of("peer " + rejection.from() + ": " + rejection.reason());
+    return Optional.ofNullable(last).map(it -> "peer " + it.from() + ": " + it.reason());
   }
 }

@@ -68,11 +68,7 @@ public final class EpochFrames {
   /** Returns the message of a frame, without verifying it. */
   public static EpochMessage decode(Bytes frame) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(frame);
-    int version = reader.u8();
-    if (version != WireCodec.VERSION) {
-      throw new DecodeException(
-          "unsupported frame version " + version + "; expected " + WireCodec.VERSION);
-    }
+    FormatVersion.read(reader, "frame", WireCodec.VERSION);
     int kind = reader.u8();
     Epoch epoch = new Epoch(reader.counter("epoch"));
     EpochMessage message =

@@ -46,7 +46,6 @@ import io.hotshot4j.runtime.internal.wire.proto.TransactionForwardEnvelope;
 import io.hotshot4j.runtime.internal.wire.proto.VidShareEnvelope;
 import io.hotshot4j.runtime.internal.wire.proto.VoteEnvelope;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Messages to frames. */
@@ -223,8 +222,7 @@ final class FrameEncoder {
   private static MessageLite envelope(RangeResponse response) {
     RangeResponseEnvelope.Builder envelope =
         RangeResponseEnvelope.newBuilder().setDecided(response.decided().value());
-    List<RangeResponse.Entry> blocks = response.blocks();
-    for (RangeResponse.Entry entry : blocks) {
+    for (RangeResponse.Entry entry : response.blocks()) {
       envelope.addBlocks(
           RangeResponseEnvelope.Entry.newBuilder()
               .setBlock(canonical(entry.block()::write))

@@ -76,10 +76,7 @@ public final class WireCodec {
           "frame of " + frame.length() + " bytes; the limit is " + limits.frameBytes());
     }
     CanonicalReader reader = new CanonicalReader(frame);
-    int version = reader.u8();
-    if (version != VERSION) {
-      throw new DecodeException("unsupported frame version " + version + "; expected " + VERSION);
-    }
+    FormatVersion.read(reader, "frame", VERSION);
     FrameKind kind = FrameKind.of(reader.u8());
     byte[] envelope =
         reader.bytes(limits.envelopeBytes(kind), "length of the envelope").toByteArray();
