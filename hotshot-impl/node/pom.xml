@@ -48,11 +48,6 @@
 
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-process</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -67,4 +62,19 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- "mvn -Dpublish" does not build the test harness. -->
+      <id>unpublished</id>
+      <activation><property><name>!publish</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotshot4j</groupId>
+          <artifactId>hotshot-process</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

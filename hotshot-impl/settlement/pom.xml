@@ -47,13 +47,6 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-query</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-vid</artifactId>
       <scope>test</scope>
     </dependency>
@@ -62,6 +55,30 @@
       <artifactId>crypto</artifactId>
       <version>4.13.0</version>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <!-- It is only for blobs, and has no valid module name. -->
+          <groupId>io.consensys.protocols</groupId>
+          <artifactId>jc-kzg-4844</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The tests use the sample chain of hotshot-query, whose test jar "mvn -Dpublish" does not build. -->
+      <id>query-fixtures</id>
+      <activation><property><name>!publish</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotshot4j</groupId>
+          <artifactId>hotshot-query</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -39,6 +39,13 @@
       <artifactId>crypto</artifactId>
       <version>4.13.0</version>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <!-- It is only for blobs, and has no valid module name. -->
+          <groupId>io.consensys.protocols</groupId>
+          <artifactId>jc-kzg-4844</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.Thresholds;

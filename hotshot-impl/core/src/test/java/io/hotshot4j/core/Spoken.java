@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;

@@ -3,6 +3,7 @@ package io.hotshot4j.core.internal;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;

@@ -1,7 +1,6 @@
 package io.hotshot4j.core.message;
 
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.CommitVote;
 
 /** A message that concerns one view and becomes obsolete soon after it. */
 public sealed interface ViewMessage extends Message

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
 
 /** A commit vote; parameters as in {@link CommitVote}. */

@@ -16,6 +16,9 @@ import javassist.bytecode.ClassFile;
 final class FrozenApi {
   private static final String CLOSED = "io/hotshot4j/(core|sim)/.*";
 
+  /** Release 3 has it as an internal case of an exported sealed interface; see ADR 25. */
+  private static final String MOVED = "io/hotshot4j/core/message/CommitVote.class";
+
   private FrozenApi() {}
 
   /** Compares two sets of exported classes, each by the names of its files. */
@@ -29,7 +32,7 @@ final class FrozenApi {
         continue;
       }
       if (before == null || !isVisible(parse(before), released)) {
-        if (file.getKey().matches(CLOSED)) {
+        if (file.getKey().matches(CLOSED) && !file.getKey().equals(MOVED)) {
           complaints.add(type.getName() + " is a new type: put it into an internal package");
         }
       } else if (type.getSuperclass().equals("java.lang.Record")

@@ -6,7 +6,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.stream.Stream;
 
 /** Who may depend on whom. Every rule takes the root package, so that fixtures can break it. */
 final class LayerRules {
@@ -109,6 +113,21 @@ final class LayerRules {
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")
         .because("an embedder that brings its own transport must not need Netty");
+  }
+
+  /** {@link #packagesHaveNoCycles} does not see a {@code permits} clause. */
+  static ArchRule sealedTypesStayInOnePackage() {
+    return classes()
+        .should(
+            ArchCondition.from(
+                DescribedPredicate.describe(
+                    "be in the package of their sealed supertypes",
+                    (JavaClass type) ->
+                        Stream.concat(
+                                type.getRawInterfaces().stream(), type.getRawSuperclass().stream())
+                            .filter(parent -> !parent.getPackage().equals(type.getPackage()))
+                            .noneMatch(parent -> parent.reflect().isSealed()))))
+        .because("the two packages would depend on each other");
   }
 
   /** No cycles between packages. */

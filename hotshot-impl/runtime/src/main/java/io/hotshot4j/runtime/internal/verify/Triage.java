@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
-import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.runtime.internal.wire.Samples;
 import java.util.List;
 import org.junit.jupiter.api.Test;

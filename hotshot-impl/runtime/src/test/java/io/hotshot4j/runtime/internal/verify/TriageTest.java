@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
-import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.crypto.Ed25519;

@@ -2,8 +2,8 @@ package io.hotshot4j.sim.adversary;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.internal.MessageEpoch;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.net.SimNetwork;

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
-import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;

@@ -1,7 +1,7 @@
 package io.hotshot4j.sim.rounds;
 
-import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;

@@ -1,7 +1,7 @@
 package io.hotshot4j.sim.rounds;
 
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;

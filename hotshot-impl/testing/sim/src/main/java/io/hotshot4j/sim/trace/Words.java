@@ -2,10 +2,10 @@ package io.hotshot4j.sim.trace;
 
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;

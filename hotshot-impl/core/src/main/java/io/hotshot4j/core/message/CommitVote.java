@@ -1,4 +1,4 @@
-package io.hotshot4j.core.internal;
+package io.hotshot4j.core.message;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.message.ViewMessage;
 
 /**
  * A member's commit vote for the certified leaf of a view. It exists from protocol version 2.
