@@ -33,7 +33,7 @@ final class LateMembers {
 
   /** Starts them as founders if the network has begun and cannot go on without them. */
   void admitIfNeeded() {
-    Membership latest = world.watch().boundary().history().latest();
+    Membership latest = world.latest();
     List<Host> live =
         hosts.stream().filter(host -> !host.isDead() && seat(latest, host).isPresent()).toList();
     List<Host> away = live.stream().filter(host -> isLockedOut(latest, host)).toList();

@@ -74,7 +74,7 @@ final class Operator {
   /** Returns whether the chain names the wanted step, and its epoch has begun. */
   boolean isComplete() {
     Step step = succession.step(succession.wanted());
-    Membership latest = world.watch().boundary().history().latest();
+    Membership latest = world.latest();
     Hash state = world.watch().last().header().stateCommitment();
     return Succession.namedBy(state) == succession.wanted()
         && latest.protocolVersion() == step.version()
@@ -123,7 +123,7 @@ final class Operator {
             ? universe.time.nowNanos() + dice.between(0, 2_000 * MILLI)
             : Long.MAX_VALUE;
     for (Host host : hosts) {
-      if (isIn(world.watch().boundary().history().latest().committee(), host)) {
+      if (isIn(world.latest().committee(), host)) {
         leaving.set(host.index(), dice.chance(0.8));
       }
       long delay = dice.between(0, (dice.chance(0.2) ? 3_000 : 200) * MILLI);
@@ -135,8 +135,7 @@ final class Operator {
   private void prepare(Host host) {
     Step step = succession.step(succession.wanted());
     host.upgrade(succession.settings(step.version()));
-    if (isIn(step.committee(), host)
-        || isIn(world.watch().boundary().history().latest().committee(), host)) {
+    if (isIn(step.committee(), host) || isIn(world.latest().committee(), host)) {
       wake(host);
     }
   }
@@ -168,8 +167,7 @@ final class Operator {
         && gone.isEmpty()
         && !universe.faults.isHealed()
         && world.watch().height() > 0
-        && succession.daCommitteeNeedsFaulty(
-            world.watch().boundary().history().latest().committee())
+        && succession.daCommitteeNeedsFaulty(world.latest().committee())
         && dice.chance(0.1)) {
       universe.note("members that died while the DA committee needed them");
       gone.set(host.index());
@@ -186,7 +184,7 @@ final class Operator {
   }
 
   private void dismiss(Host host) {
-    Committee latest = world.watch().boundary().history().latest().committee();
+    Committee latest = world.latest().committee();
     if (isIn(latest, host) && host.isDead()) {
       // It was ready for a change that has been replaced but took place all the same.
       universe.time.after(dice.between(0, 3_000 * MILLI), () -> prepare(host));
@@ -247,7 +245,7 @@ final class Operator {
 
   /** Returns whether every running node has its payloads, and either signs or may leave. */
   boolean isSettled() {
-    Membership latest = world.watch().boundary().history().latest();
+    Membership latest = world.latest();
     return hosts.stream()
         .filter(host -> !host.isDead())
         .allMatch(

@@ -123,7 +123,8 @@ public final class RuntimeSimulation {
       // Failure policy: nothing may throw through the node into whoever called it.
       universe.found("total", "uncaught exception: " + e, e);
     }
-    end();
+    // Nothing of the run may stay behind, threads above all.
+    hosts.forEach(Host::bury);
     return report();
   }
 
@@ -146,7 +147,7 @@ public final class RuntimeSimulation {
   }
 
   long epochsEnded() {
-    return world.watch().boundary().history().latest().epoch().value() - Epoch.FIRST.value();
+    return world.latest().epoch().value() - Epoch.FIRST.value();
   }
 
   LateMembers late() {
@@ -435,11 +436,6 @@ public final class RuntimeSimulation {
       }
     }
     return text + "" + world.watch().delivery().outstanding() + " transactions pending";
-  }
-
-  /** Nothing of it may stay behind, threads above all. */
-  private void end() {
-    hosts.forEach(Host::bury);
   }
 
   private RunReport report() {

@@ -168,27 +168,22 @@ final class Run<A extends Application> {
   /** A chain of empty blocks would pass every other check and test nothing. */
   private void requireTransactions() {
     if (settings.machine.isPresent() && !history.hasDone) {
-      members
-          .get(0)
-          .broke(
-              Rule.PROGRESS,
-              history.height,
-              "none of %d transactions was done; supply valid ones with transactions(...)\n%s"
-                  .formatted(submitted, "the last outcome: " + history.lastFailure));
+      noTransactionWas("done", "the last outcome: " + history.lastFailure);
     } else if (history.decided.isEmpty()) {
       String objection =
           history.objections.values().stream()
               .findFirst()
               .map(first -> "the first rejection reason: " + first.value().reason())
               .orElse("");
-      members
-          .get(0)
-          .broke(
-              Rule.PROGRESS,
-              history.height,
-              "none of %d transactions was decided; supply valid ones with transactions(...)\n%s"
-                  .formatted(submitted, objection));
+      noTransactionWas("decided", objection);
     }
+  }
+
+  private void noTransactionWas(String what, String hint) {
+    String details =
+        "none of %d transactions was %s; supply valid ones with transactions(...)\n%s"
+            .formatted(submitted, what, hint);
+    members.get(0).broke(Rule.PROGRESS, history.height, details);
   }
 
   private void runUntil(BooleanSupplier done, long mostNanos) {

@@ -27,27 +27,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** The files of a disk as a node would find them, opened by the real storage. */
-final class DurableImage {
+record DurableImage(
+    DiskStorage storage,
+    RecoveredState state,
+    Optional<SafetyRecord> safety,
+    Optional<Block> last,
+    int ends) {
   private static final String NAME = "durability";
-
-  private final DiskStorage storage;
-  private final RecoveredState state;
-  private final Optional<SafetyRecord> safety;
-  private final Optional<Block> last;
-  private final int ends;
-
-  private DurableImage(
-      DiskStorage storage,
-      RecoveredState state,
-      Optional<SafetyRecord> safety,
-      Optional<Block> last)
-      throws IOException {
-    this.storage = storage;
-    this.state = state;
-    this.safety = safety;
-    this.last = last;
-    this.ends = storage.ends().size();
-  }
 
   /**
    * Opens a copy of the files; a storage that refuses them is a finding.
@@ -72,16 +58,12 @@ final class DurableImage {
           last.isPresent()
               ? Optional.of(BlockRecord.decode(last.get().block()).block())
               : Optional.empty();
-      return new DurableImage(storage, state, safety, block);
+      return new DurableImage(storage, state, safety, block, storage.ends().size());
     } catch (IOException | DecodeException e) {
       Violation refused = new Violation(NAME, whose + " could not be opened: " + e.getMessage());
       refused.initCause(e);
       throw refused;
     }
-  }
-
-  Optional<SafetyRecord> safety() {
-    return safety;
   }
 
   SafetyRecord safety(String whose) {

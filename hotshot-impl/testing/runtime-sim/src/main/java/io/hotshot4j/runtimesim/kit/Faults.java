@@ -4,6 +4,7 @@ import io.hotshot4j.sim.kit.Dice;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Which faults a seed has and how hard, and how often each of them was injected. */
 public final class Faults {
@@ -80,13 +81,9 @@ public final class Faults {
 
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
-    intensities.forEach(
-        (kind, intensity) -> {
-          if (intensity > 0) {
-            text.append(String.format(" %s=%.2f", kind, intensity));
-          }
-        });
-    return text.toString().strip();
+    return intensities.entrySet().stream()
+        .filter(each -> each.getValue() > 0)
+        .map(each -> "%s=%.2f".formatted(each.getKey(), each.getValue()))
+        .collect(Collectors.joining(" "));
   }
 }

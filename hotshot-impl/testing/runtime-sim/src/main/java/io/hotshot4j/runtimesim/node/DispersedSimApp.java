@@ -15,13 +15,8 @@ import java.util.concurrent.CompletionStage;
 
 /** The state machine for dispersed payloads: its state follows from the headers alone. */
 final class DispersedSimApp extends SimApp implements DispersedApplication {
-  private final Database database;
-  private final Witness witness;
-
   DispersedSimApp(World world, Dice dice, Database database, Witness witness) {
     super(world, dice, database, witness);
-    this.database = database;
-    this.witness = witness;
   }
 
   @Override

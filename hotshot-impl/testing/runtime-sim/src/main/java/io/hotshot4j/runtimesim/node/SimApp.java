@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A state machine whose state is the hash of every payload so far, and that has its days. */
 class SimApp implements Application {
+  final Database database;
+  final Witness witness;
   private final Universe universe;
   private final World world;
   private final Dice dice;
-  private final Database database;
-  private final Witness witness;
   private boolean busy;
   private boolean failed;
 
@@ -88,7 +88,7 @@ class SimApp implements Application {
         () -> {
           Payload payload = Payload.of(context.pending());
           Hash parent = context.parentState().commitment();
-          Committee latest = world.watch().boundary().history().latest().committee();
+          Committee latest = world.latest().committee();
           int named = world.succession().map(steps -> steps.wantedAfter(parent, latest)).orElse(0);
           Hash state = execute(parent, payload, named);
           return new BlockDraft(payload, state, Bytes.EMPTY);

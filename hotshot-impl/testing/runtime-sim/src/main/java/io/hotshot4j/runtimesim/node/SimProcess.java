@@ -92,7 +92,7 @@ public final class SimProcess {
       Application application,
       NodeOptions options,
       int allowedVersion) {
-    var storage = DiskStorage.open(disk, SEGMENT_BYTES, () -> (int) dice.number(), this::writing);
+    var storage = DiskStorage.open(disk, SEGMENT_BYTES, () -> (int) dice.number(), () -> writing);
     var epochs =
         new EpochSettings(
             SigningDomain.highestVersion(),
@@ -111,10 +111,6 @@ public final class SimProcess {
             forcesRejoin,
             epochs),
         scheduling);
-  }
-
-  private SimWriting writing() {
-    return writing;
   }
 
   /** Ends the process at once. */

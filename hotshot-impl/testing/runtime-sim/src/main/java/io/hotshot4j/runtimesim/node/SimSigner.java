@@ -12,19 +12,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** A key that a spy watches, in a device that has its days. */
-final class SimSigner implements Signer {
-  private final Universe universe;
-  private final Dice dice;
-  private final Signer key;
-  private final Consumer<Statement> spy;
-
-  SimSigner(Universe universe, Dice dice, Signer key, Consumer<Statement> spy) {
-    this.universe = universe;
-    this.dice = dice;
-    this.key = key;
-    this.spy = spy;
-  }
-
+record SimSigner(Universe universe, Dice dice, Signer key, Consumer<Statement> spy)
+    implements Signer {
   @Override
   public PublicKey publicKey() {
     return key.publicKey();

@@ -11,13 +11,8 @@ import java.util.concurrent.CompletionStage;
 
 /** The same state machine for nodes that forget old blocks. */
 final class SnapshotSimApp extends SimApp implements SnapshotApplication {
-  private final Database database;
-  private final Witness witness;
-
   SnapshotSimApp(World world, Dice dice, Database database, Witness witness) {
     super(world, dice, database, witness);
-    this.database = database;
-    this.witness = witness;
   }
 
   @Override

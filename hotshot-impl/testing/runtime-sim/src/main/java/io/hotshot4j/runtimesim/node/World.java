@@ -5,6 +5,7 @@ import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.runtimesim.check.Watch;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.mutant.RuntimeMutant;
@@ -46,5 +47,10 @@ public record World(
   /** The changes of members, if there are any. */
   public Optional<Succession> succession() {
     return watch.boundary().succession();
+  }
+
+  /** The latest epoch that any node knows. */
+  public Membership latest() {
+    return watch.boundary().history().latest();
   }
 }

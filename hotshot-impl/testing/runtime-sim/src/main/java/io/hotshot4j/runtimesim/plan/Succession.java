@@ -305,13 +305,7 @@ public final class Succession {
                   .toList())
           .append(", ");
     }
-    return text
-        + "availability "
-        + availability
-        + ", patience "
-        + patience
-        + ", faulty "
-        + faulty
-        + (stakesMove ? ", stakes move" : "");
+    return "%savailability %s, patience %s, faulty %s%s"
+        .formatted(text, availability, patience, faulty, stakesMove ? ", stakes move" : "");
   }
 }
