@@ -1,19 +1,25 @@
 package io.hotshot4j.examples.l2adaptor.process;
 
 import io.hotshot4j.api.Ratio;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.sequencer.node.EpochOptions;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
+import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
+import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
@@ -24,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /** A CDN server and four sequencers in this process, with blocks as fast as they come. */
@@ -84,20 +91,34 @@ final class HotshotNetwork implements AutoCloseable {
 
   private SequencerSettings settings(Path storage) {
     return new SequencerSettings(
-        0,
+        OptionalLong.of(0),
         Optional.of("127.0.0.1"),
         0,
         TrustedProxies.NONE,
         PageOrigins.OWN,
-        new CdnAddress("localhost", server.port()),
+        Access.OPEN,
+        new NetworkSettings(
+            Optional.of(new CdnAddress("localhost", server.port())),
+            Optional.of(NetworkSettings.Mesh.DEFAULTS),
+            Optional.empty(),
+            Timing.defaults()),
         Optional.empty(),
         Optional.empty(),
         Optional.of(storage),
         Optional.empty(),
+        StartMode.JOINING,
         false,
         true,
+        Duration.ZERO,
+        NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
         Retention.ALL,
-        "test");
+        "test",
+        Optional.empty(),
+        new EpochOptions(
+            SigningDomain.PROTOCOL_VERSION,
+            Optional.empty(),
+            NodeBuilder.DEFAULT_CHANGE_PATIENCE,
+            Optional.empty()));
   }
 
   Genesis genesis() {

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.runtime.NodeBuilder;
 import java.time.Duration;
@@ -19,13 +18,6 @@ public record EpochOptions(
     Optional<Boolean> commitVotes,
     Duration changePatience,
     Optional<Checkpoint> checkpoint) {
-  /** The settings without any option. */
-  public static final EpochOptions DEFAULTS =
-      new EpochOptions(
-          SigningDomain.PROTOCOL_VERSION,
-          Optional.empty(),
-          NodeBuilder.DEFAULT_CHANGE_PATIENCE,
-          Optional.empty());
 
   NodeBuilder applyTo(NodeBuilder node) {
     checkpoint.ifPresent(block -> node.checkpoint(block.height(), block.leaf()));

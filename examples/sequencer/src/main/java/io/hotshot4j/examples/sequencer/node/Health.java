@@ -79,17 +79,11 @@ final class Health {
 
   private String stall(NodeStatus status) {
     int waits = status.waitingTransactions();
-    return "waiting for a quorum of members to end view "
-        + status.view()
-        + ": nothing was decided for "
-        + undecided.duration().toSeconds()
-        + " s"
-        + (waits == 0
-            ? ""
-            : waits == 1
-                ? ", 1 transaction is pending"
-                : ", " + waits + " transactions are pending")
-        + "; check /readyz on the other members to find those that are not participating";
+    String pending =
+        waits == 1 ? ", 1 transaction is pending" : ", " + waits + " transactions are pending";
+    return ("waiting for a quorum of members to end view %s: nothing was decided for %s s%s; check"
+            + " /readyz on the other members to find those that are not participating")
+        .formatted(status.view(), undecided.duration().toSeconds(), waits == 0 ? "" : pending);
   }
 
   private void observe(NodeStatus status, long now) {

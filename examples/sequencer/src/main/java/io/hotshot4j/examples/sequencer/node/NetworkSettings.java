@@ -22,12 +22,6 @@ public record NetworkSettings(
     }
   }
 
-  /** Returns the settings of a node that is given only a CDN server. */
-  public static NetworkSettings of(CdnAddress cdn) {
-    return new NetworkSettings(
-        Optional.of(cdn), Optional.of(Mesh.DEFAULTS), Optional.empty(), Timing.defaults());
-  }
-
   /**
    * The settings of the mesh.
    *

@@ -27,19 +27,8 @@ import java.util.Optional;
  * Applies the retention while the engine is stopped for lack of disk space. The log goes first,
  * because deleting its files needs almost no space, while deleting rows needs some.
  */
-final class Reclaim implements NodeExtension {
-  private final SequencerSettings settings;
-  private final NodeHome state;
-  private final QueryStore database;
-  private final Disk disk;
-
-  Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, Disk disk) {
-    this.settings = settings;
-    this.state = state;
-    this.database = database;
-    this.disk = disk;
-  }
-
+record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, Disk disk)
+    implements NodeExtension {
   @Override
   public void reclaim() throws IOException {
     // With a DA committee the node refuses --retain when it joins.

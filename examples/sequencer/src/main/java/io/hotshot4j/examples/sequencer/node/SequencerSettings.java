@@ -7,8 +7,6 @@ import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.store.QueryServer;
-import io.hotshot4j.runtime.NodeBuilder;
-import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -59,44 +57,6 @@ public record SequencerSettings(
     String version,
     Optional<QueryServer> queryServer,
     EpochOptions epochs) {
-  /** Creates settings with plain HTTP, no submission tokens and an embedded query database. */
-  public SequencerSettings(
-      long chainId,
-      Optional<String> host,
-      int port,
-      TrustedProxies trustedProxies,
-      PageOrigins pageOrigins,
-      CdnAddress cdn,
-      Optional<Path> key,
-      Optional<char[]> keyPassword,
-      Optional<Path> storage,
-      Optional<Path> genesis,
-      boolean rejoin,
-      boolean retrieval,
-      Retention retention,
-      String version) {
-    this(
-        OptionalLong.of(chainId),
-        host,
-        port,
-        trustedProxies,
-        pageOrigins,
-        Access.OPEN,
-        NetworkSettings.of(cdn),
-        key,
-        keyPassword,
-        storage,
-        genesis,
-        rejoin ? StartMode.REJOINING : StartMode.JOINING,
-        false,
-        retrieval,
-        Duration.ZERO,
-        NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
-        retention,
-        version,
-        Optional.empty(),
-        EpochOptions.DEFAULTS);
-  }
 
   /** Returns the settings of the HTTP API. */
   ApiSettings api() {

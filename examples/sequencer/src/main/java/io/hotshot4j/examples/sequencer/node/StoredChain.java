@@ -22,16 +22,8 @@ import org.slf4j.LoggerFactory;
  * Reads decided blocks from the engine's storage, and keeps the block tree in a file. The file is
  * only a shortcut that is verified before use, so it is not synced. Thread-safe.
  */
-final class StoredChain implements DecidedLog {
+record StoredChain(ConsensusStorage storage, Optional<Path> file) implements DecidedLog {
   private static final Logger LOG = LoggerFactory.getLogger(StoredChain.class);
-
-  private final ConsensusStorage storage;
-  private final Optional<Path> file;
-
-  StoredChain(ConsensusStorage storage, Optional<Path> file) {
-    this.storage = storage;
-    this.file = file;
-  }
 
   @Override
   public Optional<Entry> at(long height) {

@@ -10,10 +10,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.common.cli.LogLevel;
-import io.hotshot4j.examples.common.http.PageOrigins;
-import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.members.SampleMembers;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.examples.sequencer.node.SampleSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.harness.Eventually;
@@ -80,21 +79,14 @@ class MembersProgramTest {
 
   private String node(int seed) {
     SequencerSettings settings =
-        new SequencerSettings(
+        SampleSettings.of(
             0,
-            Optional.of("127.0.0.1"),
-            0,
-            TrustedProxies.NONE,
-            PageOrigins.OWN,
             new CdnAddress("localhost", cdnPort),
             Optional.of(directory.resolve(seed + ".pem")),
-            Optional.empty(),
             Optional.of(directory.resolve("state-" + seed)),
             Optional.of(directory.resolve("genesis.json")),
             false,
-            true,
-            Retention.ALL,
-            "test");
+            Retention.ALL);
     Sequencer node = Sequencer.start(settings);
     running.add(0, node);
     Eventually.value("node " + seed + " runs", () -> node.gateway().membersStatus());

@@ -17,8 +17,6 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.common.http.PageOrigins;
-import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.StoredRecords;
@@ -113,21 +111,14 @@ class IdentityTest {
 
   private PublicKey start(boolean rejoin) {
     SequencerSettings settings =
-        new SequencerSettings(
+        SampleSettings.of(
             0,
-            Optional.empty(),
-            0,
-            TrustedProxies.NONE,
-            PageOrigins.OWN,
             CdnAddress.parse("tcp://localhost:1"),
-            Optional.empty(),
             Optional.empty(),
             Optional.of(directory),
             Optional.empty(),
             rejoin,
-            true,
-            Retention.ALL,
-            "test");
+            Retention.ALL);
     try (NodeHome state = NodeHome.of(directory).lock()) {
       return Identity.of(settings, Optional.of(state), false).key().publicKey();
     }

@@ -12,8 +12,6 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.common.http.PageOrigins;
-import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.NodeHome;
@@ -142,20 +140,13 @@ class LeavingSequencerTest {
   }
 
   static SequencerSettings settings(Path directory, int port, boolean rejoin, Retention retention) {
-    return new SequencerSettings(
+    return SampleSettings.of(
         GENESIS.chainId(),
-        Optional.of("127.0.0.1"),
-        0,
-        TrustedProxies.NONE,
-        PageOrigins.OWN,
         new CdnAddress("localhost", port),
-        Optional.empty(),
         Optional.empty(),
         Optional.of(directory),
         Optional.empty(),
         rejoin,
-        true,
-        retention,
-        "test");
+        retention);
   }
 }

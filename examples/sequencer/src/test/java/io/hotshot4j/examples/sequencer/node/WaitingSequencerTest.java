@@ -11,8 +11,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.examples.common.http.PageOrigins;
-import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.io.IOException;
@@ -48,21 +46,14 @@ class WaitingSequencerTest {
     Path genesis = directory.resolve("genesis.json");
     Files.writeString(genesis, GenesisFile.format(network));
     return Sequencer.start(
-        new SequencerSettings(
+        SampleSettings.of(
             network.chainId(),
-            Optional.of("127.0.0.1"),
-            0,
-            TrustedProxies.NONE,
-            PageOrigins.OWN,
             CdnAddress.parse("tcp://localhost:1"),
-            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.of(genesis),
             false,
-            true,
-            Retention.ALL,
-            "test"));
+            Retention.ALL));
   }
 
   private static SubmitResult submit(Sequencer sequencer, String payload) {

@@ -1,0 +1,60 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.examples.common.http.Access;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.query.Retention;
+import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.transport.cdn.CdnAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Settings for sequencers that a test starts in its own process. */
+public final class SampleSettings {
+  private SampleSettings() {}
+
+  /** Returns settings with plain HTTP on a free local port, and an embedded query database. */
+  public static SequencerSettings of(
+      long chainId,
+      CdnAddress cdn,
+      Optional<Path> key,
+      Optional<Path> storage,
+      Optional<Path> genesis,
+      boolean rejoin,
+      Retention retention) {
+    return new SequencerSettings(
+        OptionalLong.of(chainId),
+        Optional.of("127.0.0.1"),
+        0,
+        TrustedProxies.NONE,
+        PageOrigins.OWN,
+        Access.OPEN,
+        new NetworkSettings(
+            Optional.of(cdn),
+            Optional.of(NetworkSettings.Mesh.DEFAULTS),
+            Optional.empty(),
+            Timing.defaults()),
+        key,
+        Optional.empty(),
+        storage,
+        genesis,
+        rejoin ? StartMode.REJOINING : StartMode.JOINING,
+        false,
+        true,
+        Duration.ZERO,
+        NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
+        retention,
+        "test",
+        Optional.empty(),
+        new EpochOptions(
+            SigningDomain.PROTOCOL_VERSION,
+            Optional.empty(),
+            NodeBuilder.DEFAULT_CHANGE_PATIENCE,
+            Optional.empty()));
+  }
+}
