@@ -52,5 +52,12 @@ module io.hotshot4j.support {
       io.hotshot4j.transport.nats,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.thread to
-      io.hotshot4j.settlement;
+      io.hotshot4j.node,
+      io.hotshot4j.query,
+      io.hotshot4j.runtime,
+      io.hotshot4j.settlement,
+      io.hotshot4j.state,
+      io.hotshot4j.storage,
+      io.hotshot4j.transport.nats,
+      io.hotshot4j.transport.tcp;
 }

@@ -1,20 +1,19 @@
 package io.hotshot4j.state;
 
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Closes a backend in bounded time, because it may wait for a callback that never returns. */
 record BackendCloser(StateBackend backend) implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BackendCloser.class);
-  private static final long CLOSE_MILLIS = 5_000;
+  private static final long CLOSE_NANOS = 5_000_000_000L;
 
   @Override
   public void close() {
-    Thread thread = new Thread(this::closeBackend, "hotshot-closing-backend");
-    thread.setDaemon(true);
-    thread.start();
-    join(thread);
+    Thread thread = DaemonThreads.start("hotshot-closing-backend", this::closeBackend);
+    DaemonThreads.join(thread, CLOSE_NANOS);
     if (thread.isAlive()) {
       LOG.warn("Closing {} is blocked; continuing without it", backend.getClass().getName());
     }
@@ -26,15 +25,6 @@ record BackendCloser(StateBackend backend) implements AutoCloseable {
     } catch (Exception e) {
       // Failure policy: the node is closed all the same.
       LOG.warn("Failed to close a component of the node", e);
-    }
-  }
-
-  private static void join(Thread thread) {
-    try {
-      thread.join(CLOSE_MILLIS);
-    } catch (InterruptedException e) {
-      join(thread);
-      Thread.currentThread().interrupt();
     }
   }
 }

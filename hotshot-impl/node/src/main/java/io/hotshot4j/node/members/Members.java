@@ -23,6 +23,7 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.MembersApplication.Applied;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -129,12 +130,7 @@ public final class Members implements NodeExtension {
   @Override
   public void attach(NodeRun run, HotShotNode started) {
     ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread daemon = new Thread(task, "hotshot-members");
-              daemon.setDaemon(true);
-              return daemon;
-            });
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("hotshot-members"));
     use(started);
     var unused = timer.scheduleWithFixedDelay(this::advance, 1, 1, TimeUnit.SECONDS);
     run.own(

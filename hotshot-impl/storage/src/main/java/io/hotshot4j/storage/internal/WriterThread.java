@@ -1,7 +1,7 @@
 package io.hotshot4j.storage.internal;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,26 +71,13 @@ final class WriterThread implements Writing {
     if (writer == null || Thread.currentThread().equals(writer)) {
       return;
     }
-    long deadline = System.nanoTime() + patience.toNanos();
-    boolean interrupted = false;
-    for (long left = patience.toNanos();
-        left > 0 && writer.isAlive();
-        left = deadline - System.nanoTime()) {
-      try {
-        TimeUnit.NANOSECONDS.timedJoin(writer, left);
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
+    DaemonThreads.join(writer, patience.toNanos());
     if (writer.isAlive()) {
       LOG.error(
           "the disk did not finish writing within {}; closing without waiting for it. Pending"
               + " writes may be lost, and the directory stays locked until the disk responds or"
               + " this process exits",
           patience);
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -9,6 +9,7 @@ import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.load.Workspace;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
@@ -154,12 +155,7 @@ final class LocalCluster implements Cluster {
   private static final class LocalTarget implements Target, Outcomes {
     private final int payload;
     private final ExecutorService lane =
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread thread = new Thread(task, "bench-target");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newSingleThreadExecutor(DaemonThreads.named("bench-target"));
     @Nullable Replica replica;
     private volatile @Nullable Outcomes results;
     private LongStream.@Nullable Builder unreported;

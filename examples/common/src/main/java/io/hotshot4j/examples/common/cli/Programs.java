@@ -4,6 +4,7 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.common.log.LogOutput;
 import io.hotshot4j.examples.common.text.Urls;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.transport.TransportException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -113,9 +114,7 @@ public final class Programs {
               part.close();
               return true;
             });
-    Thread thread = new Thread(closing, "closing");
-    thread.setDaemon(true);
-    thread.start();
+    Thread thread = DaemonThreads.start("closing", closing);
     try {
       closing.get(CLOSE_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.common.http;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -49,8 +49,7 @@ final class WatchedFiles implements AutoCloseable {
   private final List<Path> files;
   private final Use use;
   private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("watched-files").setDaemon(true).build());
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("watched-files"));
 
   // Guarded by this: what was read last, good or bad, and what was last found wrong.
   private List<String> last;

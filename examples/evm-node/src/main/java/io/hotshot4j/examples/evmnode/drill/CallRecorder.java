@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.examples.evmnode.demo.Clients;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -128,18 +129,15 @@ public final class CallRecorder implements AutoCloseable {
   }
 
   private static void spawn(Task task) {
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                task.run();
-              } catch (IOException e) {
-                // A socket was closed. The member reports it if that breaks a call.
-              }
-            },
-            "call-recorder");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start(
+        "call-recorder",
+        () -> {
+          try {
+            task.run();
+          } catch (IOException e) {
+            // A socket was closed. The member reports it if that breaks a call.
+          }
+        });
   }
 
   /** Stops listening. Open connections end with their members. */

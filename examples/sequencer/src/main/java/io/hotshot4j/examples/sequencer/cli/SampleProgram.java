@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -57,9 +58,7 @@ public final class SampleProgram {
   }
 
   private static void run(CommandLine program, String... arguments) {
-    Thread thread = new Thread(() -> program.execute(arguments), program.getCommandName());
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start(program.getCommandName(), () -> program.execute(arguments));
   }
 
   private static boolean await(NodeClient node, String path, long end) throws InterruptedException {

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.Committee;
@@ -13,6 +12,7 @@ import io.hotshot4j.examples.sequencer.live.MemberActivity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.live.RecentBlock;
 import io.hotshot4j.examples.sequencer.live.Second;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.javalin.config.RoutesConfig;
 import io.javalin.websocket.WsContext;
 import java.nio.charset.StandardCharsets;
@@ -47,8 +47,7 @@ final class LivePage implements AutoCloseable {
   private final NodeGateway node;
   private final Map<String, Watcher> watchers = new ConcurrentHashMap<>();
   private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("live-page").setDaemon(true).build());
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("live-page"));
 
   LivePage(NodeGateway node) {
     this.node = node;

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
@@ -9,6 +8,7 @@ import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,8 +37,7 @@ final class Retainer implements AutoCloseable {
   private final QueryStore database;
   private final Optional<LogPayloads> payloads;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("sequencer-retain").setDaemon(true).build());
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sequencer-retain"));
 
   private volatile long floor;
 

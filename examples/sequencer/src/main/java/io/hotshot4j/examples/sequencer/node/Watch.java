@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +20,7 @@ final class Watch implements Runnable, AutoCloseable {
   private final Submissions submissions;
   private final LongSupplier nanoClock;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("sequencer-watch").setDaemon(true).build());
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sequencer-watch"));
 
   private boolean ready = true;
   private long sinceNanos;

@@ -10,6 +10,7 @@ import io.hotshot4j.query.ArchiveWriter;
 import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.DecidedLog.Entry;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,9 +93,7 @@ public final class Backlog implements ArchiveWriter {
    */
   public static Backlog start(QueryDatabase database, DecidedLog log, boolean retrieves) {
     Backlog backlog = new Backlog(database, log, retrieves, System::nanoTime);
-    Thread thread = new Thread(backlog::run, "query-backlog");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("query-backlog", backlog::run);
     return backlog;
   }
 

@@ -7,6 +7,7 @@ import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.query.internal.index.DamagedIndexException;
 import io.hotshot4j.query.internal.index.HashIndex;
 import io.hotshot4j.query.internal.index.Manifest;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -32,13 +33,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   record Tuning(int tableEntries, Executor background) {
     /** A table takes 4 MiB, or 8 MiB if its last block was large. */
     static Tuning defaults() {
-      return new Tuning(
-          120_000,
-          task -> {
-            Thread thread = new Thread(task, "query-index");
-            thread.setDaemon(true);
-            thread.start();
-          });
+      return new Tuning(120_000, task -> DaemonThreads.start("query-index", task));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.NamespaceReader;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -55,9 +56,7 @@ final class NamespaceIndexer implements AutoCloseable {
   void resume(long indexed) {
     from = indexed;
     if (!isDone() && isRunning.compareAndSet(false, true)) {
-      Thread thread = new Thread(this::run, "query-indexer");
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.start("query-indexer", this::run);
     }
   }
 

@@ -1,12 +1,12 @@
 package io.hotshot4j.query.internal.db;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -43,8 +43,7 @@ public final class SqlSecondHashes implements SecondHashes {
   private final QueryDatabase database;
   private final Function<Transaction, Hash> definition;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("query-second-hashes").setDaemon(true).build());
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("query-second-hashes"));
   private volatile boolean isWanted;
 
   /** The step that look-ups wait for; guarded by this. */

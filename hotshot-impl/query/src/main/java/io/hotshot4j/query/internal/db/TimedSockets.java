@@ -1,6 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,8 +23,7 @@ public final class TimedSockets extends SocketFactory {
   private static final int CHUNK_BYTES = 64 * 1024;
 
   private static final ScheduledThreadPoolExecutor TIMER =
-      new ScheduledThreadPoolExecutor(
-          1, new ThreadFactoryBuilder().setNameFormat("query-timeouts").setDaemon(true).build());
+      new ScheduledThreadPoolExecutor(1, DaemonThreads.named("query-timeouts"));
 
   static {
     TIMER.setRemoveOnCancelPolicy(true);

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.lane;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -102,25 +103,13 @@ final class LoopThread implements Loop, SpinWait.Waiter {
     closed = true;
     LockSupport.unpark(thread);
     if (thread != Thread.currentThread()) {
-      join(thread, GRACE_MILLIS);
+      DaemonThreads.join(thread, GRACE_MILLIS * 1_000_000);
       long left = TURN_MILLIS - (idle ? GRACE_MILLIS : (System.nanoTime() - turnNanos) / 1_000_000);
-      if (left > 0) {
-        join(thread, left);
-      }
+      DaemonThreads.join(thread, left * 1_000_000);
       if (thread.isAlive()) {
         abandon.accept(thread);
         thread.interrupt();
       }
-    }
-  }
-
-  /** As {@link Thread#join(long)}; an interrupt is kept for later. */
-  static void join(Thread thread, long millis) {
-    try {
-      thread.join(millis);
-    } catch (InterruptedException e) {
-      join(thread, millis);
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.lane;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -13,10 +14,10 @@ public final class SystemScheduling implements Scheduling {
   private static final Logger LOG = LoggerFactory.getLogger(SystemScheduling.class);
 
   /** How long one step of closing may take. It exceeds the wait for a loop's turn. */
-  private static final long STEP_MILLIS = 10_000;
+  private static final long STEP_NANOS = 10_000_000_000L;
 
   /** The last thread runs what the host has chained to the end, which may wait for who waits. */
-  private static final long CALLBACK_MILLIS = 1_000;
+  private static final long CALLBACK_NANOS = 1_000_000_000L;
 
   private final String node;
   private final long spinNanos;
@@ -24,7 +25,7 @@ public final class SystemScheduling implements Scheduling {
   /** The JVM's clock may begin anywhere, and overflow while the node runs. */
   private final long originNanos = System.nanoTime();
 
-  private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+  private final DaemonThreads threads = new DaemonThreads();
 
   private final Set<Thread> abandoned = ConcurrentHashMap.newKeySet();
 
@@ -80,7 +81,7 @@ public final class SystemScheduling implements Scheduling {
     } catch (OutOfMemoryError e) {
       step.run(); // A process that has run out of threads must still release the storage.
     }
-    LoopThread.join(thread, STEP_MILLIS);
+    DaemonThreads.join(thread, STEP_NANOS);
     if (thread.isAlive()) {
       abandon(thread); // Not interrupted: a storage might release its lock while it still writes.
     }
@@ -105,22 +106,15 @@ public final class SystemScheduling implements Scheduling {
 
   @Override
   public boolean isOwnThread() {
-    return threads.contains(Thread.currentThread());
+    return threads.ownsCurrent();
   }
 
   @Override
   public void awaitThreads() {
-    long deadline = nanoTime() / 1_000_000 + CALLBACK_MILLIS;
-    threads.forEach(
-        thread -> LoopThread.join(thread, Math.max(1, deadline - nanoTime() / 1_000_000)));
+    threads.joinAll(CALLBACK_NANOS);
   }
 
   private Thread thread(String name, Runnable body) {
-    Thread thread = new Thread(body, "hotshot-" + name + "-" + node);
-    threads.removeIf(each -> each.getState() == Thread.State.TERMINATED);
-    threads.add(thread);
-    // The node ends by close(); a host that forgets it should still be able to end.
-    thread.setDaemon(true);
-    return thread;
+    return threads.add(new Thread(body, "hotshot-" + name + "-" + node));
   }
 }

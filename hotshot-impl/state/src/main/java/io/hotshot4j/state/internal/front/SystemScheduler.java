@@ -1,8 +1,7 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.security.SecureRandom;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -17,7 +16,7 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   private static final long CLOSE_SECONDS = 5;
 
   private final SecureRandom random = new SecureRandom();
-  private final List<Thread> threads = new CopyOnWriteArrayList<>();
+  private final DaemonThreads threads = new DaemonThreads();
   private final ScheduledThreadPoolExecutor main;
   private final ExecutorService callbacks;
 
@@ -40,10 +39,7 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
 
   private <T extends Thread> T adopt(T thread, String name) {
     thread.setName(name);
-    thread.setDaemon(true);
-    threads.removeIf(each -> each.getState() == Thread.State.TERMINATED);
-    threads.add(thread);
-    return thread;
+    return threads.add(thread);
   }
 
   @Override
@@ -86,14 +82,12 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     long deadline = nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
     main.execute(callbacks::shutdown);
     main.shutdown();
-    if (threads.contains(Thread.currentThread())) {
+    if (threads.ownsCurrent()) {
       return;
     }
     try {
       callbacks.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-      for (Thread thread : threads) {
-        TimeUnit.NANOSECONDS.timedJoin(thread, deadline - nanoTime());
-      }
+      threads.joinAll(deadline - nanoTime());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

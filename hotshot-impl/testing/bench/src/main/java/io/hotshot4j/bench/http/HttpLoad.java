@@ -1,5 +1,6 @@
 package io.hotshot4j.bench.http;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -65,13 +66,7 @@ public final class HttpLoad implements AutoCloseable {
       idle.add(new Connection(ports.get(i % ports.size())));
     }
     this.ended =
-        CompletableFuture.runAsync(
-            this::run,
-            task -> {
-              Thread thread = new Thread(task, "bench-http");
-              thread.setDaemon(true);
-              thread.start();
-            });
+        CompletableFuture.runAsync(this::run, task -> DaemonThreads.start("bench-http", task));
   }
 
   /** Returns the number of transactions that a server has accepted. */

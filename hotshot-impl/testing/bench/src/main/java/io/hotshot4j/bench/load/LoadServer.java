@@ -1,5 +1,6 @@
 package io.hotshot4j.bench.load;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,9 +26,7 @@ public final class LoadServer implements AutoCloseable {
   public void serve(Loaded replica, Outbox outbox, int length) throws IOException {
     announcements.println(server.getLocalPort());
     try (Wire wire = new Wire(server.accept())) {
-      Thread writer = new Thread(() -> outbox.drainTo(wire), "bench-writer");
-      writer.setDaemon(true);
-      writer.start();
+      DaemonThreads.start("bench-writer", () -> outbox.drainTo(wire));
       while (true) {
         switch (wire.readKind()) {
           case Wire.SUBMIT -> replica.submit(wire.readTransactions(length), length);

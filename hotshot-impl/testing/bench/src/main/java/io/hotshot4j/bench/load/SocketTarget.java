@@ -1,5 +1,6 @@
 package io.hotshot4j.bench.load;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -27,9 +28,7 @@ public final class SocketTarget implements Target {
     this.name = name;
     this.payload = payload;
     this.wire = new Wire(new Socket(InetAddress.getLoopbackAddress(), port));
-    Thread reader = new Thread(this::read, "bench-reader");
-    reader.setDaemon(true);
-    reader.start();
+    DaemonThreads.start("bench-reader", this::read);
   }
 
   private void read() {

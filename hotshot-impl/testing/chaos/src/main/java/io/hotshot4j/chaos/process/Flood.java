@@ -11,6 +11,7 @@ import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.ScenarioException;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -101,9 +102,7 @@ final class Flood {
   private void wave(String what, Duration limit, Callable<List<Duration>> wave) {
     long refusedBefore = refused();
     FutureTask<List<Duration>> lives = new FutureTask<>(wave);
-    Thread thread = new Thread(lives, "chaos-flood");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("chaos-flood", lives);
     Memory peak = before;
     boolean stayedDirect = true;
     do {

@@ -1,5 +1,6 @@
 package io.hotshot4j.chaos.proxy;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -53,7 +54,7 @@ public final class ChaosProxy implements AutoCloseable {
       conditions.put(direction, Conditions.NONE);
     }
     this.timer =
-        Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "chaos-proxy-timer"));
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("chaos-proxy-timer"));
   }
 
   /**
@@ -69,7 +70,7 @@ public final class ChaosProxy implements AutoCloseable {
       throws IOException {
     ServerSocket listener = new ServerSocket(port, 256, InetAddress.getLoopbackAddress());
     ChaosProxy proxy = new ChaosProxy(listener, host, targetPort, seed);
-    daemon(proxy::accept, "chaos-proxy-accept").start();
+    DaemonThreads.start("chaos-proxy-accept", proxy::accept);
     return proxy;
   }
 
@@ -151,7 +152,7 @@ public final class ChaosProxy implements AutoCloseable {
     while (true) {
       try {
         Socket client = listener.accept();
-        daemon(() -> connect(client), "chaos-proxy-connect").start();
+        DaemonThreads.start("chaos-proxy-connect", () -> connect(client));
       } catch (IOException e) {
         synchronized (this) {
           if (closed) {
@@ -212,11 +213,5 @@ public final class ChaosProxy implements AutoCloseable {
     conditions.forEach(connection::conditions);
     open.add(connection);
     return !closed;
-  }
-
-  static Thread daemon(Runnable body, String name) {
-    Thread thread = new Thread(body, name);
-    thread.setDaemon(true);
-    return thread;
   }
 }

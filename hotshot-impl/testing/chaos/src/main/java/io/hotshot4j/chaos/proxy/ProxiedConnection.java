@@ -1,5 +1,6 @@
 package io.hotshot4j.chaos.proxy;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -116,7 +117,7 @@ public final class ProxiedConnection {
   }
 
   private void thread(String what, Runnable body) {
-    ChaosProxy.daemon(body, "chaos-" + number + "-" + what).start();
+    DaemonThreads.start("chaos-" + number + "-" + what, body);
   }
 
   @Override

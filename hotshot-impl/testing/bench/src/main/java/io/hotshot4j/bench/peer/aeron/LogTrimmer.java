@@ -4,6 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,9 +21,7 @@ final class LogTrimmer {
   /** Trims as long as the process runs, on a thread of its own. */
   static void start(
       AeronSettings settings, EchoService service, ConsensusModule.Context consensus) {
-    Thread thread = new Thread(() -> run(settings, service, consensus), "bench-trimmer");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("bench-trimmer", () -> run(settings, service, consensus));
   }
 
   private static void run(

@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.nats.internal;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
@@ -338,7 +339,7 @@ final class Channel {
   }
 
   void join(long deadline) {
-    Threads.join(thread, deadline);
+    DaemonThreads.join(thread, deadline - System.nanoTime());
   }
 
   private void finish() {

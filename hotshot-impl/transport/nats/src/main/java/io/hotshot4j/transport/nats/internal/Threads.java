@@ -1,9 +1,8 @@
 package io.hotshot4j.transport.nats.internal;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -53,7 +52,7 @@ final class Threads {
     }
   }
 
-  private final Set<Thread> all = ConcurrentHashMap.newKeySet();
+  private final DaemonThreads all = new DaemonThreads();
   private final AtomicInteger numbers = new AtomicInteger();
 
   final ExecutorService direct = new Service(Runnable::run);
@@ -73,11 +72,7 @@ final class Threads {
   }
 
   Thread create(String name, Runnable task) {
-    all.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
-    Thread thread = new Thread(task, "hotshot-nats-" + name);
-    thread.setDaemon(true);
-    all.add(thread);
-    return thread;
+    return all.add(new Thread(task, "hotshot-nats-" + name));
   }
 
   /** Returns a view of the pool that reports the end of each task. */
@@ -98,26 +93,8 @@ final class Threads {
 
   /** Waits until all threads have ended, unless one of them calls. */
   void join() {
-    if (!all.contains(Thread.currentThread())) {
-      long deadline = System.nanoTime() + JOIN_NANOS;
-      while (all.stream().anyMatch(Thread::isAlive) && deadline - System.nanoTime() > 0) {
-        all.forEach(thread -> join(thread, deadline));
-      }
-    }
-  }
-
-  /** Waits for a thread until a deadline, and keeps the caller's interrupt status. */
-  static void join(Thread thread, long deadline) {
-    boolean interrupted = false;
-    while (thread.isAlive() && deadline - System.nanoTime() > 0) {
-      try {
-        TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+    if (!all.ownsCurrent()) {
+      all.joinAll(JOIN_NANOS);
     }
   }
 }

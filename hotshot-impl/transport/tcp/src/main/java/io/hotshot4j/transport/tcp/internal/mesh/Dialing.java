@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.netty.internal.Dialer;
@@ -155,9 +156,7 @@ final class Dialing {
       connect(target, purpose, List.of(literal));
       return;
     }
-    Thread lookup = new Thread(() -> lookUp(target, purpose), "hotshot-mesh-resolver");
-    lookup.setDaemon(true);
-    lookup.start();
+    DaemonThreads.start("hotshot-mesh-resolver", () -> lookUp(target, purpose));
   }
 
   private void lookUp(Target target, Link.Purpose purpose) {

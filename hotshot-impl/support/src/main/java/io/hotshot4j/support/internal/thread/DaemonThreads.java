@@ -1,0 +1,67 @@
+package io.hotshot4j.support.internal.thread;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads of one component, so that closing it can wait for them. They are daemons, so a host
+ * that forgets to close the component can still exit. Thread-safe.
+ */
+public final class DaemonThreads {
+  private final Set<Thread> all = ConcurrentHashMap.newKeySet();
+
+  /** Adds a thread that has not started. */
+  public <T extends Thread> T add(T thread) {
+    thread.setDaemon(true);
+    all.removeIf(each -> each.getState() == Thread.State.TERMINATED);
+    all.add(thread);
+    return thread;
+  }
+
+  /** Returns whether the calling thread is one of these. */
+  public boolean ownsCurrent() {
+    return all.contains(Thread.currentThread());
+  }
+
+  /** Waits until all threads have ended, also those that start meanwhile. See {@link #join}. */
+  public void joinAll(long nanos) {
+    long deadline = System.nanoTime() + nanos;
+    while (all.stream().anyMatch(Thread::isAlive) && deadline - System.nanoTime() > 0) {
+      all.forEach(thread -> join(thread, deadline - System.nanoTime()));
+    }
+  }
+
+  /** Returns a factory of daemon threads that belong to no set. */
+  public static ThreadFactory named(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    };
+  }
+
+  /** Starts such a thread. */
+  public static Thread start(String name, Runnable task) {
+    Thread thread = named(name).newThread(task);
+    thread.start();
+    return thread;
+  }
+
+  /** Waits at most this long for a thread to end. An interrupt is kept for the caller. */
+  public static void join(Thread thread, long nanos) {
+    long deadline = System.nanoTime() + nanos;
+    boolean interrupted = false;
+    for (long left = nanos; left > 0 && thread.isAlive(); left = deadline - System.nanoTime()) {
+      try {
+        TimeUnit.NANOSECONDS.timedJoin(thread, left);
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
