@@ -22,11 +22,14 @@ public final class TimedSockets extends SocketFactory {
   /** The timeout applies to each chunk, so a slow link is not mistaken for a dead one. */
   private static final int CHUNK_BYTES = 64 * 1024;
 
+  /** Static, because the driver creates this factory by name. Its thread ends when idle. */
   private static final ScheduledThreadPoolExecutor TIMER =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.named("query-timeouts"));
 
   static {
     TIMER.setRemoveOnCancelPolicy(true);
+    TIMER.setKeepAliveTime(1, TimeUnit.SECONDS);
+    TIMER.allowCoreThreadTimeOut(true);
   }
 
   /** For the driver. */
