@@ -66,7 +66,7 @@ class ArchitectureTest {
             LayerRules.protobufStaysInTheCodec(ROOT),
             LayerRules.nettyStaysInTheTransports(ROOT),
             LayerRules.packagesHaveNoCycles(ROOT),
-            LayerRules.sealedTypesStayInOnePackage(),
+            LayerRules.sealedTypesStayInOnePackage(ROOT),
             HostRules.hostIsLeftAlone(ROOT),
             HostRules.nothingIsDeserialized(ROOT),
             HostRules.nothingStaticChanges(ROOT),

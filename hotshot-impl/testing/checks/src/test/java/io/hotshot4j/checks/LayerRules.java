@@ -116,7 +116,7 @@ final class LayerRules {
   }
 
   /** {@link #packagesHaveNoCycles} does not see a {@code permits} clause. */
-  static ArchRule sealedTypesStayInOnePackage() {
+  static ArchRule sealedTypesStayInOnePackage(String root) {
     return classes()
         .should(
             ArchCondition.from(
@@ -125,6 +125,7 @@ final class LayerRules {
                     (JavaClass type) ->
                         Stream.concat(
                                 type.getRawInterfaces().stream(), type.getRawSuperclass().stream())
+                            .filter(parent -> parent.getName().startsWith(root))
                             .filter(parent -> !parent.getPackage().equals(type.getPackage()))
                             .noneMatch(parent -> parent.reflect().isSealed()))))
         .because("the two packages would depend on each other");
