@@ -46,7 +46,8 @@ class DispersalTest {
       network.sequencer(committee.get(0)).kill();
       List<JsonNode> decided = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
-        String hash = submit(network, i % 2 == 0 ? other : keeper, i);
+        // Not to the observed member: it would fetch payloads while its transaction is pending.
+        String hash = submit(network, i % 2 == 0 ? others.get(1) : keeper, i);
         decided.add(network.api(keeper).awaitTransaction(hash));
       }
       long last = decided.get(3).path("block_height").longValue();
