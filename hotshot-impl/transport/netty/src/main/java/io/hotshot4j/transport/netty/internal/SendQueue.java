@@ -145,6 +145,11 @@ public final class SendQueue {
   /** Writes what the channel takes now; to be called again when it takes more. Event loop only. */
   public void drain() {
     scheduled.set(false);
+    if (!channel.isWritable()) {
+      // Netty reports a full channel from within a write. A flush here would let another frame
+      // into the middle of the one that is being written.
+      return;
+    }
     int written = 0;
     while (channel.isWritable()) {
       Frame next = queue.poll();

@@ -71,6 +71,24 @@ class SendQueueTest {
   }
 
   @Test
+  void aFrameThatFillsTheChannelIsNotInterruptedByTheNext() {
+    isReading = true;
+    ByteBuf expected = Unpooled.buffer();
+    for (int length : new int[] {2 * SendQueue.AHEAD_BYTES, 7}) {
+      TestFrame frame = new TestFrame(1, ByteBuffer.allocate(length));
+      expected.writeBytes(frame.encoded());
+      assertTrue(queue.offer(frame));
+    }
+    channel.runPendingTasks();
+    ByteBuf sent = Unpooled.buffer();
+    for (ByteBuf piece = channel.readOutbound(); piece != null; piece = channel.readOutbound()) {
+      sent.writeBytes(piece);
+      piece.release();
+    }
+    assertArrayEquals(ByteBufUtil.getBytes(expected), ByteBufUtil.getBytes(sent));
+  }
+
+  @Test
   void whatWaitsIsNotInDirectMemoryAndArrivesWhole() {
     ByteBuf expected = Unpooled.buffer();
     for (int length : new int[] {BLOCK, 3, 0, BLOCK, 100_000, BLOCK, 7, BLOCK}) {
