@@ -118,8 +118,9 @@ public final class ChainTools {
   }
 
   /**
-   * Verifies a backup and durably fills the home, which must be missing or empty. A member that
-   * starts on it signs nothing until a quorum of the other members has reported its progress.
+   * Verifies a backup and durably fills the home, which may hold only the same node's {@code
+   * key.pem} and {@code genesis.json}. A member that starts on it signs nothing until a quorum of
+   * the other members has reported its progress.
    */
   public Restored restore(Path file) {
     return run(1, () -> Restore.run(home, settings, file));

@@ -5,14 +5,18 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.support.internal.file.NewFile;
+import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Restores a backup. It has no safety record, because the node may have signed more afterwards. The
@@ -20,19 +24,22 @@ import java.util.Optional;
  */
 record Restore(ChainReport chain, Membership present, Optional<PublicKey> member, boolean hasKey)
     implements Restored {
+  private static final Set<String> HARMLESS =
+      Set.of("key.pem", "genesis.json", "lost+found", "lock", "lock.jvm");
 
-  /** Verifies all checksums of a backup, then fills an empty home from it. */
+  /** Verifies all checksums of a backup, then fills a home that has not run from it. */
   static Restored run(NodeHome home, Settings settings, Path file) throws IOException {
-    if (!home.isUnused()) {
-      throw new NodeException(
-          home.path() + " is not empty: specify a new directory, or move its contents away");
-    }
+    requireNoState(home);
+    boolean hadKey = Files.exists(home.keyFile());
     try (InputStream in = Files.newInputStream(file)) {
       var reader = new ChainFileReader(file.toString(), in, ChainFile.Kind.BACKUP, settings);
       for (long done = 1; reader.next().isPresent(); done++) {
         settings.progress.at("backup blocks read", done, reader.last - reader.first + 1);
       }
       reader.finish((offset, chunk) -> {});
+      if (hadKey) {
+        requireSameKey(home, reader);
+      }
     } catch (IOException e) {
       throw new NodeException("cannot read " + file + ": " + e, e);
     }
@@ -44,9 +51,61 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
           reader.extra(ChainFile.END_SIGNATURES));
       // Last, because a node that finds only its key behaves as a new one.
       Optional<Bytes> key = reader.extra(ChainFile.KEY);
-      write(home.keyFile(), key);
+      write(home.keyFile(), key.filter(any -> !hadKey));
       Membership present = reader.epochs.at(new BlockHeight(chain.last()).next());
-      return new Restore(chain, present, reader.member(), key.isPresent());
+      return new Restore(chain, present, reader.member(), hadKey || key.isPresent());
+    }
+  }
+
+  /** The key and the genesis are what an operator keeps apart from the backups. */
+  private static void requireNoState(NodeHome home) throws IOException {
+    if (home.isUnused()) {
+      return;
+    }
+    try (Stream<Path> files = Files.list(home.path())) {
+      Optional<String> other =
+          files
+              .map(file -> file.getFileName().toString())
+              .filter(name -> !name.startsWith(".") && !HARMLESS.contains(name))
+              .sorted()
+              .findFirst();
+      if (other.isPresent()) {
+        throw new NodeException(
+            ("%s is not empty: it contains %s. Specify a new directory, or move away everything"
+                    + " but key.pem and genesis.json")
+                .formatted(home.path(), other.get()));
+      }
+    }
+  }
+
+  /** An encrypted key can be compared only with its password, or with a copy in the backup. */
+  private static void requireSameKey(NodeHome home, ChainFileReader backup) throws IOException {
+    Optional<Bytes> copy = backup.extra(ChainFile.KEY);
+    String text = UserText.read(home.keyFile(), KeyFiles.MAX_FILE_BYTES);
+    if (copy.equals(Optional.of(Bytes.ofUtf8(text)))) {
+      return;
+    }
+    PublicKey key;
+    try {
+      key = home.publicKey();
+    } catch (NodeException e) {
+      if (!text.contains("BEGIN ENCRYPTED PRIVATE KEY")) {
+        throw e;
+      }
+      if (copy.isPresent()) {
+        throw new NodeException(
+            "%s is encrypted and differs from the key file in %s: move it away to restore that one"
+                .formatted(home.keyFile(), backup.name),
+            e);
+      }
+      return;
+    }
+    if (backup.member().filter(owner -> !owner.equals(key)).isPresent()) {
+      throw new NodeException(
+          ("%s is the key of node %s, but %s is a backup of node %s: use the matching backup or"
+                  + " key. To give this node the other's blocks, move key.pem away, restore, and"
+                  + " put it back")
+              .formatted(home.keyFile(), key, backup.name, backup.member().get()));
     }
   }
 

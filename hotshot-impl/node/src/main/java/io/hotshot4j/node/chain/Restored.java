@@ -15,7 +15,7 @@ public interface Restored {
   /** Returns the public key of the node that was backed up, if the backup names it. */
   Optional<PublicKey> member();
 
-  /** Returns whether the backup included the private key. */
+  /** Returns whether the home has a private key now: its own, or the one in the backup. */
   boolean hasKey();
 
   /**

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.chain.Restored;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -27,13 +28,15 @@ final class RestoreProgram extends StateProgram {
   @Parameters(
       index = "1",
       paramLabel = "DIR",
-      description = "State directory to create. If it exists, it must be empty.")
+      description =
+          "State directory to create. If it exists, it may hold only key.pem and genesis.json.")
   private @Nullable Path directory;
 
   @Override
   void run() {
     Path from = Objects.requireNonNull(file);
     Path to = Objects.requireNonNull(directory);
+    boolean hadKey = Files.exists(to.resolve("key.pem"));
     Restored[] restored = new Restored[1];
     String chain =
         timed(
@@ -43,8 +46,10 @@ final class RestoreProgram extends StateProgram {
             });
     say("restored " + chain + " to " + to);
     sayEpoch(restored[0]);
-    if (!restored[0].hasKey()) {
-      String whose = restored[0].member().map(PublicKey::toString).orElse("this node");
+    String whose = restored[0].member().map(PublicKey::toString).orElse("this node");
+    if (hadKey) {
+      say("kept key.pem, which must be the key of " + whose);
+    } else if (!restored[0].hasKey()) {
       say("copy the key of " + whose + " to key.pem in that directory, or specify it with --key");
     }
     say(

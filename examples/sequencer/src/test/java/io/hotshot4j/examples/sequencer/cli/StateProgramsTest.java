@@ -11,6 +11,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -24,6 +25,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.runtime.HotShot;
+import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.ByteArrayInputStream;
@@ -231,6 +233,49 @@ class StateProgramsTest {
     fails("not the state directory of a sequencer that has run", "check", temporary);
     Files.delete(restored.resolve("key.pem"));
     fails("omit --with-key", "backup", "--with-key", restored, temporary.resolve("d"));
+  }
+
+  /** The guide tells operators to keep these two files. */
+  @Test
+  void restoreAndImportAcceptTheKeptKeyAndGenesis() throws Exception {
+    try (FileStorage storage = FileStorage.open(state.resolve("consensus"))) {
+      storage.recover();
+      var owner = Optional.of(Ed25519.insecureKeyPair(2).publicKey());
+      storage.append(StoredRecords.withoutMemory(SampleChain.GENESIS, owner), Durability.SYNCED);
+    }
+    KeyFiles.write(state.resolve("key.pem"), Ed25519.insecureKeyPair(2), Optional.empty());
+    Path backup = temporary.resolve("backup");
+    Path withKey = temporary.resolve("with-key");
+    Path export = temporary.resolve("export");
+    good("backup", state, backup);
+    good("backup", "--with-key", state, withKey);
+    good("export", state, export);
+
+    for (Path file : List.of(backup, withKey, export)) {
+      String command = file.equals(export) ? "import" : "restore";
+      Path kept = kept(2, SampleChain.GENESIS, Optional.empty());
+      assertFalse(good(command, file, kept).contains("copy the key"));
+      assertEquals(Ed25519.insecureKeyPair(2).publicKey(), NodeHome.of(kept).publicKey());
+      good("check", kept);
+      Path foreign = kept(2, SampleChain.GENESIS.withChainId(7), Optional.empty());
+      fails("but the genesis in " + foreign + " is", command, file, foreign);
+      assertTrue(Files.notExists(foreign.resolve("consensus")));
+    }
+    Path other = kept(3, SampleChain.GENESIS, Optional.empty());
+    fails(other.resolve("key.pem") + " is the key of node", "restore", backup, other);
+    fails(other.resolve("key.pem") + " is the key of node", "restore", withKey, other);
+    Path encrypted = kept(2, SampleChain.GENESIS, Optional.of("secret".toCharArray()));
+    fails("is encrypted and differs", "restore", withKey, encrypted);
+    assertTrue(good("restore", backup, encrypted).contains("kept key.pem"));
+    Files.writeString(other.resolve("accepted.log"), "");
+    fails("it contains accepted.log", "restore", backup, other);
+  }
+
+  private Path kept(int key, Genesis genesis, Optional<char[]> password) throws IOException {
+    NodeHome home = NodeHome.of(Files.createTempDirectory(temporary, "kept"));
+    home.store(genesis);
+    KeyFiles.write(home.keyFile(), Ed25519.insecureKeyPair(key), password);
+    return home.path();
   }
 
   @Test
