@@ -4,6 +4,7 @@ import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.time.WaitLog;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs all Engine API calls on one thread, and tracks whether the client is usable. While it is
@@ -38,6 +40,8 @@ final class Worker {
   private volatile CompletableFuture<Void> usable = new CompletableFuture<>();
 
   // On the thread.
+  private final long beganNanos = System.nanoTime();
+  private boolean hasBeenUsable;
   private boolean retrying;
   private long loggedNanos;
 
@@ -142,6 +146,7 @@ final class Worker {
         LOG.info("the execution client is up to date");
       }
       trouble = Optional.empty();
+      hasBeenUsable = true;
       usable.complete(null);
     } catch (ClientState.Refusal e) {
       stop(e.reason());
@@ -174,7 +179,9 @@ final class Worker {
   void report(String problem) {
     long now = System.nanoTime();
     if (!thread.isShutdown() && (trouble.isEmpty() || now - loggedNanos >= LOG_INTERVAL_NANOS)) {
-      LOG.warn("{}", problem);
+      // The client may start after the node.
+      boolean isExpected = !hasBeenUsable && now - beganNanos < WaitLog.AT_START.toNanos();
+      LOG.atLevel(isExpected ? Level.INFO : Level.WARN).log("{}", problem);
       loggedNanos = now;
     }
     trouble = Optional.of(problem);

@@ -141,10 +141,11 @@ final class Participation implements NodeExtension {
               + " its disk could not rejoin. Start this node without --retain");
     }
     learn(genesis);
+    // The members may have changed since, which only the engine can find out.
     OptionalInt index = genesis.committee().indexOf(identity.key().publicKey());
     LOG.info(
-        "network started: {} of {} in epoch 1, chain {}, genesis {}",
-        index.isPresent() ? "member " + index.getAsInt() : "observer",
+        "network started: {}{} members in the genesis, chain {}, genesis {}",
+        index.isPresent() && !hasRun ? "member " + index.getAsInt() + " of " : "",
         genesis.committee().size(),
         genesis.chainId(),
         genesis.hash());
@@ -211,10 +212,10 @@ final class Participation implements NodeExtension {
     if (Retainer.needsSnapshots(settings, state)) {
       run.own(requireNonNull(retainer).begin(node));
     }
-    LOG.info("node is running as {} in view {}", node.status().role(), node.status().view());
+    LOG.info("node is running in view {}", node.status().view());
     gateway.started(node, run.options().timing());
     run.own(
-        new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
+        new Watch(gateway.state(), gateway.submissions())
             .sampling(writer::flush)
             .sampling(this::observeQueries)
             .begin());

@@ -120,7 +120,7 @@ final class RunState {
   }
 
   Readiness readiness() {
-    Readiness engine = judged().orElseGet(this::unready);
+    Readiness engine = ofEngine();
     String rest = engine.ready() ? "; still running as " : "; also ";
     return trouble
         .get()
@@ -129,8 +129,9 @@ final class RunState {
         .orElse(engine);
   }
 
-  private synchronized Readiness unready() {
-    return new Readiness(false, waitingFor);
+  /** Returns the engine's readiness, or what its start waits for. */
+  synchronized Readiness ofEngine() {
+    return judged().orElseGet(() -> new Readiness(false, waitingFor));
   }
 
   /** Returns the engine's readiness; empty unless it runs and is {@link #connected}. */

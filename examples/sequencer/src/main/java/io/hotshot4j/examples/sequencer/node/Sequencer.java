@@ -78,6 +78,7 @@ public final class Sequencer implements AutoCloseable {
           identity.key().publicKey(),
           api.port(),
           settings.network().describe());
+      parts.add(new ReadinessLog(gateway.state(), System::nanoTime).begin());
       parts
           .add(node.startInBackground())
           .ended()

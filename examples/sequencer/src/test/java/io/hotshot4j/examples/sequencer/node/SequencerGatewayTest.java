@@ -7,9 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Timing;
@@ -28,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 class SequencerGatewayTest {
   private final FakeNode node = new FakeNode();
@@ -282,33 +278,6 @@ class SequencerGatewayTest {
   void withoutAGenesisEveryTransactionIsTaken() {
     SequencerGateway large = gateway(PoolLimits.defaults());
     assertEquals(SubmitResult.ACCEPTED, submit(large, ofLength(PoolLimits.MAX_TRANSACTION_BYTES)));
-  }
-
-  @Test
-  void theLogIsToldOnceWhenTheNodeStopsDoingItsWorkAndOnceWhenItGoesOn() {
-    Logger log = (Logger) LoggerFactory.getLogger(Watch.class);
-    ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    logged.start();
-    log.addAppender(logged);
-    gateway.learned(GENESIS, GENESIS.committee().member(2).key());
-    gateway.state().connected("");
-    start();
-    try (Watch watch =
-        new Watch(
-            gateway.state(), gateway.submissions(), () -> TimeUnit.SECONDS.toNanos(seconds))) {
-      node.waiting = 1;
-      for (seconds = 2; seconds < 62; seconds++) {
-        watch.run();
-      }
-      node.decide();
-      watch.run();
-      watch.run();
-    } finally {
-      log.detachAppender(logged);
-    }
-    assertEquals(2, logged.list.size(), logged.list.toString());
-    assertTrue(logged.list.get(0).toString().startsWith("[WARN] not ready: waiting for a quorum"));
-    assertTrue(logged.list.get(1).toString().startsWith("[INFO] ready again after 5"));
   }
 
   @Test

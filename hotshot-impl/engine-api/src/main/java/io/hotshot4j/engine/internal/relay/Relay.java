@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.support.internal.time.WaitLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,7 @@ public final class Relay {
   private final ScheduledExecutorService thread;
   private final LongSupplier nanoTime;
   private final Backlog backlog;
+  private final WaitLog waiting;
   private final AtomicLong relayed = new AtomicLong();
   private final AtomicBoolean sending = new AtomicBoolean();
 
@@ -57,6 +59,7 @@ public final class Relay {
     this.pool = new ClientPool(client);
     this.thread = thread;
     this.nanoTime = nanoTime;
+    this.waiting = new WaitLog(nanoTime, LOG::info, LOG::warn);
     this.backlog = new Backlog(nanoTime, period);
     this.rescannedNanos = nanoTime.getAsLong() - RESCAN_NANOS;
   }
@@ -101,9 +104,9 @@ public final class Relay {
       pool.rescan();
     }
     pool.poll(receiver);
-    if (failing) {
+    failing = false;
+    if (waiting.end()) {
       LOG.info("relaying transactions again");
-      failing = false;
     }
   }
 
@@ -166,8 +169,8 @@ public final class Relay {
     try {
       call.run();
     } catch (JsonException e) {
-      if (!failing && !thread.isShutdown()) {
-        LOG.warn("cannot relay transactions: {}", e.getMessage());
+      if (!thread.isShutdown()) {
+        waiting.warn("cannot relay transactions: " + e.getMessage());
       }
       failing = true;
       failedNanos = nanoTime.getAsLong();

@@ -4,6 +4,7 @@ import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.runtime.internal.event.EventStream;
+import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +19,7 @@ public final class Connection {
   private final PeerId self;
   private final EventStream events;
   private final Reports reports;
+  private final WaitLog waiting;
 
   // Guarded by this.
   private final Map<PeerId, Long> stakes = new HashMap<>();
@@ -31,6 +33,7 @@ public final class Connection {
     this.self = self.toPeerId();
     this.events = events;
     this.reports = reports;
+    this.waiting = reports.waitLog();
     count(committee, Set.of());
     this.connected = weight >= quorum;
   }
@@ -69,27 +72,29 @@ public final class Connection {
     if (now == connected && what.equals(problem)) {
       return;
     }
-    boolean worthALine = now != connected || !now && what.isPresent();
+
     connected = now;
     problem = what;
-    if (worthALine) {
-      tell();
-    }
+    log();
     events.publish(number -> new NodeEvent.ConnectionChanged(number, now, what));
   }
 
-  private void tell() {
-    String stake = "members with a total stake of " + weight + " are reachable";
-    if (connected) {
-      reports.info("connected: " + stake);
-    } else {
-      reports.warn(
+  /** Logs the present state if it is new, or if it has lasted. Must be called regularly. */
+  public synchronized void log() {
+    if (!connected) {
+      waiting.warn(
           "not connected: "
-              + stake
+              + reachable()
               + ", but a quorum needs "
               + quorum
               + problem.map(why -> "; " + why).orElse(""));
+    } else if (waiting.end()) {
+      reports.info("connected: " + reachable());
     }
+  }
+
+  private String reachable() {
+    return "members with a total stake of " + weight + " are reachable";
   }
 
   public synchronized boolean isConnected() {

@@ -48,7 +48,9 @@ public record NodeContext(
             components.custody(),
             components.epochSettings());
     Committee committee = epochs.current().membership().committee();
-    Reports reports = new Reports(components.self().toPeerId().toString(), committee, events);
+    Reports reports =
+        new Reports(
+            components.self().toPeerId().toString(), committee, events, scheduling::nanoTime);
     Connection connection = new Connection(committee, components.self(), events, reports);
     Networking net = Networking.of(components, epochs, connection, scheduling::nanoTime);
     var node = new NodeContext(components, scheduling, lifecycle, events, reports, epochs, net);

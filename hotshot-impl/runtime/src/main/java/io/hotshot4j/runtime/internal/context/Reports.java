@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.runtime.internal.event.EventStream;
+import io.hotshot4j.support.internal.time.WaitLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -42,16 +44,24 @@ public final class Reports {
   private final String node;
   private volatile Committee committee;
   private final EventStream events;
+  private final LongSupplier nanoClock;
+  private final WaitLog rejoining;
   private final AtomicLong viewsTimedOut = new AtomicLong();
   private final AtomicLong decidedByCommitVotes = new AtomicLong();
 
   /** Latest view a member's contradiction was logged for: it may make thousands of each view. */
   private final Map<Integer, View> warned = new ConcurrentHashMap<>();
 
-  Reports(String node, Committee committee, EventStream events) {
+  Reports(String node, Committee committee, EventStream events, LongSupplier nanoClock) {
     this.node = node;
     this.committee = committee;
     this.events = events;
+    this.nanoClock = nanoClock;
+    this.rejoining = new WaitLog(nanoClock, LOG::info, LOG::warn);
+  }
+
+  WaitLog waitLog() {
+    return new WaitLog(nanoClock, this::info, this::warn);
   }
 
   public void trace(TraceEvent event) {
@@ -96,15 +106,12 @@ public final class Reports {
     // The only member of a new network does not wait for reports.
     boolean hasBegun = !progress.reported().isEmpty() || progress.reachable() == 0;
     if (hasBegun && progress.reachable() < progress.quorum()) {
-      LOG.warn(
-          "{} cannot rejoin without its safety record: the other members have a total"
-              + " stake of {}, but reports from a stake of {} are needed. If the members have"
-              + " changed since, start one of them; {}; otherwise, {}",
-          node,
-          progress.reachable(),
-          progress.quorum(),
-          IF_NEW,
-          IF_NO_QUORUM);
+      // In a new network, a member may see this just before it learns that it is one of the first.
+      rejoining.warn(
+          ("%s cannot rejoin without its safety record: the other members have a total"
+                  + " stake of %d, but reports from a stake of %d are needed. If the members have"
+                  + " changed since, start one of them; %s; otherwise, %s")
+              .formatted(node, progress.reachable(), progress.quorum(), IF_NEW, IF_NO_QUORUM));
       return;
     }
     LOG.info(
@@ -162,7 +169,7 @@ public final class Reports {
   public void epochBegun(Membership membership, boolean isMember) {
     BlockHeight first = membership.root().height().next();
     info(
-        "%s begins at height %s; this node is %s"
+        "%s begins at height %s; in that epoch, this node is %s"
             .formatted(membership, first, isMember ? "a member" : "an observer"));
     events.publish(
         number ->

@@ -76,6 +76,7 @@ public final class Watchdog {
   }
 
   private long check() {
+    node.net().connection().log();
     List<Callbacks.Overdue> overdue = callbacks.overdue(limitNanos);
     for (Callbacks.Overdue call : overdue) {
       if (loggedMethods.add(call.method())) {

@@ -58,7 +58,7 @@ public final class CdnClient implements AutoCloseable {
   /** The general form of the other two, which also serves a node that has no genesis yet. */
   public static Transport connect(LocalNode node, CdnClientOptions options, CdnStartup startup) {
     CdnAddress server = options.address();
-    CdnConnection connection = new CdnConnection(node, options, startup);
+    CdnConnection connection = new CdnConnection(node, options, startup, System::nanoTime);
     CdnClient client = create(options, connection);
     try {
       return connection.open(client.network, client.transport());

@@ -3,6 +3,7 @@ package io.hotshot4j.transport.cdn;
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +31,11 @@ final class CdnConnection implements CdnClientListener {
   /** How a server of the first release drops the first process in favour of a second. */
   private static final String REPLACED = "another connection with the same key has taken over";
 
+  /** How the client begins its notices that it cannot reach the server. */
+  private static final String NO_CONNECTION = "no connection";
+
+  private static final String NO_ADDRESS = "cannot resolve";
+
   /** Longer than the client's timeouts for one attempt, which do not cover a name lookup. */
   private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(8);
 
@@ -38,6 +45,8 @@ final class CdnConnection implements CdnClientListener {
   private final LocalNode node;
   private final CdnClientOptions options;
   private final CdnStartup startup;
+  private final LongSupplier nanoClock;
+  private final long beganNanos;
 
   /** Completes on admission, or when an attempt has failed and the key is not in use. */
   final CompletableFuture<Void> cleared = new CompletableFuture<>();
@@ -49,7 +58,10 @@ final class CdnConnection implements CdnClientListener {
   private boolean keyInUse;
   private boolean usesMesh;
 
-  CdnConnection(LocalNode node, CdnClientOptions options, CdnStartup startup) {
+  CdnConnection(
+      LocalNode node, CdnClientOptions options, CdnStartup startup, LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+    this.beganNanos = nanoClock.getAsLong();
     this.node = node;
     this.options = options;
     this.startup = startup;
@@ -79,7 +91,7 @@ final class CdnConnection implements CdnClientListener {
     Optional<NetworkConfig> network = start.get();
     network.map(NetworkConfig::timing).or(() -> stored).ifPresent(node::suggestTiming);
     if (network.isEmpty()) {
-      LOG.warn(
+      LOG.info(
           "starting without the CDN server at {}, with the {} timing",
           options.address(),
           stored.isPresent() ? "stored" : "default");
@@ -136,7 +148,13 @@ final class CdnConnection implements CdnClientListener {
 
   @Override
   public synchronized void onNotice(String text) {
-    LOG.warn("CDN server at {}: {}", options.address(), text);
+    boolean isDown = text.startsWith(NO_CONNECTION) || text.startsWith(NO_ADDRESS);
+    if (isDown && nanoClock.getAsLong() - beganNanos < WaitLog.AT_START.toNanos()) {
+      // The server may start after the node. The client repeats the notice if it does not.
+      LOG.info("waiting for the CDN server at {}: {}", options.address(), text);
+    } else {
+      LOG.warn("CDN server at {}: {}", options.address(), text);
+    }
     startup.onNotice(text);
     if (text.startsWith(REFUSED)) {
       refuse(text.substring(REFUSED.length()));

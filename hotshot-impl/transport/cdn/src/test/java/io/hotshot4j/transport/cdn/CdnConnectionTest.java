@@ -81,7 +81,8 @@ class CdnConnectionTest {
 
   private CdnConnection connection(boolean keyInUse) {
     Probe node = new Probe(keyInUse);
-    return new CdnConnection(node, CdnClientOptions.of(SERVER, node.crypto().signer(), 0), node);
+    return new CdnConnection(
+        node, CdnClientOptions.of(SERVER, node.crypto().signer(), 0), node, System::nanoTime);
   }
 
   @Test

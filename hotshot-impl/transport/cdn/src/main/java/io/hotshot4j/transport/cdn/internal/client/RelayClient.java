@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -110,6 +111,9 @@ public final class RelayClient implements AutoCloseable {
       ClientSettings options, Listener listener, Dialer.Resolver resolver) {
     RelayClient client = new RelayClient(options, listener, resolver);
     client.loop.execute(client::connect);
+    // A problem that outlasts the start is reported again.
+    client.loop.schedule(
+        () -> client.lastNotice = "", WaitLog.AT_START.toNanos(), TimeUnit.NANOSECONDS);
     return client;
   }
 
