@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -63,6 +64,7 @@ public final class Client implements ReportingTransport {
 
   // Guarded by reporting.
   private final Object reporting = new Object();
+  private final WaitLog waiting = new WaitLog(System::nanoTime, LOG::info, LOG::warn);
   private Optional<String> problem = Optional.of(NOT_CONNECTED);
   private @Nullable Consumer<Optional<String>> listener;
 
@@ -277,12 +279,16 @@ public final class Client implements ReportingTransport {
 
   private void report(Optional<String> now) {
     synchronized (reporting) {
+      if (now.isEmpty()) {
+        waiting.end();
+      } else if (!now.get().equals(NOT_CONNECTED)) {
+        waiting.warn("The NATS transport has a problem: " + now.get());
+      }
       if (now.equals(problem)) {
         return;
       }
       problem = now;
-      now.filter(text -> !text.equals(NOT_CONNECTED))
-          .ifPresent(text -> LOG.warn("The NATS transport has a problem: {}", text));
+
       Consumer<Optional<String>> current = listener;
       if (current != null) {
         callBack(() -> current.accept(now));
