@@ -77,7 +77,8 @@ public final class MeshOptions {
   /**
    * Sets the interface to listen on; {@code 0.0.0.0} means all. The default is the one that reaches
    * {@link #withRouteTo}'s host, or else the {@linkplain #withPeers peers}, or else the one in the
-   * address file, or else loopback.
+   * address file, or else loopback. The mesh follows when that changes, for example because a name
+   * resolves only after the start.
    */
   public MeshOptions withHost(String host) {
     String checked = new PeerAddress(host, 1).host();

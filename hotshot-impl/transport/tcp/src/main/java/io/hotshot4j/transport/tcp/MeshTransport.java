@@ -67,6 +67,14 @@ public final class MeshTransport extends ForwardingTransport {
         counters.refusedConnections.sum());
   }
 
+  /**
+   * Returns why connections fail at present, for operators: a few lines, with refusals first. A
+   * line is dropped when its peer answers. The wording may change between releases.
+   */
+  public List<String> failures() {
+    return mesh.failures();
+  }
+
   Directory directory() {
     return mesh;
   }

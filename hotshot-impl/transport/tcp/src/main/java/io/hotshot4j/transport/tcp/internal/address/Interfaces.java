@@ -18,21 +18,7 @@ public final class Interfaces {
   private Interfaces() {}
 
   /** Returns the local address from which the routing table reaches a host. Sends nothing. */
-  public static Optional<InetAddress> towards(String host) {
-    try {
-      for (InetAddress remote : InetAddress.getAllByName(host)) {
-        Optional<InetAddress> local = towards(remote);
-        if (local.isPresent()) {
-          return local;
-        }
-      }
-      return Optional.empty();
-    } catch (UnknownHostException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<InetAddress> towards(InetAddress remote) {
+  public static Optional<InetAddress> towards(InetAddress remote) {
     try (DatagramSocket probe = new DatagramSocket(null)) {
       probe.connect(new InetSocketAddress(remote, DISCARD_PORT));
       return Optional.of(probe.getLocalAddress()).filter(local -> !local.isAnyLocalAddress());

@@ -26,8 +26,7 @@ final class Addresses {
 
   private final Settings settings;
   private final Identity identity;
-  private final Endpoint listening;
-  private final List<Endpoint> advertised;
+  private final Listener listener;
   private final Executor loop;
   private final Executor disk;
   private final AddressBook book;
@@ -49,8 +48,7 @@ final class Addresses {
       Executor disk) {
     this.settings = settings;
     this.identity = identity;
-    this.listening = listener.endpoint();
-    this.advertised = listener.advertised();
+    this.listener = listener;
     this.loop = loop;
     this.disk = disk;
     this.book = new AddressBook(identity::isSigned);
@@ -59,6 +57,7 @@ final class Addresses {
 
   /** Signs a new record for this node, unless the latest known one is still right. */
   CompletionStage<Void> announce() {
+    List<Endpoint> advertised = listener.advertised();
     boolean admitsObservers = settings.observers() > 0;
     Optional<AddressRecord> known = book.get(identity.self);
     if (known
@@ -168,7 +167,7 @@ final class Addresses {
   void store() {
     if (storedRevision < book.revision()) {
       storedRevision = book.revision();
-      AddressFile.Content content = new AddressFile.Content(listening, book.since(0));
+      AddressFile.Content content = new AddressFile.Content(listener.endpoint(), book.since(0));
       settings
           .addressFile()
           .ifPresent(file -> disk.execute(() -> AddressFile.write(file, content)));

@@ -23,10 +23,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens the connections that are missing: to each member whose address is known, and to each
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 final class Dialing {
+  private static final Logger LOG = LoggerFactory.getLogger(Dialing.class);
+
   /** The higher key waits, so that two members rarely dial each other at once. */
   private static final long YIELD_NANOS = 300_000_000L;
 
@@ -44,8 +48,8 @@ final class Dialing {
   private final EventLoop loop;
   private final Map<PeerId, Peer> peers;
   private final Dialer.Resolver resolver;
-  private final boolean listensOnLoopback;
-  private final Consumer<String> onFailure;
+  private final BooleanSupplier listensOnLoopback;
+  private final Failures failures = new Failures();
   private final Map<PeerId, Target> members = new HashMap<>();
   private final List<Target> configured = new ArrayList<>();
   private final Map<Link, Target> attempts = new HashMap<>();
@@ -56,6 +60,9 @@ final class Dialing {
 
     /** A refusal has cost both ends a handshake, and its reason rarely goes away at once. */
     final Backoff afterRefusal = new Backoff(500, LONGEST_PAUSE.toMillis());
+
+    /** The latest failure at each endpoint since the peer last answered. */
+    final Map<Endpoint, Failures.Failure> failed = new HashMap<>();
 
     List<Endpoint> endpoints = List.of();
 
@@ -79,14 +86,12 @@ final class Dialing {
       EventLoop loop,
       Map<PeerId, Peer> peers,
       Dialer.Resolver resolver,
-      boolean listensOnLoopback,
-      Consumer<String> onFailure) {
+      BooleanSupplier listensOnLoopback) {
     this.shared = shared;
     this.loop = loop;
     this.peers = peers;
     this.resolver = resolver;
     this.listensOnLoopback = listensOnLoopback;
-    this.onFailure = onFailure;
   }
 
   void add(Endpoint address) {
@@ -108,6 +113,7 @@ final class Dialing {
         target.key = record.key();
         target.endpoints = record.endpoints();
         target.failures = 0;
+        target.failed.clear();
         target.isWanted = false;
       }
     }
@@ -127,6 +133,7 @@ final class Dialing {
     if (Objects.equals(shared.identity().self, key) && !peers.isEmpty()
         || peer != null && hasControl && peer.link(Lane.BULK) != null) {
       target.isWanted = false;
+      target.failed.clear();
       return;
     }
     if (!target.isWanted) {
@@ -179,7 +186,10 @@ final class Dialing {
     Collections.rotate(inTurn, -target.failures / Math.max(1, target.endpoints.size()));
     InetAddress[] allowed =
         inTurn.stream()
-            .filter(each -> target.isConfigured || Interfaces.mayDial(each, listensOnLoopback))
+            .filter(
+                each ->
+                    target.isConfigured
+                        || Interfaces.mayDial(each, listensOnLoopback.getAsBoolean()))
             .toArray(InetAddress[]::new);
     if (allowed.length == 0) {
       failed(target, purpose, "the address is local to that machine", target.afterRefusal);
@@ -203,9 +213,11 @@ final class Dialing {
 
   /** The bulk connection follows at once, to the same address. */
   void onIdentified(Link link) {
+    failures.onAdmitted();
     Target target = attempts.remove(link);
     if (target != null) {
       target.key = link.peer();
+      target.failed.clear();
       target.isBusy = false;
       if (link.isLoopedBack()) {
         retry(target, target.afterRefusal);
@@ -221,7 +233,17 @@ final class Dialing {
     if (target != null) {
       Backoff wait = link.isRefused() ? target.afterRefusal : target.backoff;
       failed(target, link.purpose.orElseThrow(), link.closeReason(), wait);
+    } else if (link.purpose.isEmpty() && link.isRefused() && !link.isIdentified()) {
+      failures.onRefused(link.remote(), link.closeReason(), System.nanoTime());
     }
+  }
+
+  /** Returns why the connections that are missing have failed. */
+  List<String> failures() {
+    return failures.lines(
+        Stream.concat(configured.stream(), members.values().stream())
+            .flatMap(target -> target.failed.values().stream()),
+        System.nanoTime());
   }
 
   /** Returns whether every address leads to this node itself or to a peer that is present. */
@@ -244,7 +266,11 @@ final class Dialing {
     attempts.values().remove(target);
     target.isBusy = false;
     retry(target, wait);
-    onFailure.accept("cannot connect to the peer at " + purpose.at() + ": " + why);
+    var failure = new Failures.Failure(purpose.at(), why, wait.equals(target.afterRefusal));
+    LOG.debug("{}", failure);
+    if (target.endpoints.contains(purpose.at())) {
+      target.failed.put(purpose.at(), failure);
+    }
   }
 
   private static void retry(Target target, Backoff wait) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.Admissions;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
@@ -18,16 +19,23 @@ import io.netty.channel.ServerChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The listening socket. It accepts nothing until the mesh has started. */
 final class Listener {
+  private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+
   private static final int BACKLOG = 1024;
+  private static final long SETTLED_SECONDS = 10;
 
   /** Identified peers are bounded by the committee and the number of observers. */
   private static final Admissions.Limits LIMITS =
@@ -37,8 +45,13 @@ final class Listener {
   private final Settings settings;
   private final EventLoop loop;
   private final Sockets sockets;
-  private final Channel channel;
-  private final InetSocketAddress bound;
+  private volatile InetSocketAddress bound;
+  private volatile List<Endpoint> advertised;
+
+  // On the event loop, once the constructor has returned.
+  private Channel channel;
+  private boolean isSettled;
+  private @Nullable InetAddress unavailable;
   private Link.@Nullable Shared shared;
 
   /**
@@ -51,11 +64,21 @@ final class Listener {
     this.settings = settings;
     this.loop = loop;
     this.sockets = sockets;
-    InetAddress host = host(before);
+    Optional<InetAddress> given = settings.host().map(Listener::resolve);
+    Routes routes =
+        given.filter(it -> !dependsOnRoutes(settings, it)).isPresent()
+            ? new Routes(List.of(), List.of())
+            : Routes.find(settings);
+    List<InetAddress> own = Interfaces.all();
+    InetAddress host =
+        given
+            .or(routes::best)
+            .or(() -> before.flatMap(last -> find(last.host(), own)))
+            .orElseGet(InetAddress::getLoopbackAddress);
     int wanted = settings.port() != 0 ? settings.port() : before.map(Endpoint::port).orElse(0);
-    ChannelFuture binding = bind(host, wanted);
+    ChannelFuture binding = bind(host, wanted).awaitUninterruptibly();
     if (!binding.isSuccess() && settings.port() == 0) {
-      binding = bind(host, 0);
+      binding = bind(host, 0).awaitUninterruptibly();
     }
     if (!binding.isSuccess()) {
       throw new TransportException(
@@ -66,38 +89,26 @@ final class Listener {
     this.channel = binding.channel();
     this.bound =
         new InetSocketAddress(host, ((InetSocketAddress) channel.localAddress()).getPort());
-  }
-
-  private InetAddress host(Optional<Endpoint> before) {
-    if (settings.host().isPresent()) {
-      try {
-        return InetAddress.getByName(settings.host().get());
-      } catch (UnknownHostException e) {
-        throw new TransportException(
-            "cannot listen for peers: the host name " + settings.host().get() + " is unknown", e);
-      }
+    this.advertised = toAdvertise(routes, own);
+    this.isSettled = routes.unreached().isEmpty();
+    if (given.isEmpty() && host.isLoopbackAddress() && !isSettled) {
+      LOG.info(
+          "cannot find the route to {} yet; the mesh uses loopback until it can",
+          routes.unreached().get(0));
     }
-    return route()
-        .or(
-            () ->
-                before.flatMap(
-                    last ->
-                        Interfaces.all().stream()
-                            .filter(own -> Interfaces.text(own).equals(last.host()))
-                            .findFirst()))
-        .orElseGet(InetAddress::getLoopbackAddress);
   }
 
-  /** The list of peers may name this node as localhost, so other interfaces come first. */
-  private Optional<InetAddress> route() {
-    return settings
-        .routeTo()
-        .flatMap(Interfaces::towards)
-        .or(
-            () ->
-                settings.peers().stream()
-                    .flatMap(peer -> Interfaces.towards(peer.host()).stream())
-                    .min(Comparator.comparing(InetAddress::isLoopbackAddress)));
+  private static InetAddress resolve(String host) {
+    try {
+      return InetAddress.getByName(host);
+    } catch (UnknownHostException e) {
+      throw new TransportException(
+          "cannot listen for peers: the host name " + host + " is unknown", e);
+    }
+  }
+
+  private static Optional<InetAddress> find(String host, List<InetAddress> own) {
+    return own.stream().filter(address -> Interfaces.text(address).equals(host)).findFirst();
   }
 
   private ChannelFuture bind(InetAddress host, int port) {
@@ -119,8 +130,7 @@ final class Listener {
                 socket.closeFuture().addListener(closed -> admissions.leave(link));
               }
             })
-        .bind(new InetSocketAddress(host, port))
-        .awaitUninterruptibly();
+        .bind(new InetSocketAddress(host, port));
   }
 
   /** Starts accepting. Event loop only. */
@@ -141,18 +151,90 @@ final class Listener {
     return bound.getAddress().isLoopbackAddress() || bound.getAddress().isAnyLocalAddress();
   }
 
-  /** Returns the addresses that other members should try. May resolve host names. */
+  /** Returns the addresses that other members should try. */
   List<Endpoint> advertised() {
+    return advertised;
+  }
+
+  private List<Endpoint> toAdvertise(Routes routes, List<InetAddress> own) {
     if (!settings.advertised().isEmpty()) {
       return settings.advertised();
     }
     if (!bound.getAddress().isAnyLocalAddress()) {
       return List.of(endpoint());
     }
-    return Stream.concat(route().stream(), Interfaces.all().stream())
+    return Stream.concat(routes.best().stream(), own.stream())
         .map(this::endpoint)
         .distinct()
         .limit(AddressRecord.MAX_ENDPOINTS)
         .toList();
+  }
+
+  /**
+   * Keeps the interface and the advertised addresses up to date, because names may resolve and
+   * interfaces may appear after the start. Event loop only.
+   */
+  void follow(Runnable onNewAddresses) {
+    if (dependsOnRoutes(settings, bound.getAddress())) {
+      Runnable look =
+          () -> DaemonThreads.start("hotshot-mesh-resolver", () -> look(onNewAddresses));
+      var unused = loop.schedule(look, isSettled ? SETTLED_SECONDS : 1, TimeUnit.SECONDS);
+    }
+  }
+
+  private static boolean dependsOnRoutes(Settings settings, InetAddress host) {
+    return settings.host().isPresent()
+        ? host.isAnyLocalAddress() && settings.advertised().isEmpty()
+        : settings.routeTo().isPresent() || !settings.peers().isEmpty();
+  }
+
+  /** Blocks, so it has a thread of its own. */
+  private void look(Runnable onNewAddresses) {
+    Routes routes = Routes.find(settings);
+    List<InetAddress> own = Interfaces.all();
+    try {
+      loop.execute(() -> apply(routes, own, onNewAddresses));
+    } catch (RejectedExecutionException e) {
+      // The transport has been closed meanwhile.
+    }
+  }
+
+  private void apply(Routes routes, List<InetAddress> own, Runnable onNewAddresses) {
+    Runnable finish =
+        () -> {
+          List<Endpoint> now = toAdvertise(routes, own);
+          if (!Set.copyOf(now).equals(Set.copyOf(advertised))) {
+            advertised = now;
+            onNewAddresses.run();
+          }
+          isSettled = routes.unreached().isEmpty();
+          follow(onNewAddresses);
+        };
+    routes
+        .insteadOf(bound.getAddress(), own)
+        .filter(any -> settings.host().isEmpty())
+        .ifPresentOrElse(host -> moveTo(host, finish), finish);
+  }
+
+  /** Connections that are open stay open. */
+  private void moveTo(InetAddress host, Runnable then) {
+    ChannelFuture binding = bind(host, bound.getPort());
+    binding.addListener(
+        done -> {
+          if (done.isSuccess()) {
+            channel.close();
+            channel = binding.channel();
+            channel.config().setAutoRead(true);
+            bound = new InetSocketAddress(host, bound.getPort());
+            LOG.info("the mesh listens on {} now, which reaches the other nodes", endpoint());
+          } else if (!host.equals(unavailable) && !loop.isShuttingDown()) {
+            unavailable = host;
+            LOG.warn(
+                "the mesh cannot move to the interface that reaches the other nodes: {}: {}",
+                endpoint(host),
+                done.cause().getMessage());
+          }
+          then.run();
+        });
   }
 }

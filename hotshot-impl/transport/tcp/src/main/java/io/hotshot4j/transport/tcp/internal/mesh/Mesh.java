@@ -204,6 +204,7 @@ public final class Mesh implements ReportingTransport, Directory {
     configured.forEach(created::dial);
     switchboard = created;
     generation++;
+    parts.listener().follow(() -> parts.addresses().announce().thenRun(() -> generation++));
   }
 
   private static String tooMany(Set<Topic> wanted) {
@@ -345,6 +346,11 @@ public final class Mesh implements ReportingTransport, Directory {
         .filter(peer -> peer.isPresent)
         .map(peer -> peer.id)
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  public List<String> failures() {
+    Switchboard running = switchboard;
+    return running == null ? List.of() : running.failures;
   }
 
   public Counters counters() {

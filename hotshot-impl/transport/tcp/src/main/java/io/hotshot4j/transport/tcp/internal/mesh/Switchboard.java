@@ -65,8 +65,8 @@ final class Switchboard implements Link.Owner {
   /** Whether all known addresses have answered, and no refused peer may be ahead. Any thread. */
   volatile boolean hasReachedAll;
 
-  /** Failures alternate between addresses, so only the first one since a change is reported. */
-  private boolean hasReportedFailure;
+  /** Why connections fail. Any thread. */
+  volatile List<String> failures = List.of();
 
   Switchboard(
       Mesh.Parts parts,
@@ -102,16 +102,11 @@ final class Switchboard implements Link.Owner {
             parts.longestFrame());
     this.dialing =
         new Dialing(
-            shared,
-            loop,
-            peers,
-            parts.settings().resolver(),
-            parts.listener().includesLoopback(),
-            this::onDialFailed);
+            shared, loop, peers, parts.settings().resolver(), parts.listener()::includesLoopback);
     parts.addresses().forgetAllBut(roster);
     parts.listener().accept(shared);
     loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    report(TOO_FEW);
+    report();
   }
 
   private void tick() {
@@ -123,6 +118,9 @@ final class Switchboard implements Link.Owner {
       dialing.setMembers(addresses.toDial(roster));
     }
     dialing.run();
+    if (!failures.equals(dialing.failures())) {
+      report();
+    }
     hasReachedAll = dialing.hasReachedAll() && claimedEpoch <= roster.epoch();
     peers.values().forEach(peer -> addresses.tell(peer, now));
     addresses.storeIfDue(now);
@@ -177,7 +175,7 @@ final class Switchboard implements Link.Owner {
     dropExcessObservers("it is no longer a member");
     parts.visits().onEpoch(roster.epoch());
     parts.outbox().update();
-    report(TOO_FEW);
+    report();
     writeToAll(Wire.ADDRESS_REQUEST, Bytes.EMPTY);
   }
 
@@ -328,7 +326,7 @@ final class Switchboard implements Link.Owner {
       return;
     }
     peer.isPresent = !peer.isPresent;
-    hasReportedFailure = false;
+
     parts.outbox().update();
     if (peer.isMember && logBudget.allowsLine()) {
       if (peer.isPresent) {
@@ -337,20 +335,14 @@ final class Switchboard implements Link.Owner {
         LOG.info("lost the direct connection to member {}: {}", peer.id, whyAbsent);
       }
     }
-    report(TOO_FEW);
+    report();
     handler.onPeer(peer.id, peer.isPresent);
   }
 
-  private void onDialFailed(String why) {
-    LOG.debug("{}", why);
-    if (!hasReportedFailure) {
-      hasReportedFailure = true;
-      report(why);
-    }
-  }
-
   /** There is a problem while members that make up a quorum are not connected. */
-  private void report(String why) {
+  private void report() {
+    failures = dialing.failures();
+    String why = failures.isEmpty() ? TOO_FEW : String.join("; ", failures);
     boolean hasQuorum =
         roster.isQuorum(
             key -> key.equals(parts.identity().self) || parts.members().isConnected(key));
