@@ -30,6 +30,11 @@ public interface EpochStatus {
     return mayLeave() ? Optional.empty() : Optional.of("the network still needs it");
   }
 
+  /** Returns the other current and named members that this node's transport does not reach. */
+  default List<PublicKey> unreachable() {
+    return List.of();
+  }
+
   /**
    * Returns whether this release implements the epoch's protocol version. If not, the node only
    * serves the blocks that it has.
@@ -54,6 +59,16 @@ public interface EpochStatus {
 
     /** Returns when this node first saw that the change is due, by its own clock. */
     Instant dueSince();
+
+    /**
+     * Returns when this node stops waiting for the named members that are not ready, by its own
+     * clock. From then on, quorums of the current and of the named members are enough. Each member
+     * measures this patience by itself, and again after a restart. The time may have passed. It is
+     * empty if all named members are ready.
+     */
+    default Optional<Instant> patienceEnds() {
+      return Optional.empty();
+    }
 
     /** Returns the current and named members that are ready for this committee and version. */
     List<PublicKey> ready();

@@ -115,6 +115,19 @@ public interface HotShotNode extends AutoCloseable {
   }
 
   /**
+   * Returns why this node's epoch and applied state may be older than the network's, as a clause
+   * for operators. It is empty if the node has caught up with a quorum of the latest members that
+   * it knows. A member that has been restored from a backup counts only once it has rejoined.
+   * Unlike {@link #readiness}, this ignores whether blocks are being decided.
+   *
+   * <p>Does not block. The node may have to ask the members first, so call it again for their
+   * answers.
+   */
+  default Optional<String> staleReason() {
+    return Optional.of(readiness()).filter(now -> !now.isReady()).map(NodeReadiness::detail);
+  }
+
+  /**
    * Returns the committees and ends of all epochs that this node knows. The result stays current.
    */
   default EpochHistory epochs() {

@@ -116,7 +116,7 @@ public final class Change {
     return Statement.approval(domain, epoch, hash());
   }
 
-  /** Returns whether the change names the current committee, which withdraws one that is due. */
+  /** Returns whether the change names the current committee, which withdraws earlier changes. */
   public boolean isWithdrawal() {
     return next.committee().equals(current);
   }
@@ -127,7 +127,7 @@ public final class Change {
   }
 
   /** Returns the current members that have not approved. */
-  private List<PublicKey> notApproving() {
+  public List<PublicKey> notApproving() {
     SignerSet signers = Approval.signers(approvals);
     return IntStream.range(0, current.size())
         .filter(index -> !signers.contains(index))

@@ -9,9 +9,16 @@ import java.util.Optional;
 
 /**
  * The members and the state of their change, after a node's latest applied block. {@link
- * io.hotshot4j.api.HotShotNode#epochStatus} tells who is not ready, and whether the node may leave.
+ * io.hotshot4j.api.HotShotNode#epochStatus} tells who is not ready or unreachable, and whether the
+ * node may leave.
  */
 public interface ChangeStatus {
+  /**
+   * Returns why the rest of this status may be {@linkplain io.hotshot4j.api.HotShotNode#staleReason
+   * out of date}, or empty if it describes the network.
+   */
+  Optional<String> staleReason();
+
   /** Returns the current epoch and its committee. */
   Membership membership();
 

@@ -39,6 +39,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -59,6 +60,7 @@ import org.slf4j.LoggerFactory;
 public final class Members implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Members.class);
   private static final long POLL_MILLIS = 250;
+  private static final long STALE_MILLIS = 10_000;
   private static final int MAX_CACHED = 16;
 
   private final ChainFormat format;
@@ -209,20 +211,21 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns a change of the current members, without approvals. It replaces any change that is due;
-   * if it changes nothing, it only withdraws that change.
+   * Returns a change of the current members, without approvals. It replaces any change that is due.
+   * If it changes nothing, it withdraws all earlier changes, including those that are approved and
+   * not submitted yet. Waits up to 10 s if the node is {@linkplain ChangeStatus#staleReason out of
+   * date}.
    *
    * @param lifetime the time for approving and submitting it
-   * @throws ChangeException if the network would refuse the members
+   * @throws ChangeException if the network would refuse the members, or the node stays out of date
    * @throws IllegalStateException if the node has not started
    */
   public Change propose(Duration lifetime, Consumer<Proposal> edit) {
-    ChangeStatus now =
-        status().orElseThrow(() -> new IllegalStateException("the node has not started"));
+    ChangeStatus now = upToDateStatus();
     Membership in = now.membership();
     Proposal proposal = new Proposal(in.genesis(), now.roster());
     edit.accept(proposal);
-    long number = Math.max(now.lastNumber(), now.held().map(Change::number).orElse(0L)) + 1;
+    long number = proposal.number(now.lastNumber(), now.held().map(Change::number).orElse(0L));
     return new Change(
         in.domain(),
         in.epoch(),
@@ -230,6 +233,34 @@ public final class Members implements NodeExtension {
         number,
         now.time().plus(lifetime),
         proposal.roster());
+  }
+
+  private ChangeStatus upToDateStatus() {
+    long begun = clock.millis();
+    while (true) {
+      ChangeStatus now =
+          status().orElseThrow(() -> new IllegalStateException("the node has not started"));
+      if (now.staleReason().isEmpty()) {
+        return now;
+      }
+      if (Math.abs(clock.millis() - begun) >= STALE_MILLIS
+          || Thread.currentThread().isInterrupted()) {
+        throw outOfDate(now.staleReason().get());
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+    }
+  }
+
+  private static ChangeException outOfDate(String reason) {
+    return new ChangeException(
+        "behind",
+        "this node may not know the current members, because %s: wait, or use another node"
+            .formatted(reason));
+  }
+
+  private Optional<String> staleReason() {
+    HotShotNode running = engine;
+    return running == null ? Optional.of("it is not running") : running.staleReason();
   }
 
   /**
@@ -253,9 +284,11 @@ public final class Members implements NodeExtension {
     }
     requireOpen(change, now);
     if (indexIn(state.membership()).isEmpty()) {
+      String stale = staleReason().map(why -> ". It may be out of date, because " + why).orElse("");
       throw new ChangeException(
           "not_a_member",
-          "this node is an observer, which builds no blocks: submit the change to a member");
+          "this node is an observer, which builds no blocks: submit the change to a member"
+              + stale);
     }
     synchronized (verifying) {
       Change before = held.get();
@@ -392,11 +425,13 @@ public final class Members implements NodeExtension {
   /** Returns the members and the state of their change, or empty if the node has not started. */
   public Optional<ChangeStatus> status() {
     advance();
-    return Optional.ofNullable(applied).map(this::statusOf);
+    Optional<String> stale = staleReason(); // First, so that the state is at least as recent.
+    return Optional.ofNullable(applied).map(now -> statusOf(now, stale));
   }
 
-  private ChangeStatus statusOf(Applied now) {
+  private ChangeStatus statusOf(Applied now, Optional<String> stale) {
     record Status(
+        Optional<String> staleReason,
         Membership membership,
         Roster roster,
         Instant time,
@@ -411,6 +446,7 @@ public final class Members implements NodeExtension {
     MembersState state = now.state();
     Set<PublicKey> known = upgraded;
     return new Status(
+        stale,
         state.membership(),
         state.roster(),
         Instant.ofEpochMilli(time(now)),

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembersState {
   /** How far a sequence number may jump, so that a mistake cannot use up the numbers. */
-  private static final long MAX_JUMP = 1_000_000;
+  static final long MAX_JUMP = 1_000_000;
 
   /** A change that headers have carried in full. */
   record Complete(Terms terms, Roster roster) {}

@@ -89,6 +89,20 @@ public final class Proposal {
     return roster;
   }
 
+  /**
+   * Returns the sequence number for the change. A withdrawal gets the highest that the network
+   * accepts, so that it supersedes every change that could be submitted now, whether or not a node
+   * has seen it, and also if that change gets into a block first.
+   *
+   * @param last the {@linkplain ChangeStatus#lastNumber latest number in a block}
+   * @param held the number of the change that the node {@linkplain ChangeStatus#held holds}, or 0
+   */
+  public long number(long last, long held) {
+    return List.copyOf(next.values()).equals(current.seats())
+        ? last + MembersState.MAX_JUMP
+        : Math.max(last, held) + 1;
+  }
+
   /** Returns what the members should know before they approve. */
   public List<String> warnings(Roster roster) {
     List<String> warnings = new ArrayList<>();

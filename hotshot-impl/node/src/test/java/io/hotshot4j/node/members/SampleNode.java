@@ -50,6 +50,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A node's application, driven as the engine would drive it, on a chain that a test makes. */
@@ -67,6 +68,7 @@ final class SampleNode {
   Bytes ownData = Bytes.EMPTY;
   long time = NOW;
   Set<PublicKey> upgraded;
+  Supplier<Optional<String>> staleReason = Optional::empty;
   int requestedBlocks;
   Members members;
   SnapshotMembersApplication application;
@@ -97,6 +99,7 @@ final class SampleNode {
             (name, arguments) ->
                 switch (name) {
                   case "pollEpochSupport" -> upgraded;
+                  case "staleReason" -> staleReason.get();
                   case "requestBlock" -> requestedBlocks++;
                   default -> throw new AssertionError(name);
                 });

@@ -219,7 +219,12 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public EpochStatus epochStatus() {
-    return consensus.epochSwitch.status();
+    return consensus.epochSwitch.status(() -> applying.readiness.readiness(status()));
+  }
+
+  @Override
+  public Optional<String> staleReason() {
+    return consensus.epochSwitch.staleReason(applying.readiness.readiness(status()));
   }
 
   @Override

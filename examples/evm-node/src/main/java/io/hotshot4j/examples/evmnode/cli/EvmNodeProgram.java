@@ -38,7 +38,7 @@ import picocli.CommandLine.Mixin;
       "  evm-node fee-key FILE       export the key of a member's fee account",
       "  evm-node deploy             deploy the chain's contracts on L1",
       "  evm-node prove              prove an execution block's hash on L1",
-      "  evm-node members propose | approve | submit | status",
+      "  evm-node members propose | show | approve | submit | status",
       "  evm-node inspect | check | backup | restore | export | import"
     })
 public final class EvmNodeProgram extends NodeProgram {

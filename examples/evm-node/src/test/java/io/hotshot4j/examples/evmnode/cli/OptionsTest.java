@@ -160,6 +160,7 @@ class OptionsTest {
         "prove",
         "members",
         "members propose",
+        "members show",
         "members approve",
         "members submit",
         "members status",

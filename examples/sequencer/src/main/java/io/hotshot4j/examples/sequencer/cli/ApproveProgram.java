@@ -6,7 +6,6 @@ import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeFile;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,8 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description =
         "Shows a change and adds the signature of a current member to its file. Needs no network."
-            + " Read the output before you pass the file on: an approval cannot be taken back.")
+            + " Read the change with 'sequencer members show' first: only a withdrawal that a quorum"
+            + " approves can cancel an approval.")
 final class ApproveProgram extends StateProgram {
   private final Map<String, String> environment;
 
@@ -39,23 +39,12 @@ final class ApproveProgram extends StateProgram {
     Change change = ChangeFile.read(target);
     Signer signer = Ed25519.signer(key.read(environment));
     Change approved = change.approvedBy(signer);
-    ChangeText.describe(change).forEach(this::say);
-    if (change.expires().isBefore(Instant.now())) {
-      tell(
-          "warning: the change has expired by this machine's clock, so the network will refuse it");
-    }
+    ShowProgram.describe(change, this::say, this::tell);
     boolean isNew = !approved.equals(change);
     if (isNew) {
       ChangeFile.write(target, approved);
     }
     say((isNew ? "approved by " : "already approved by ") + signer.publicKey());
-    long missing = approved.current().quorum() - approved.approvedStake();
-    say(
-        "the approvals in %s have stake %d of %d: %s"
-            .formatted(
-                target,
-                approved.approvedStake(),
-                approved.current().totalStake(),
-                missing > 0 ? "the change needs " + missing + " more" : "enough to submit it"));
+    say(ChangeText.approvals(approved, target));
   }
 }

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
@@ -63,12 +64,22 @@ final class ChangeProgress {
           change.isWithdrawal()
               ? new Step(
                   true,
-                  "the change is withdrawn: epoch %s keeps its members".formatted(change.epoch()))
-              : waiting(due(status.due())));
+                  "the earlier changes are withdrawn: epoch %s keeps its members, and their files are refused from now on"
+                      .formatted(change.epoch()))
+              : unlessStale(status, waiting(due(status.due()))));
     }
     return Optional.ofNullable(status.held())
         .filter(held -> held.hash().equals(hash))
-        .map(ChangeProgress::held);
+        .map(held -> unlessStale(status, held(held)));
+  }
+
+  /** A node that is out of date cannot tell what the change waits for. */
+  private static Step unlessStale(MembersStatus status, Step waiting) {
+    return status.node().upToDate()
+        ? waiting
+        : waiting(
+            "the node has the change, but may be out of date, because %s. If this lasts, submit it to another member"
+                .formatted(status.node().staleReason()));
   }
 
   private static Step held(MembersStatus.Held held) {
@@ -89,10 +100,12 @@ final class ChangeProgress {
 
   private String due(MembersStatus.@Nullable Due due) {
     List<String> awaited = due == null ? List.of() : due.awaited(change.current());
+    Long ends = due == null ? null : due.patienceEndsMillis();
     return awaited.isEmpty()
         ? "the change is due; waiting for the last block of the epoch"
         : "the change is due; waiting for these members to be ready: "
             + UserText.some(awaited)
+            + (ends == null ? "" : "; a quorum is enough from " + ChangeText.time(ends))
             + ". If this lasts, check that a node runs with each key, and its /readyz";
   }
 

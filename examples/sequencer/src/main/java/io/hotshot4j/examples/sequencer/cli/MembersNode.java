@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.text.Urls;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 /** The node that a {@code sequencer members} command talks to. */
 final class MembersNode {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final String NOT_READY = "its /readyz says that it is not ready";
   private static final int MAX_ANSWER = 8 << 20;
   private static final ObjectMapper JSON =
       JsonMapper.builder()
@@ -57,7 +60,37 @@ final class MembersNode {
     if (!Stream.of("genesis", "members", "node").allMatch(body::hasNonNull)) {
       throw notASequencer();
     }
+    if (body.get("node") instanceof ObjectNode self && !self.has("up_to_date")) {
+      // Release 3 presents its own state as the network's, however old it is.
+      boolean isReady = fetch(HttpRequest.newBuilder(URI.create(base + "/readyz"))).status() == 200;
+      self.put("up_to_date", isReady);
+      if (!isReady) {
+        self.put("stale_reason", NOT_READY).put("may_leave", false);
+        self.withArray("needed_for").add(NOT_READY);
+      }
+    }
     return parse(() -> JSON.convertValue(body, MembersStatus.class));
+  }
+
+  /** Returns the status once the node is up to date, or after so long. It may have to ask first. */
+  MembersStatus upToDateStatus(Duration most) {
+    long begun = System.nanoTime();
+    MembersStatus status = status();
+    while (!status.node().upToDate() && System.nanoTime() - begun < most.toNanos()) {
+      pause("interrupted");
+      status = status();
+    }
+    return status;
+  }
+
+  /** Waits before the next request. */
+  static void pause(String ifInterrupted) {
+    try {
+      Thread.sleep(PAUSE.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ProgramException(ifInterrupted, e);
+    }
   }
 
   Genesis genesis() {
@@ -86,13 +119,16 @@ final class MembersNode {
     return HttpRequest.newBuilder(URI.create(base + "/v0/" + route));
   }
 
-  private JsonNode send(HttpRequest.Builder request) {
-    Http.Response answer;
+  private Http.Response fetch(HttpRequest.Builder request) {
     try {
-      answer = http.send(request, PATIENCE);
+      return http.send(request, PATIENCE);
     } catch (RpcException e) {
       throw new UnavailableException("cannot reach the node at %s: %s".formatted(this, why(e)));
     }
+  }
+
+  private JsonNode send(HttpRequest.Builder request) {
+    Http.Response answer = fetch(request);
     JsonNode body;
     try {
       body = JSON.readTree(answer.body());

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Commands, each with its own --help:",
-      "  propose    write a change that adds or removes members, or sets stakes",
+      "  propose    write a change of members or stakes, or a withdrawal",
+      "  show       show a change and its approvals without signing it, offline",
       "  approve    show a change and sign it with a member's key, offline",
       "  submit     hand an approved change to a member, and wait for the new epoch",
       "  status     show the epoch, its members and a change that is due"
@@ -50,6 +51,7 @@ final class MembersProgram extends Program {
     return switch (name) {
       case "propose" ->
           Optional.of(Programs.commandLine(new ProposeProgram(), Map.of(), environment));
+      case "show" -> Optional.of(Programs.commandLine(new ShowProgram(), Map.of(), environment));
       case "approve" ->
           Optional.of(
               Programs.commandLine(
@@ -67,6 +69,6 @@ final class MembersProgram extends Program {
     throw new ParameterException(
         program(),
         (words.isEmpty() ? "missing command" : "unknown command '" + words.get(0) + "'")
-            + ": expected propose, approve, submit or status");
+            + ": expected propose, show, approve, submit or status");
   }
 }

@@ -32,8 +32,11 @@ import picocli.CommandLine.Option;
     description =
         "Writes a change of the current members to standard output, and describes it on standard"
             + " error. It replaces any change that is due. Without --add, --remove and --stake, it"
-            + " only withdraws that change.")
+            + " withdraws all earlier changes, including those that are approved and not submitted"
+            + " yet. The node must be up to date.")
 final class ProposeProgram extends StateProgram {
+  private static final Duration CATCH_UP = Duration.ofSeconds(10);
+
   @Mixin private NodeUrl url = new NodeUrl();
 
   @Option(
@@ -71,7 +74,12 @@ final class ProposeProgram extends StateProgram {
       throw new ProgramException("duplicate key: --stake names a member twice");
     }
     MembersNode node = url.node();
-    MembersStatus status = node.status();
+    MembersStatus status = node.upToDateStatus(CATCH_UP);
+    if (!status.node().upToDate()) {
+      throw new ProgramException(
+          "the node at %s may not know the current members, because %s: see its /readyz, or use another --url"
+              .formatted(node, status.node().staleReason()));
+    }
     Genesis genesis = node.genesis();
     Roster current = node.roster(status.members());
     Proposal proposal = new Proposal(genesis, current);
@@ -80,23 +88,26 @@ final class ProposeProgram extends StateProgram {
     stakes.forEach(proposal::stake);
     Roster next = proposal.roster();
     OptionalLong pending = pending(status);
-    if (next.equals(current) && pending.isEmpty()) {
+    boolean hasEdits = !added.isEmpty() || !removed.isEmpty() || !stakes.isEmpty();
+    if (next.equals(current) && hasEdits && pending.isEmpty()) {
       throw new ProgramException(
-          "nothing would change, and there is no change to withdraw: use --add, --remove or --stake");
+          "nothing would change: check --add, --remove and --stake, or omit them to withdraw earlier changes");
     }
     Change change =
         new Change(
             new SigningDomain(status.protocolVersion(), genesis.chainId(), genesis.hash()),
             new Epoch(status.epoch()),
             current.committee(),
-            Math.max(status.lastNumber(), pending.orElse(0)) + 1,
+            proposal.number(status.lastNumber(), pending.orElse(0)),
             Instant.ofEpochMilli(status.timeMillis())
                 .plus(lifetime)
                 .truncatedTo(ChronoUnit.SECONDS),
             next);
     ChangeText.describe(change).forEach(this::tell);
     proposal.warnings(next).forEach(warning -> tell("warning: " + warning));
-    if (!change.isWithdrawal()) {
+    if (change.isWithdrawal()) {
+      tell("The earlier changes stay valid until this withdrawal is approved and submitted.");
+    } else {
       pending.ifPresent(
           number ->
               tell("warning: this replaces change " + number + ", which has not taken effect"));

@@ -29,7 +29,7 @@ import picocli.CommandLine.Command;
       "  sequencer import FILE DIR    create it from an exported chain",
       "",
       "Commands that change the members, each with its own --help:",
-      "  sequencer members propose | approve | submit | status"
+      "  sequencer members propose | show | approve | submit | status"
     })
 public final class SequencerProgram extends NodeProgram {
   private SequencerProgram(Map<String, String> environment) {

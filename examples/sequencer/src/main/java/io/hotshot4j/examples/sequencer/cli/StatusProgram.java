@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.node.members.Roster;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -15,17 +15,25 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "sequencer members status",
     description =
-        "Shows the epoch, its members, a change that is due and who is not ready for it, and whether"
+        "Shows whether the node is up to date, the epoch, its members and which are unreachable, a"
+            + " change that is due and who is not ready for it, and whether"
             + " the node may leave. GET /v0/members/status returns the same as JSON.")
 final class StatusProgram extends StateProgram {
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
   @Mixin private NodeUrl url = new NodeUrl();
 
   @Override
   void run() {
     MembersNode node = url.node();
-    MembersStatus status = node.status();
+    MembersStatus status = node.upToDateStatus(CATCH_UP);
+    MembersStatus.Node self = status.node();
     Roster roster = node.roster(status.members());
     Committee committee = roster.committee();
+    line("up to date", self.upToDate() ? "yes" : "no: " + self.staleReason());
+    if (!self.upToDate()) {
+      say("  What follows is this node's own state. The network may have other members by now.");
+    }
     line("genesis", status.genesis());
     line("epoch", status.epoch() + ", from height " + status.firstHeight());
     line(
@@ -42,6 +50,11 @@ final class StatusProgram extends StateProgram {
                 committee.quorum(),
                 roster.toleratedFaults()));
     roster.seats().forEach(seat -> say("  " + ChangeText.seat(seat)));
+    List<String> unreachable = self.unreachable();
+    if (unreachable != null) {
+      keys("unreachable", unreachable);
+    }
+    line("last number", String.valueOf(status.lastNumber()));
     MembersStatus.Held held = status.held();
     if (held != null) {
       line("submitted", "change " + held.number() + ", not in a block yet");
@@ -53,8 +66,8 @@ final class StatusProgram extends StateProgram {
     } else {
       describe(due, committee, node.roster(due.members()));
     }
-    MembersStatus.Node self = status.node();
-    line("this node", self.key() + (self.member() ? ", a member" : ", an observer"));
+    String role = self.member() ? ", a member" : ", an observer";
+    line("this node", self.key() + role + (self.upToDate() ? "" : " as far as it knows"));
     line("may leave", self.mayLeave() ? "yes" : "no: " + String.join("; ", self.neededFor()));
   }
 
@@ -68,9 +81,13 @@ final class StatusProgram extends StateProgram {
                     ? "the same members"
                     : "number " + due.number() + ", " + next.committee(),
                 due.protocolVersion(),
-                since == null ? "" : ", since " + Instant.ofEpochSecond(since / 1000)));
+                since == null ? "" : ", since " + ChangeText.time(since)));
     if (due.number() != null) {
       ChangeText.difference(current, next).forEach(this::say);
+    }
+    Long ends = due.patienceEndsMillis();
+    if (ends != null) {
+      line("patience ends", ChangeText.time(ends) + "; from then on a quorum is enough");
     }
     Set<String> awaited = Set.copyOf(due.awaited(current));
     keys(

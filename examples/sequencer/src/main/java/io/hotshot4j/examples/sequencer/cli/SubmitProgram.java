@@ -23,8 +23,6 @@ import picocli.CommandLine.Parameters;
             + " Hands it in again if that node restarts. Stopping this command does not withdraw"
             + " the change, and it is safe to run it again.")
 final class SubmitProgram extends StateProgram {
-  private static final Duration PAUSE = Duration.ofMillis(200);
-
   /** How soon a line of progress follows another that differs, or one that is the same. */
   private static final Duration NEWS = Duration.ofSeconds(2);
 
@@ -71,7 +69,7 @@ final class SubmitProgram extends StateProgram {
         toldAt = now;
         tell("[%d s] %s".formatted(Duration.ofNanos(now - begun).toSeconds(), told));
       }
-      pause();
+      MembersNode.pause("interrupted; the change may still take effect");
     }
   }
 
@@ -87,14 +85,5 @@ final class SubmitProgram extends StateProgram {
       change = change.merge(copy);
     }
     return change;
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(PAUSE.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ProgramException("interrupted; the change may still take effect", e);
-    }
   }
 }

@@ -7,6 +7,8 @@ import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +42,21 @@ public final class ChangeText {
     lines.add("expires:  " + change.expires());
     lines.add(
         change.isWithdrawal()
-            ? "next:     the same members, which withdraws the change that is due"
+            ? "next:     the same members, which withdraws every change with a lower number"
             : "next:     " + change.next().committee());
     lines.addAll(difference(change.current(), change.next()));
     return lines;
+  }
+
+  /** Returns whether the approvals of a change in a file are enough. */
+  public static String approvals(Change change, Path file) {
+    long missing = change.current().quorum() - change.approvedStake();
+    return "the approvals in %s have stake %d of %d: %s"
+        .formatted(
+            file,
+            change.approvedStake(),
+            change.current().totalStake(),
+            missing > 0 ? "the change needs " + missing + " more" : "enough to submit it");
   }
 
   /** Returns a line for each current and each next member. */
@@ -76,6 +89,11 @@ public final class ChangeText {
             seat.address()
                 .map(found -> new EthereumAddress(found).toString())
                 .orElse("no Ethereum address"));
+  }
+
+  /** Returns a time in UTC, to the second. */
+  public static String time(long millis) {
+    return Instant.ofEpochSecond(millis / 1000).toString();
   }
 
   /** Returns why a change is refused, and which command or option helps. */

@@ -11,6 +11,7 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Roster;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The answer of {@code members/status}; the OpenAPI description explains each field. It describes
- * the state after the node's latest applied block.
+ * the state after the node's latest applied block, which is the network's only if the node is
+ * {@linkplain Node#upToDate up to date}.
  */
 public record MembersStatus(
     String genesis,
@@ -69,6 +71,7 @@ public record MembersStatus(
       List<Entry> members,
       int protocolVersion,
       @Nullable Long sinceMillis,
+      @Nullable Long patienceEndsMillis,
       List<String> notReady) {
     /**
      * Returns the members that the change waits for. It needs one that it removes only while the
@@ -88,8 +91,19 @@ public record MembersStatus(
     }
   }
 
-  /** The node that answers. */
-  public record Node(String key, boolean member, boolean mayLeave, List<String> neededFor) {}
+  /**
+   * The node that answers.
+   *
+   * @param unreachable null in the answer of release 3
+   */
+  public record Node(
+      String key,
+      boolean member,
+      boolean mayLeave,
+      List<String> neededFor,
+      boolean upToDate,
+      @Nullable String staleReason,
+      @Nullable List<String> unreachable) {}
 
   /**
    * Returns the status of a running node.
@@ -138,6 +152,10 @@ public record MembersStatus(
                 .map(EpochStatus.Change::protocolVersion)
                 .orElse(state.membership().protocolVersion()),
             change.map(found -> found.dueSince().toEpochMilli()).orElse(null),
+            change
+                .flatMap(EpochStatus.Change::patienceEnds)
+                .map(Instant::toEpochMilli)
+                .orElse(null),
             texts(change.map(EpochStatus.Change::missing).orElse(List.of()))));
   }
 
@@ -150,10 +168,17 @@ public record MembersStatus(
     } else if (state.due().filter(due -> due.committee().indexOf(self).isPresent()).isPresent()) {
       reasons.add("the change that is due names it");
     } else {
-      engine.neededFor().ifPresent(reasons::add);
+      state.staleReason().or(engine::neededFor).ifPresent(reasons::add);
     }
     reasons.addAll(isMember ? List.of() : obstacles);
-    return new Node(self.toString(), isMember, reasons.isEmpty(), reasons);
+    return new Node(
+        self.toString(),
+        isMember,
+        reasons.isEmpty(),
+        reasons,
+        state.staleReason().isEmpty(),
+        state.staleReason().orElse(null),
+        texts(engine.unreachable()));
   }
 
   private static List<String> texts(List<PublicKey> keys) {

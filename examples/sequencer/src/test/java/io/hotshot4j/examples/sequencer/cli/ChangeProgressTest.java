@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import static io.hotshot4j.examples.sequencer.members.SampleMembers.genesis;
 import static io.hotshot4j.examples.sequencer.members.SampleMembers.roster;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -32,6 +33,9 @@ class ChangeProgressTest {
   private final AtomicInteger submissions = new AtomicInteger();
   private volatile Optional<MembersStatus> status = Optional.empty();
 
+  /** Whether the node is one of release 3 that is not ready, and says that it may leave. */
+  private volatile boolean isRelease3;
+
   @Test
   void aLostChangeIsSubmittedAgain() throws IOException {
     HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -54,6 +58,11 @@ class ChangeProgressTest {
               .text()
               .endsWith("no answer yet from abc. If this lasts, upgrade or start them"));
       assertEquals(1, submissions.get());
+
+      isRelease3 = true;
+      assertTrue(progress.next().text().contains("may be out of date, because its /readyz"));
+      assertFalse(new MembersNode(url).status().node().mayLeave());
+      isRelease3 = false;
 
       status = status(2, null);
       String message =
@@ -79,7 +88,7 @@ class ChangeProgressTest {
             null,
             held,
             null,
-            new MembersStatus.Node("", true, false, List.of())));
+            new MembersStatus.Node("", true, false, List.of(), true, null, List.of())));
   }
 
   /** Answers every route with the status, which has the members of an epoch too. */
@@ -87,7 +96,10 @@ class ChangeProgressTest {
     try (exchange) {
       submissions.addAndGet(exchange.getRequestMethod().equals("POST") ? 1 : 0);
       exchange.sendResponseHeaders(status.isPresent() ? 200 : 503, 0);
-      exchange.getResponseBody().write(status.map(Json::bytes).orElse(new byte[0]));
+      String body = new String(status.map(Json::bytes).orElse(new byte[0]), UTF_8);
+      String old =
+          body.replace("up_to_date", "unknown").replace("may_leave\":false", "may_leave\":true");
+      exchange.getResponseBody().write((isRelease3 ? old : body).getBytes(UTF_8));
     }
   }
 }

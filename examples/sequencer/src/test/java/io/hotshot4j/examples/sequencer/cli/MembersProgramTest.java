@@ -117,7 +117,7 @@ class MembersProgramTest {
         "names a member twice", "--stake", FOUNDER + "=2", "--stake", FOUNDER + "=3");
     assertProposalFails(
         "must add up", "--add", file("1.json"), "--stake", FOUNDER + "=" + Long.MAX_VALUE / 2);
-    assertProposalFails("nothing would change");
+    assertProposalFails("nothing would change", "--stake", FOUNDER + "=1");
     // The library's advice names this program's commands and options.
     assertProposalFails("use --stake to change", "--add", file("0.json"));
     assertProposalFails("or add one with --add", "--remove", FOUNDER);
@@ -171,6 +171,8 @@ class MembersProgramTest {
     assertFails(
         "may still take effect", run("submit", change, "--url", founder, "--timeout", "1s"));
     awaitStatus(founder, "not ready:        1\n  " + NOBODY);
+    assertContains("patience ends:    2", status(founder));
+    assertContains("unreachable:      1\n  " + NOBODY, status(founder));
     String withdrawal = approve(propose("withdrawal.json"));
     assertContains("withdrawn", succeeded(submit(founder, withdrawal)));
     assertContains("change due:       none", status(founder));
@@ -180,6 +182,23 @@ class MembersProgramTest {
 
   @Test
   @Order(4)
+  void anApprovedChangeIsShownAndWithdrawnBeforeItIsSubmitted() throws IOException {
+    String change = propose("unwanted.json", "--add", file("1.json"));
+    String unsigned = Files.readString(Path.of(change));
+    String shown = succeeded(run("show", change));
+    assertContains("add     " + NEWCOMER, shown);
+    assertContains("not approved " + FOUNDER, shown);
+    assertEquals(unsigned, Files.readString(Path.of(change)));
+    assertContains("approved     " + FOUNDER, succeeded(run("show", approve(change))));
+    assertFails("altered after it was signed", run("show", file("altered.json")));
+
+    assertContains("withdrawn", succeeded(submit(founder, approve(propose("early.json")))));
+    assertFails("has been replaced", submit(founder, change));
+    assertContains("change due:       none", status(founder));
+  }
+
+  @Test
+  @Order(5)
   void anObserverReplacesTheMemberWithoutARestart() throws IOException {
     String change =
         propose(
@@ -220,6 +239,18 @@ class MembersProgramTest {
     assertFails(
         "'sequencer members status', and propose it again if you still want it",
         submit(newcomer, file("mistyped.json")));
+  }
+
+  @Test
+  @Order(6)
+  void aNodeThatIsCutOffSaysSo() throws Exception {
+    running.remove(0).close();
+    awaitStatus(founder, "up to date:       no: it is not connected");
+    String status = status(founder);
+    assertContains("unreachable:      1\n  " + NEWCOMER, status);
+    assertContains("an observer as far as it knows", status);
+    assertContains("may leave:        no: it is not connected", status);
+    assertProposalFails("may not know the current members", "--add", file("2.json"));
   }
 
   private void assertProposalFails(String reason, String... options) {

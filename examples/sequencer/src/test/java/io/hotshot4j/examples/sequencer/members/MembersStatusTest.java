@@ -27,7 +27,8 @@ class MembersStatusTest {
   }
 
   private static List<String> awaitedWithout(int... notReady) {
-    return new MembersStatus.Due(1L, MembersStatus.Entry.of(roster(1, 5)), 1, null, keys(notReady))
+    return new MembersStatus.Due(
+            1L, MembersStatus.Entry.of(roster(1, 5)), 1, null, null, keys(notReady))
         .awaited(roster(0, 4).committee());
   }
 

@@ -354,18 +354,22 @@ public final class DueChange {
             .map(Member::key)
             .distinct()
             .collect(Collectors.partitioningBy(ready::contains, Collectors.toUnmodifiableList()));
+    List<PublicKey> missing = byReadiness.getOrDefault(false, List.of());
+    Instant now = Instant.ofEpochMilli(node.scheduling().wallMillis());
     return new Pending(
         next.committee(),
         next.protocolVersion(),
         change.since,
+        book.patienceLeft(missing).map(now::plus),
         byReadiness.getOrDefault(true, List.of()),
-        byReadiness.getOrDefault(false, List.of()));
+        missing);
   }
 
   private record Pending(
       Committee committee,
       int protocolVersion,
       Instant dueSince,
+      Optional<Instant> patienceEnds,
       List<PublicKey> ready,
       List<PublicKey> missing)
       implements EpochStatus.Change {}

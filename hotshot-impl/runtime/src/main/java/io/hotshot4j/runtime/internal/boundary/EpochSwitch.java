@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.boundary;
 
 import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
@@ -41,6 +42,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Replaces the replica when the durable chain has reached another epoch, and passes on what peers
@@ -49,6 +52,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class EpochSwitch implements EpochSink {
   private static final long FIRST_REPEAT_NANOS = 250_000_000L;
   private static final long LONGEST_REPEAT_NANOS = 8_000_000_000L;
+  private static final String EARLIER_EPOCH = "it has not caught up with the latest epoch";
+  private static final String NOT_CONNECTED = "it is not connected to a quorum of the members";
 
   private final NodeContext node;
   private final EpochTable epochs;
@@ -261,14 +266,16 @@ public final class EpochSwitch implements EpochSink {
   /**
    * Sends an answer. A peer that knows all ends first gets the highest certificate. A founder that
    * has lost its storage learns from this that the network exists, and an observer learns how far
-   * to catch up.
+   * to catch up. A member that may be out of date itself does not say that there are no more ends.
    */
   private void send(PeerId to, EpochMessage.EndsRequest request, EpochMessage.Ends answer) {
     if (request.from().equals(epochs.latest()) && hasCertified()) {
       QuorumCertificate highQc = loop.status().record().highQc();
       node.net().outbound().send(to, new Certificates(highQc, Optional.empty()));
     }
-    node.net().outbound().send(Recipients.only(to), answer);
+    node.net()
+        .outbound()
+        .send(Recipients.only(to), upToDate.mayConfirm() ? answer : answer.unconfirmed());
   }
 
   private void onReceipt(PeerId from, PayloadReceipt receipt) {
@@ -282,13 +289,14 @@ public final class EpochSwitch implements EpochSink {
   @Override
   public void onReportRequest(PeerId from) {
     change.onReportRequest(from);
+    upToDate.onReportRequest(from);
   }
 
   /** The transport has reported a peer. */
   public void onPeer(PeerId peer, boolean present) {
     change.onPeer(peer, present);
     founder.onPeer(peer, present);
-    upToDate.onPeer(peer);
+    upToDate.onPeer(peer, present);
     if (present) {
       departure.ifPresent(former -> former.onPresent(peer));
     }
@@ -321,8 +329,38 @@ public final class EpochSwitch implements EpochSink {
     return Collections.unmodifiableSet(known);
   }
 
-  /** Returns the status. Any thread. */
-  public EpochStatus status() {
+  /** Implements {@code HotShotNode.staleReason}. Any thread. */
+  public Optional<String> staleReason(NodeReadiness compared) {
+    if (!epochs.current().epoch().equals(epochs.latest())) {
+      return Optional.of(EARLIER_EPOCH);
+    }
+    if (!epochs.current().isSupported()) {
+      return Optional.of("its release does not implement the network's protocol version");
+    }
+    return switch (compared.reason()) {
+      case NOT_RUNNING, CATCHING_UP -> lag(compared);
+      case REJOINING ->
+          Optional.of("it is rejoining, as after a restore or the loss of its safety record");
+      case NOT_CONNECTED -> Optional.of(NOT_CONNECTED);
+      case PROGRESS_UNKNOWN -> Optional.of("it has not learned how far the network is yet");
+      default -> upToDate.doubt();
+    };
+  }
+
+  private static Optional<String> lag(NodeReadiness compared) {
+    return switch (compared.reason()) {
+      case NOT_RUNNING -> Optional.of("it is not running");
+      case CATCHING_UP -> Optional.of("it is catching up");
+      default -> Optional.empty();
+    };
+  }
+
+  /**
+   * Returns the status. Any thread.
+   *
+   * @param compared gives the node's readiness from comparing it with the other nodes
+   */
+  public EpochStatus status(Supplier<NodeReadiness> compared) {
     // First, so that the rest is at least as recent as the confirmation.
     Optional<Epoch> confirmed = upToDate.confirmedEpoch();
     QuorumCertificate highQc = loop.status().record().highQc();
@@ -331,9 +369,20 @@ public final class EpochSwitch implements EpochSink {
     return new Status(
         current.membership(),
         due,
-        neededFor(current.membership(), highQc, due, confirmed),
+        neededFor(current.membership(), highQc, due, confirmed).or(() -> lag(compared.get())),
+        unreachable(current.membership().committee(), due),
         current.isSupported(),
         node.reports().decidedByCommitVotes());
+  }
+
+  private List<PublicKey> unreachable(Committee current, Optional<EpochStatus.Change> due) {
+    Set<PeerId> present = node.net().peers().present();
+    return Stream.concat(Stream.of(current), due.map(EpochStatus.Change::committee).stream())
+        .flatMap(committee -> committee.members().stream())
+        .map(Member::key)
+        .filter(key -> !present.contains(key.toPeerId()) && !key.equals(node.components().self()))
+        .distinct()
+        .toList();
   }
 
   private Optional<String> neededFor(
@@ -349,18 +398,16 @@ public final class EpochSwitch implements EpochSink {
       return Optional.of("the change that is due names it");
     }
     if (!current.epoch().equals(epochs.latest())) {
-      return Optional.of("it has not caught up with the latest epoch");
+      return Optional.of(EARLIER_EPOCH);
     }
     if (highQc.signers().size() == 0) {
       return Optional.of("the current members have not certified a block yet");
     }
     if (!node.net().connection().isConnected()) {
-      return Optional.of("it is not connected to a quorum of the members");
+      return Optional.of(NOT_CONNECTED);
     }
     if (!confirmed.equals(Optional.of(current.epoch()))) {
-      return Optional.of(
-          "it is waiting for a quorum of the members to confirm that it is up to date;"
-              + " members of releases without epochs do not answer");
+      return Optional.of(UpToDate.UNCONFIRMED);
     }
     return departure.flatMap(former -> former.obstacle(current.epoch()));
   }
@@ -369,6 +416,7 @@ public final class EpochSwitch implements EpochSink {
       Membership membership,
       Optional<Change> change,
       Optional<String> neededFor,
+      List<PublicKey> unreachable,
       boolean isSupported,
       long decidedByCommitVotes)
       implements EpochStatus {

@@ -1,7 +1,9 @@
 package io.hotshot4j.runtime.internal.boundary;
 
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
@@ -12,15 +14,25 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Establishes that a node outside the committee knows the state of the network, and not just that
  * of an old backup. A quorum of the members must have answered, on their current connections, that
  * they know of no later epoch. Each sends its highest certificate before its answer, and the node
- * must then apply the blocks that this makes final, because one of them may name it. On the replica
- * thread unless stated otherwise.
+ * must then apply the blocks that this makes final, because one of them may name it.
+ *
+ * <p>A member that waits for reports may have been restored from such a backup itself, so it does
+ * not {@linkplain #mayConfirm confirm} anything. Members see each other's requests for reports, and
+ * therefore ask only those who have sent one. On the replica thread unless stated otherwise.
  */
 final class UpToDate {
+  static final String UNCONFIRMED =
+      "it is waiting for a quorum of the members to confirm that it is up to date; members that are"
+          + " rejoining or run a release without epochs cannot";
+
   private static final long TICK_NANOS = 100_000_000L;
   private static final long FIRST_PAUSE_NANOS = 600_000_000L;
   private static final long LONGEST_PAUSE_NANOS = 16_000_000_000L;
@@ -34,6 +46,11 @@ final class UpToDate {
 
   /** The stakes of the members that have answered. */
   private final Map<PeerId, Long> answered = new HashMap<>();
+
+  /** The members that have asked for reports, and have not confirmed anything since. Any thread. */
+  private final Set<PeerId> rejoining = ConcurrentHashMap.newKeySet();
+
+  private final AtomicBoolean askingRejoining = new AtomicBoolean();
 
   /** The height that the network had decided once a quorum had answered, if it is known. */
   private long target = Long.MAX_VALUE;
@@ -62,8 +79,52 @@ final class UpToDate {
     return confirmed;
   }
 
+  /** Returns why the members have not confirmed this node's state, if so. Any thread. */
+  Optional<String> doubt() {
+    Membership current = node.epochs().current().membership();
+    boolean isConfirmed =
+        current.committee().indexOf(node.components().self()).isPresent()
+            ? reachesRejoinedQuorum(current.committee())
+            : confirmedEpoch().equals(Optional.of(current.epoch()));
+    return isConfirmed ? Optional.empty() : Optional.of(UNCONFIRMED);
+  }
+
+  private boolean reachesRejoinedQuorum(Committee committee) {
+    long stake = 0;
+    for (Member member : committee.members()) {
+      PeerId peer = member.key().toPeerId();
+      if (member.key().equals(node.components().self())
+          || node.net().peers().isPresent(peer) && !rejoining.contains(peer)) {
+        stake += member.stake();
+      }
+    }
+    if (stake < committee.quorum() && askingRejoining.compareAndSet(false, true)) {
+      loop.execute(
+          () -> {
+            askingRejoining.set(false);
+            node.epochs().current().peers().stream()
+                .filter(rejoining::contains)
+                .forEach(node.net().ends()::ask);
+          });
+    }
+    return stake >= committee.quorum();
+  }
+
+  /** Returns whether this node may tell a peer that it knows of no later epoch. */
+  boolean mayConfirm() {
+    return loop.status().homecoming().filter(way -> way.floor().isEmpty()).isEmpty();
+  }
+
+  /** A peer has asked for reports. Any thread. */
+  void onReportRequest(PeerId from) {
+    if (!node.net().strangers().include(from)) {
+      rejoining.add(from);
+    }
+  }
+
   /** The replica of an epoch has started. */
   void onEpochBegun() {
+    rejoining.retainAll(Set.copyOf(node.epochs().current().peers()));
     stakes.clear();
     answered.clear();
     if (!node.isMember()) {
@@ -75,7 +136,10 @@ final class UpToDate {
   }
 
   /** A peer has connected or disconnected, so this node may have missed its messages. */
-  void onPeer(PeerId peer) {
+  void onPeer(PeerId peer, boolean present) {
+    if (!present) {
+      rejoining.remove(peer);
+    }
     if (stakes.containsKey(peer)) {
       answered.remove(peer);
       askAgain();
@@ -84,11 +148,9 @@ final class UpToDate {
 
   /** Counts the answer of a member that has no end to add to this node's. */
   void onEnds(PeerId from, EpochMessage.Ends ends) {
-    Long stake = stakes.get(from);
-    if (stake != null
-        && ends.pieces().isEmpty()
-        && ends.latest().equals(node.epochs().current().epoch())) {
-      answered.put(from, stake);
+    if (ends.pieces().isEmpty() && ends.latest().equals(node.epochs().current().epoch())) {
+      rejoining.remove(from);
+      Optional.ofNullable(stakes.get(from)).ifPresent(stake -> answered.put(from, stake));
     }
   }
 

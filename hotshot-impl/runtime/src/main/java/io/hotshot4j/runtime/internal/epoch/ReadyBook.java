@@ -243,6 +243,22 @@ public final class ReadyBook {
         || due != null && (now - due.sinceNanos()) / 2 >= patienceNanos;
   }
 
+  /** Returns how long it takes until all these named members are overdue; negative if they are. */
+  public synchronized Optional<Duration> patienceLeft(List<PublicKey> members) {
+    Due own = due;
+    if (own == null) {
+      return Optional.empty();
+    }
+    long now = nanoTime.getAsLong();
+    Duration patience = Duration.ofNanos(patienceNanos);
+    Duration limit = patience.multipliedBy(2).minusNanos(now - own.sinceNanos());
+    return members.stream()
+        .flatMap(key -> Optional.ofNullable(namedSince.get(key)).stream())
+        .map(since -> patience.minusNanos(now - since))
+        .max(Duration::compareTo)
+        .map(left -> left.compareTo(limit) < 0 ? left : limit);
+  }
+
   private Optional<String> missingQuorum(Committee named, Set<PublicKey> ready) {
     Committee present = membership.committee();
     if (weight(present, ready) < present.quorum()) {

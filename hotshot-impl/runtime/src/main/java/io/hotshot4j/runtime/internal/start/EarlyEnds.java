@@ -112,6 +112,7 @@ sealed class EarlyEnds implements StartupLoop.Task permits Inquiry {
           node.net()
               .ends()
               .answer(from, request)
+              .map(EpochMessage.Ends::unconfirmed)
               .ifPresent(ends -> node.net().outbound().send(Recipients.only(from), ends));
         } else if (message instanceof EpochMessage.Ends ends) {
           epoch = ends.latest();

@@ -52,7 +52,8 @@ public sealed interface EpochMessage {
   /**
    * The ends of consecutive epochs.
    *
-   * @param latest the latest epoch that the sender knows
+   * @param latest the latest epoch that the sender knows, or 0 if it {@linkplain #unconfirmed
+   *     cannot tell}
    */
   record Ends(Epoch latest, List<Piece> pieces) implements EpochMessage {
     /** The maximum number of pieces in a message. */
@@ -61,6 +62,14 @@ public sealed interface EpochMessage {
     /** Copies the list. */
     public Ends {
       pieces = List.copyOf(pieces);
+    }
+
+    /**
+     * Returns this answer for a sender whose own state may be old. Ends prove themselves, but it
+     * must not confirm that there are none.
+     */
+    public Ends unconfirmed() {
+      return pieces.isEmpty() ? new Ends(new Epoch(0), pieces) : this;
     }
   }
 
