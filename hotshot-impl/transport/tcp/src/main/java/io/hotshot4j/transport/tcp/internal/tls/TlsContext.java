@@ -70,7 +70,10 @@ public final class TlsContext {
     engine.setUseClientMode(isClient);
     engine.setNeedClientAuth(true);
     engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-    engine.setEnabledCipherSuites(new String[] {"TLS_AES_128_GCM_SHA256"});
+    // The second suite is one of TLS 1.2, so it is never used. Conscrypt asks the key manager only
+    // for the key types of such suites, and would otherwise have no certificate to present.
+    engine.setEnabledCipherSuites(
+        new String[] {"TLS_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"});
     return engine;
   }
 

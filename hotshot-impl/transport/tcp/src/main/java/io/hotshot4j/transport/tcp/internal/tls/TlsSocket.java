@@ -173,7 +173,10 @@ public final class TlsSocket extends NioSocketChannel implements SendQueue.Short
 
   private int wrap(ByteBuffer[] plain, int count, ByteBuffer encrypted) throws SSLException {
     SSLEngineResult result = engine().wrap(plain, 0, count, encrypted);
-    if (result.getStatus() != SSLEngineResult.Status.OK || result.bytesProduced() == 0) {
+    // Conscrypt ends its handshake with a step that has nothing to send.
+    boolean isLastStep = result.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.FINISHED;
+    if (result.getStatus() != SSLEngineResult.Status.OK
+        || result.bytesProduced() == 0 && !isLastStep) {
       throw new SSLException("cannot encrypt: " + result.getStatus());
     }
     return result.bytesConsumed();
