@@ -62,6 +62,11 @@ public abstract class ForwardingTransport implements ReportingTransport {
     return transport.discoveryTime();
   }
 
+  @Override
+  public Optional<String> membershipProblem() {
+    return transport.membershipProblem();
+  }
+
   /** If the wrapped transport does not report, the listener is told once that nothing is wrong. */
   @Override
   public void reportTo(Consumer<Optional<String>> listener) {

@@ -2,6 +2,7 @@ package io.hotshot4j.transport;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -80,6 +81,16 @@ public interface Transport extends AutoCloseable {
    */
   default Duration discoveryTime() {
     return Duration.ofSeconds(10);
+  }
+
+  /**
+   * Returns why this transport could not carry a member's frames, while {@link #onMembersNamed}
+   * names its node: for example, a broker denies it. The node does not announce that it is ready
+   * for the change until the result is empty, which is the default. Any thread may call this. It
+   * does not block. A transport that wraps another must pass this call on.
+   */
+  default Optional<String> membershipProblem() {
+    return Optional.empty();
   }
 
   /** Stops delivery and all threads of this transport, and waits for running callbacks. */

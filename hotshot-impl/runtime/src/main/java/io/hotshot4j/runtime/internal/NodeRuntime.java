@@ -175,6 +175,11 @@ public final class NodeRuntime implements HotShotNode {
           "epoch %s uses protocol version %d; upgrade this node"
               .formatted(epoch.epoch(), epoch.membership().protocolVersion()));
     }
+    Optional<String> barred = applying.change.transportProblem();
+    if (lifecycle.isRunning() && barred.isPresent()) {
+      return NodeReadiness.of(
+          NodeReadiness.Reason.NOT_CONNECTED, "this node cannot become a member: " + barred.get());
+    }
     return watchdog.readiness(applying.readiness.readiness(status()));
   }
 

@@ -48,6 +48,9 @@ public final class DueChange {
   private static final long FIRST_REPEAT_NANOS = 1_000_000_000L;
   private static final long LONGEST_REPEAT_NANOS = 64 * FIRST_REPEAT_NANOS;
 
+  /** A transport may need this long to find out whether it can serve a member. */
+  private static final long TRANSPORT_CHECK_NANOS = 3_000_000_000L;
+
   /** The network passes a new signing floor within so many blocks. */
   private static final int BLOCKS_PAST_A_FLOOR = 3;
 
@@ -78,6 +81,7 @@ public final class DueChange {
     final Instant since;
     final Set<PeerId> peers = new LinkedHashSet<>();
     @Nullable Ready own;
+    volatile long transportFitNanos;
     final Backoff repeats = new Backoff(FIRST_REPEAT_NANOS, LONGEST_REPEAT_NANOS);
 
     Due(NextEpoch next, Instant since) {
@@ -200,6 +204,9 @@ public final class DueChange {
     Due now =
         next.map(each -> new Due(each, Instant.ofEpochMilli(node.scheduling().wallMillis())))
             .orElse(null);
+    if (now != null) {
+      now.transportFitNanos = node.nanoTime();
+    }
     due = now;
     book.setDue(next);
     next.ifPresent(each -> node.allowFramesOf(each.committee()));
@@ -218,6 +225,9 @@ public final class DueChange {
   private void check(Due change) {
     if (!isCurrent(change)) {
       return;
+    }
+    if (node.components().transport().membershipProblem().isEmpty()) {
+      change.transportFitNanos = node.nanoTime();
     }
     if (node.nanoTime() >= nextSigningNanos
         && !change.isAnnounced()
@@ -241,12 +251,24 @@ public final class DueChange {
     return node.isMember() || change.peers.contains(node.components().self().toPeerId());
   }
 
+  /** Returns the transport's lasting reason why this node cannot become a member. Any thread. */
+  public Optional<String> transportProblem() {
+    Due change = due;
+    return change == null || node.nanoTime() - change.transportFitNanos < TRANSPORT_CHECK_NANOS
+        ? Optional.empty()
+        : node.components().transport().membershipProblem();
+  }
+
   /** Returns why this node could not go along with the change yet. */
   private Optional<String> obstacle(Due change) {
     ReplicaStatus status = loop.status();
     int frameBytes = node.components().wireLimits(change.next.committee()).frameBytes();
     if (node.components().transport().maxFrameLength() < frameBytes) {
       return Optional.of("its transport does not carry frames of " + frameBytes + " bytes");
+    }
+    Optional<String> problem = node.components().transport().membershipProblem();
+    if (problem.isPresent()) {
+      return problem;
     }
     if (!guard.maySignIn(node.epochs().current().epoch())) {
       return Optional.of("it is waiting for reports from a quorum of the current members");
@@ -285,6 +307,9 @@ public final class DueChange {
   }
 
   private void sendOwn(Due change, Recipients to) {
+    if (node.components().transport().membershipProblem().isPresent()) {
+      change.own = null; // It announces again once the problem is gone.
+    }
     Ready own = change.own;
     if (own != null) {
       book.add(node.components().self().toPeerId(), own);

@@ -8,13 +8,18 @@ import io.hotshot4j.transport.Topic;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Carries frames between processes, badly. */
 public final class SimNet {
   private static final long PARTITION_TICK_NANOS = 500_000_000L;
   private static final int FLOOD_COPIES = 400;
+
+  /** Why the transport of a node, by its index, could not serve a member. */
+  public final Map<Integer, String> membershipProblems = new HashMap<>();
 
   private final Universe universe;
   private final Dice dice;

@@ -12,6 +12,7 @@ import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -132,6 +133,11 @@ public final class SimTransport implements Transport {
     return universe.faults.strikes(Fault.BACK_PRESSURE, 0.1, dice)
         ? SendResult.BACK_PRESSURED
         : SendResult.SENT;
+  }
+
+  @Override
+  public Optional<String> membershipProblem() {
+    return Optional.ofNullable(net.membershipProblems.get(index));
   }
 
   @Override

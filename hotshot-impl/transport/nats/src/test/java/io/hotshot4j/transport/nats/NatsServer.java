@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class NatsServer implements AutoCloseable {
   private static final Pattern CLIENTS = Pattern.compile("client connections on [0-9.]+:(\\d+)");
   private static final Pattern ROUTES = Pattern.compile("route connections on [0-9.]+:(\\d+)");
+  private static final Pattern LEAVES = Pattern.compile("leafnode connections on [0-9.]+:(\\d+)");
 
   private final Process process;
   private final Path directory;
@@ -76,6 +77,16 @@ final class NatsServer implements AutoCloseable {
   int routePort() {
     Nodes.await("the cluster port", () -> ROUTES.matcher(log()).find());
     return find(ROUTES);
+  }
+
+  int leafPort() {
+    Nodes.await("the port for leaf nodes", () -> LEAVES.matcher(log()).find());
+    return find(LEAVES);
+  }
+
+  void reload(String configuration) throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("nats.conf"), configuration);
+    signal("HUP");
   }
 
   /** Returns the number of open client connections. */

@@ -67,7 +67,7 @@ class ServersTest {
       a.reaches(c, 600_001);
       c.reaches(a, 20_000);
 
-      assertEquals(2, lame.clients());
+      Nodes.await("the end of any survey", () -> lame.clients() == 2);
       lame.signal("USR2");
       List<Bytes> sent = new ArrayList<>();
       // The server itself would keep them for ten seconds.

@@ -176,6 +176,12 @@ public final class FallbackTransport implements ReportingTransport {
     second.onEpochEnd(end.duplicate());
   }
 
+  /** Returns the problem of either transport, since a member may come to depend on each. */
+  @Override
+  public Optional<String> membershipProblem() {
+    return first.membershipProblem().or(second::membershipProblem);
+  }
+
   /** Reports a problem only while both transports have one. */
   @Override
   public void reportTo(Consumer<Optional<String>> listener) {

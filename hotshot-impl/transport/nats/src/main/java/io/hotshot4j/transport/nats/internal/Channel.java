@@ -2,26 +2,29 @@ package io.hotshot4j.transport.nats.internal;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.Backoff;
-import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One lane's queue, and the thread that keeps a connection to some server and publishes on it. */
+/**
+ * One lane's queue, and the thread that keeps a connection to some server and publishes on it. The
+ * bulk lane stays on the server of the control lane, so it reaches the same peers.
+ */
 final class Channel {
   private static final Logger LOG = LoggerFactory.getLogger(Channel.class);
 
@@ -34,6 +37,14 @@ final class Channel {
   /** A connection to a lame duck stays open this long, while new subscriptions spread. */
   private static final long OVERLAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** A bulk connection that is apart and hears no known heartbeat for this long is cut off. */
+  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private static final long MAX_FOLLOW_BACKOFF = TimeUnit.SECONDS.toNanos(30);
+
+  /** How often in a row to dial an address that leads to other servers than the wanted one. */
+  private static final int DIALS_FOR_ONE_SERVER = 4;
+
   private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration GOODBYE_TIMEOUT = Duration.ofMillis(500);
 
@@ -45,6 +56,12 @@ final class Channel {
     Sealer.Sealed seal(Outgoing item, long maxPayload);
 
     void receive(String subject, byte[] message);
+
+    /** Returns the subject of the members' heartbeats. */
+    String heartbeats();
+
+    /** Returns whether a heartbeat names this process, or one that the control lane reaches. */
+    boolean isKnown(byte[] heartbeat);
 
     /** Says that {@link Channel#state} has changed. */
     void wake();
@@ -59,10 +76,8 @@ final class Channel {
   record State(Optional<String> problem, boolean isRefused, long subscriptions) {}
 
   private final Lane lane;
-  private final String name;
-  private final Access access;
-  private final Cluster cluster;
-  private final Threads threads;
+  private final Dialer dialer;
+  private final @Nullable Channel follower;
   private final Owner owner;
   private final Outbox outbox;
   private final Thread thread;
@@ -70,8 +85,11 @@ final class Channel {
   private volatile @Nullable Link link;
   private volatile State state = new State(Optional.of("not connected yet"), false, 0);
   private volatile boolean unreachable;
-  private volatile boolean connecting;
   private volatile boolean stopped;
+  private volatile long heardAt;
+
+  /** The server to move to. The bulk lane keeps it, and the control lane tries it once. */
+  private final AtomicReference<@Nullable Place> wanted = new AtomicReference<>();
 
   // The rest belongs to the channel's thread.
   private final List<Link> retiring = new ArrayList<>();
@@ -81,16 +99,22 @@ final class Channel {
   private final Backoff backoff = new Backoff(MIN_BACKOFF, MAX_BACKOFF);
   private long connectedAt;
   private long nextAttempt = System.nanoTime();
+  private List<String> announced = List.of();
+  private @Nullable Place followed;
+  private final Backoff followBackoff = new Backoff(MIN_BACKOFF, MAX_FOLLOW_BACKOFF);
+  private long nextFollow;
 
-  Channel(Lane lane, PeerId self, Access access, Outbox outbox, Threads threads, Owner owner) {
+  /** Whether the bulk lane could not follow, and therefore listens to heartbeats itself. */
+  private boolean isApart;
+
+  /** Creates a channel; the follower is asked to move wherever this one connects. */
+  Channel(Lane lane, Dialer dialer, Outbox outbox, Owner owner, @Nullable Channel follower) {
     this.lane = lane;
-    this.name = "hotshot " + self + " " + lane;
-    this.access = access;
-    this.cluster = new Cluster(access.servers());
+    this.dialer = dialer;
     this.outbox = outbox;
-    this.threads = threads;
     this.owner = owner;
-    this.thread = threads.create(lane.toString(), this::run);
+    this.follower = follower;
+    this.thread = dialer.threads.create(lane.toString(), this::run);
   }
 
   void start() {
@@ -103,6 +127,17 @@ final class Channel {
 
   State state() {
     return state;
+  }
+
+  /** Returns the connection in use, if any. */
+  @Nullable Link link() {
+    return link;
+  }
+
+  /** Asks for a move to a server, or for none. The old connection is used until it succeeds. */
+  void moveTo(@Nullable Place place) {
+    wanted.set(place);
+    wake();
   }
 
   long unsentBytes() {
@@ -168,7 +203,8 @@ final class Channel {
         }
         if (!publish()) {
           long untilDue = nextAttempt - System.nanoTime();
-          LockSupport.parkNanos(link == null || untilDue > 0 ? untilDue : OVERLAP_NANOS);
+          long idle = isApart ? MIN_BACKOFF : OVERLAP_NANOS;
+          LockSupport.parkNanos(link == null || untilDue > 0 ? untilDue : idle);
         }
       }
     } finally {
@@ -181,7 +217,12 @@ final class Channel {
   }
 
   private void maintain(Link current) {
-    Server server = current.target().server();
+    Place place = current.place();
+    Server server = place.target().server();
+    if (!announced.equals(current.announcedServers())) {
+      announced = current.announcedServers();
+      dialer.cluster.announce(place.target(), announced);
+    }
     try {
       current.check();
       if (!subscribed.equals(owner.routes())) {
@@ -190,10 +231,10 @@ final class Channel {
       }
     } catch (Link.Failure e) {
       LOG.warn("Lost a connection to the NATS server {} ({}): {}", server, lane, e.getMessage());
-      cluster.announce(current.target(), current.announcedServers());
       link = null;
       avoided = server;
-      threads.pool.execute(current::close);
+      lead(null);
+      dialer.threads.pool.execute(current::close);
       if (System.nanoTime() - connectedAt > MAX_BACKOFF) {
         backoff.reset();
         nextAttempt = System.nanoTime();
@@ -204,44 +245,88 @@ final class Channel {
     }
     long age = System.nanoTime() - connectedAt;
     if (age > OVERLAP_NANOS && !retiring.isEmpty()) {
-      retiring.forEach(old -> threads.pool.execute(old::close));
+      retiring.forEach(old -> dialer.threads.pool.execute(old::close));
       retiring.clear();
     }
     boolean isDenied = current.denial().isPresent();
     if (isDenied) {
       publishState(current);
     }
-    if ((current.isLameDuck() || (isDenied && age > DENIED_NANOS))
-        && retiring.isEmpty()
-        && isDue()) {
-      cluster.announce(current.target(), current.announcedServers());
+    if (!retiring.isEmpty() || follow(current)) {
+      return;
+    }
+    boolean isCutOff = isApart && System.nanoTime() - heardAt > SILENCE_NANOS;
+    if ((current.isLameDuck() || isCutOff || (isDenied && age > DENIED_NANOS)) && isDue()) {
       avoided = server;
       connect(current);
     }
   }
 
+  /** Moves to the wanted server if that is due, and returns whether it has. */
+  private boolean follow(Link current) {
+    Place place = lane == Lane.BULK ? wanted.get() : wanted.getAndSet(null);
+    if (place == null || place.isSameServer(current.place())) {
+      setApart(current, false);
+      followed = null;
+      return false;
+    }
+    if (lane == Lane.CONTROL || !place.equals(followed)) {
+      followed = place;
+      followBackoff.reset();
+    } else if (System.nanoTime() - nextFollow < 0) {
+      return false;
+    }
+    Link next = reach(place);
+    if (next != null) {
+      use(next, current);
+      return true;
+    }
+    nextFollow = System.nanoTime() + followBackoff.nextWithJitter();
+    setApart(current, lane == Lane.BULK);
+    return false;
+  }
+
+  private void setApart(Link current, boolean now) {
+    if (isApart != now) {
+      isApart = now;
+      heardAt = System.nanoTime();
+      current.subscribe(subjects(subscribed));
+    }
+  }
+
+  /** Returns a connection to exactly this server, or null. */
+  private @Nullable Link reach(Place place) {
+    try {
+      for (int i = 0; i < DIALS_FOR_ONE_SERVER; i++) {
+        Link next = open(place.target(), place.address(), place);
+        if (next != null) {
+          return next;
+        }
+      }
+    } catch (Link.Failure e) {
+      LOG.debug("Cannot move to the NATS server {} ({}): {}", place, lane, e.getMessage());
+    }
+    return null;
+  }
+
   /** Tries each server once. An old connection is used until there is a new one. */
   private void connect(@Nullable Link old) {
+    Place leader = lane == Lane.BULK && old == null ? wanted.get() : null;
+    Link beside = leader == null ? null : reach(leader);
+    if (beside != null) {
+      use(beside, null);
+      return;
+    }
     Set<String> reasons = new TreeSet<>();
     boolean isRefused = true;
-    for (Cluster.Target target : cluster.round(avoided)) {
-      Link next;
+    for (Cluster.Target target : dialer.cluster.round(avoided)) {
       try {
-        next = open(target);
+        use(open(target), old);
+        return;
       } catch (Link.Failure e) {
         reasons.add(target.server() + ": " + e.getMessage());
         isRefused &= e.isRefusal;
-        continue;
       }
-      LOG.info("Connected to the NATS server {} ({})", target.server(), lane);
-      if (old != null) {
-        retiring.add(old);
-      }
-      connectedAt = System.nanoTime();
-      link = next;
-      unreachable = false;
-      publishState(next);
-      return;
     }
     backOff();
     if (old == null) {
@@ -252,48 +337,68 @@ final class Channel {
       } finally {
         publishing.unlock();
       }
-      String all = reasons.stream().limit(3).collect(Collectors.joining("; "));
+      String all = String.join("; ", reasons.stream().limit(3).toList());
       set(new State(Optional.of("cannot connect to " + all), isRefused, confirmed));
+    }
+  }
+
+  private void use(Link next, @Nullable Link old) {
+    LOG.info("Connected to the NATS server {} ({})", next.place(), lane);
+    if (old != null) {
+      retiring.add(old);
+    }
+    connectedAt = System.nanoTime();
+    heardAt = connectedAt;
+    link = next;
+    unreachable = false;
+    lead(next.place());
+    publishState(next);
+    wake();
+  }
+
+  private void lead(@Nullable Place place) {
+    if (follower != null) {
+      wanted.set(null);
+      follower.moveTo(place);
     }
   }
 
   /** Tries each address of a server. A refusal says more than the failures of other addresses. */
   private Link open(Cluster.Target target) throws Link.Failure {
     Link.Failure failure = null;
-    for (InetAddress address : resolve(target.server().host())) {
-      Link next = new Link(target, address, this::wake);
+    for (InetAddress address : dialer.resolve(target)) {
       try {
-        dial(next);
-        if (next.isLameDuck()) {
-          throw new Link.Failure("it is shutting down", false);
-        }
-        subscribe(next, true);
-        return next;
+        return Objects.requireNonNull(open(target, address, null));
       } catch (Link.Failure e) {
-        next.close();
         failure = failure == null || e.isRefusal ? e : failure;
       }
     }
     throw failure == null ? new Link.Failure("its host is unknown", false) : failure;
   }
 
-  private List<InetAddress> resolve(String host) {
+  /** Returns a connection with its subscriptions, or null if it is not to the expected server. */
+  private @Nullable Link open(Cluster.Target target, InetAddress address, @Nullable Place expected)
+      throws Link.Failure {
+    Link next = new Link(target, address, this::wake);
     try {
-      return stopped ? List.of() : List.of(InetAddress.getAllByName(host));
-    } catch (UnknownHostException e) {
-      return List.of();
+      dialer.dial(next, lane.toString(), lane, this::receive);
+      if (expected == null || expected.isSameServer(next.place())) {
+        subscribe(next, true);
+        return next;
+      }
+    } catch (Link.Failure e) {
+      next.close();
+      throw e;
     }
+    next.close();
+    return null;
   }
 
-  private void dial(Link next) throws Link.Failure {
-    connecting = true;
-    try {
-      if (stopped) {
-        throw new Link.Failure("the transport is closed", false);
-      }
-      next.connect(access, name, lane, threads, owner::receive);
-    } finally {
-      connecting = false;
+  private void receive(String subject, byte[] message) {
+    if (lane == Lane.CONTROL || !subject.equals(owner.heartbeats())) {
+      owner.receive(subject, message);
+    } else if (owner.isKnown(message)) {
+      heardAt = System.nanoTime();
     }
   }
 
@@ -303,11 +408,7 @@ final class Channel {
 
   private void subscribe(Link to, boolean isFirst) throws Link.Failure {
     Map<String, Subjects.Route> routes = owner.routes();
-    to.subscribe(
-        routes.entrySet().stream()
-            .filter(route -> route.getValue().lane() == lane)
-            .map(Map.Entry::getKey)
-            .collect(Collectors.toSet()));
+    to.subscribe(subjects(routes));
     if (isFirst && !routes.isEmpty()) {
       to.flush(SUBSCRIBE_TIMEOUT);
       to.check();
@@ -316,9 +417,20 @@ final class Channel {
     subscribed = routes;
   }
 
+  private Set<String> subjects(Map<String, Subjects.Route> routes) {
+    Set<String> subjects = new HashSet<>(isApart ? Set.of(owner.heartbeats()) : Set.of());
+    routes.forEach(
+        (subject, route) -> {
+          if (route.lane() == lane) {
+            subjects.add(subject);
+          }
+        });
+    return subjects;
+  }
+
   private void publishState(Link current) {
     Optional<String> problem =
-        current.denial().map(text -> current.target().server() + " denies access: " + text);
+        current.denial().map(text -> current.place() + " denies access: " + text);
     set(new State(problem, problem.isPresent(), confirmed));
   }
 
@@ -332,9 +444,6 @@ final class Channel {
   /** Lets the thread send what it can without waiting, close the connection and end. */
   void stop() {
     stopped = true;
-    if (connecting) {
-      thread.interrupt();
-    }
     wake();
   }
 

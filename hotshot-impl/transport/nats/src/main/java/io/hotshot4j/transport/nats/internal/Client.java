@@ -49,17 +49,21 @@ public final class Client implements ReportingTransport {
   private final Threads threads = new Threads();
   private final Gate gate = new Gate();
   private final Wiring wiring = new Wiring();
+  private final Dialer dialer;
   private final Channel control;
   private final Channel bulk;
+  private final Search search;
+  private final Permissions permissions;
   private final Thread thread;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private volatile @Nullable Protocol protocol;
   private volatile @Nullable InboundHandler handler;
   private volatile Map<String, Subjects.Route> routes = Map.of();
+  private volatile Set<Topic> topics = Set.of();
   private volatile boolean announce;
+  private volatile boolean isNamed;
 
   // Guarded by this.
-  private Set<Topic> topics = Set.of();
   private long lastEnd;
 
   // Guarded by reporting.
@@ -81,9 +85,11 @@ public final class Client implements ReportingTransport {
     subjects = new Subjects(prefix, genesis.hash());
     peers = new Peers(maxFrame, Peers.MAX_OBSERVERS, wiring::wake);
     peers.follow(genesis.committee());
-    control =
-        new Channel(Lane.CONTROL, self, access, new Outbox(8 << 20, 4 << 20), threads, wiring);
-    bulk = new Channel(Lane.BULK, self, access, new Outbox(64 << 20, 24 << 20), threads, wiring);
+    dialer = new Dialer(self, access, threads);
+    bulk = new Channel(Lane.BULK, dialer, new Outbox(64 << 20, 24 << 20), wiring, null);
+    control = new Channel(Lane.CONTROL, dialer, new Outbox(8 << 20, 4 << 20), wiring, bulk);
+    search = new Search(self, dialer, control, peers, subjects);
+    permissions = new Permissions(dialer);
     thread = threads.create("sessions", this::run);
   }
 
@@ -135,6 +141,38 @@ public final class Client implements ReportingTransport {
       }
     } catch (DecodeException e) {
       throw new IllegalArgumentException("not the end of an epoch: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void onMembersNamed(Set<PeerId> members) {
+    if (!isNamed) {
+      permissions.reset();
+    }
+    isNamed = members.contains(self);
+    wiring.wake();
+  }
+
+  private boolean isNewcomer() {
+    return isNamed && !peers.isMember(self);
+  }
+
+  @Override
+  public Optional<String> membershipProblem() {
+    Link link = control.link();
+    return isNewcomer()
+        ? permissions.problem(link == null ? null : link.place())
+        : Optional.empty();
+  }
+
+  private void checkPermissions() {
+    Link link = control.link();
+    if (isNewcomer() && link != null) {
+      Set<Topic> wanted = topics;
+      permissions.check(
+          link.place(),
+          subjects.wantedBy(self, true, wanted).keySet(),
+          subjects.publishedByMember(self, wanted));
     }
   }
 
@@ -233,12 +271,14 @@ public final class Client implements ReportingTransport {
     ready.complete(null);
     if (isTick) {
       current.tick();
+      search.tick();
     }
     if (isTick || announce || first.subscriptions() != subscriptions) {
       announce = false;
       subscriptions = first.subscriptions();
       current.heartbeat();
     }
+    checkPermissions();
     for (Peers.Change change : peers.changes()) {
       callBack(() -> inbound.onPeer(change.peer(), change.present()));
     }
@@ -317,9 +357,11 @@ public final class Client implements ReportingTransport {
     }
     control.stop();
     bulk.stop();
+    dialer.stop();
     long deadline = System.nanoTime() + STOP_NANOS;
     control.join(deadline);
     bulk.join(deadline);
+    dialer.join(deadline);
     threads.shutDown();
   }
 
@@ -362,8 +404,20 @@ public final class Client implements ReportingTransport {
       Subjects.Route route = routes.get(subject);
       Protocol current = protocol;
       if (route != null && current != null && !gate.isClosed()) {
+        search.receive(subject, message);
         current.receive(subject, route, message);
       }
+    }
+
+    @Override
+    public String heartbeats() {
+      return subjects.heartbeats();
+    }
+
+    @Override
+    public boolean isKnown(byte[] heartbeat) {
+      Protocol current = protocol;
+      return current != null && current.isFromKnownProcess(heartbeat);
     }
   }
 }

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The servers to try: those that are configured, then those that the cluster has announced. */
+/**
+ * The servers to try: those that are configured, then those that the cluster has announced. Their
+ * order is random to spread the load, and the same for both lanes. Any thread.
+ */
 final class Cluster {
   private static final int MAX_ANNOUNCED = 64;
 
@@ -25,14 +28,21 @@ final class Cluster {
   private volatile List<Target> announced = List.of();
 
   Cluster(List<Server> servers) {
-    configured = servers.stream().map(server -> new Target(server, server.host())).toList();
+    configured = shuffled(servers.stream().map(each -> new Target(each, each.host())).toList());
+  }
+
+  private static List<Target> shuffled(List<Target> targets) {
+    List<Target> copy = new ArrayList<>(targets);
+    Collections.shuffle(copy);
+    return copy;
   }
 
   /**
    * Takes the addresses in a server's INFO. As in NATS' Go client, a server that is announced by an
-   * IP address needs a certificate for the name of the server that announced it.
+   * IP address needs a certificate for the name of the server that announced it. A list that has
+   * only shrunk is ignored, because a server that is cut off withdraws the healthy ones.
    */
-  void announce(Target by, List<String> addresses) {
+  synchronized void announce(Target by, List<String> addresses) {
     List<Target> targets = new ArrayList<>();
     for (String address : addresses.subList(0, Math.min(addresses.size(), MAX_ANNOUNCED))) {
       try {
@@ -47,8 +57,8 @@ final class Cluster {
         // The other addresses may still serve.
       }
     }
-    if (!targets.isEmpty()) {
-      announced = List.copyOf(targets);
+    if (!announced.containsAll(targets)) {
+      announced = shuffled(targets);
     }
   }
 
@@ -56,13 +66,16 @@ final class Cluster {
     return host.startsWith("[") || host.matches("[0-9.]+");
   }
 
-  /** Returns one round of attempts, in random order to spread the load, with one server last. */
+  /** Returns one round of attempts, with one server last. */
   List<Target> round(@Nullable Server last) {
     List<Target> round = new ArrayList<>(configured);
     round.addAll(announced);
-    Collections.shuffle(round.subList(0, configured.size()));
-    Collections.shuffle(round.subList(configured.size(), round.size()));
     round.sort(Comparator.comparing(target -> last != null && target.isAt(last)));
     return round;
+  }
+
+  /** Returns at most so many servers, chosen at random. */
+  List<Target> sample(int count) {
+    return shuffled(round(null)).stream().limit(count).toList();
   }
 }

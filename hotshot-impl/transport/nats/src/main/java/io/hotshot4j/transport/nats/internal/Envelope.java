@@ -38,7 +38,7 @@ final class Envelope {
   /**
    * The fields before the payload.
    *
-   * @param frame the sequence number of the frame's first fragment
+   * @param frame the sequence number of the frame's first fragment; see also {@link #maxPayload}
    * @param total the length of the frame
    * @param offset the position of the payload in the frame
    */
@@ -50,7 +50,15 @@ final class Envelope {
       long sequence,
       long frame,
       int total,
-      int offset) {}
+      int offset) {
+    /**
+     * Returns the limit of the sender's server, for a kind other than a frame. Earlier releases
+     * send the sequence number as {@code frame}, which gives 0, and ignore that field.
+     */
+    long maxPayload() {
+      return frame - sequence;
+    }
+  }
 
   private final Header header;
   private final byte[] message;

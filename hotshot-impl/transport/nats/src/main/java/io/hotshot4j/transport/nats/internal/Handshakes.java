@@ -154,7 +154,7 @@ final class Handshakes {
         greet(contact, isOpen || opens ? 0 : peers.stamp(), greeting.ask());
       }
       if (opens) {
-        peers.open(contact, greeting, arrival.route().fromMember());
+        peers.open(contact, greeting, arrival.route().fromMember(), envelope.header().maxPayload());
       }
     }
   }

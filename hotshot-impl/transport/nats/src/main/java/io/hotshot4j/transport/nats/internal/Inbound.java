@@ -82,6 +82,8 @@ final class Inbound {
       if (frame != null) {
         deliver(session, frame, isMember);
       }
+    } else {
+      peers.limit(session, header.maxPayload());
     }
   }
 

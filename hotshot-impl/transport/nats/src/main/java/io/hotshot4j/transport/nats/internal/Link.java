@@ -155,8 +155,14 @@ final class Link {
     }
   }
 
-  Cluster.Target target() {
-    return target;
+  /** Returns the server at the other end of a link that has connected. */
+  Place place() {
+    return new Place(target, address, connection().getServerInfo().getServerId());
+  }
+
+  boolean isClustered() {
+    String name = connection().getServerInfo().getCluster();
+    return name != null && !name.isEmpty();
   }
 
   private Connection connection() {
@@ -210,6 +216,7 @@ final class Link {
     } catch (TimeoutException | IllegalStateException e) {
       fail(e);
     } catch (InterruptedException e) {
+      fail("interrupted", false);
       Thread.currentThread().interrupt();
     }
   }
@@ -236,6 +243,8 @@ final class Link {
 
   /** Closes the connection, which can take seconds if its threads are stuck. */
   void close() {
+    // jnats gives up closing on a thread that is interrupted.
+    boolean wasInterrupted = Thread.interrupted();
     try {
       Socket socket = underTls;
       if (socket != null) {
@@ -251,6 +260,9 @@ final class Link {
         made.close();
       }
     } catch (InterruptedException e) {
+      wasInterrupted = true;
+    }
+    if (wasInterrupted) {
       Thread.currentThread().interrupt();
     }
   }

@@ -31,6 +31,9 @@ final class Peers {
   /** With more non-members than this, one signature is cheaper than their tags. */
   static final int MAX_TAGGED_OBSERVERS = 16;
 
+  /** A non-member cannot make the messages for everybody smaller than this. */
+  static final int OBSERVERS_MIN_MESSAGE = 32 << 10;
+
   private static final int STAMP_BITS = 24;
 
   /** The receivers that get a tag on a broadcast, and whether others need a signature. */
@@ -59,6 +62,8 @@ final class Peers {
   private final Semaphore observersRoom;
   private final Runnable onChange;
   private volatile Set<PeerId> members = Set.of();
+  private volatile @Nullable Committee committee;
+  private volatile long maxMessage = Long.MAX_VALUE;
   private volatile Audience audience = new Audience(List.of(), false);
   private volatile long tick;
   private long stamp;
@@ -70,10 +75,41 @@ final class Peers {
     this.onChange = onChange;
   }
 
-  synchronized void follow(Committee committee) {
+  synchronized void follow(Committee next) {
+    committee = next;
     members =
-        committee.members().stream().map(each -> each.key().toPeerId()).collect(Collectors.toSet());
+        next.members().stream().map(each -> each.key().toPeerId()).collect(Collectors.toSet());
     chooseAudience();
+  }
+
+  Committee committee() {
+    return Objects.requireNonNull(committee);
+  }
+
+  /** Returns the members that have a session. */
+  Set<PeerId> present() {
+    return members.stream().filter(peer -> session(peer) != null).collect(Collectors.toSet());
+  }
+
+  /** Returns the lowest {@code max_payload} among the servers of the present peers. */
+  long maxMessage() {
+    return maxMessage;
+  }
+
+  /** Records the {@code max_payload} that a peer has announced, or 0 if it has announced none. */
+  void limit(Session session, long maxPayload) {
+    long least =
+        isMember(session.contact.peer()) ? Envelope.MIN_MAX_PAYLOAD : OBSERVERS_MIN_MESSAGE;
+    long limit = maxPayload <= 0 ? Long.MAX_VALUE : Math.max(maxPayload, least);
+    session.maxMessage = limit;
+    if (limit < maxMessage) {
+      findMaxMessage();
+    }
+  }
+
+  private synchronized void findMaxMessage() {
+    maxMessage =
+        sessions.values().stream().mapToLong(each -> each.maxMessage).min().orElse(Long.MAX_VALUE);
   }
 
   boolean isMember(PeerId peer) {
@@ -135,7 +171,8 @@ final class Peers {
   }
 
   /** Opens a session, which replaces any other of the peer. */
-  synchronized void open(Contact contact, Greeting proof, boolean claimsMembership) {
+  synchronized void open(
+      Contact contact, Greeting proof, boolean claimsMembership, long maxPayload) {
     Entry entry = entries.computeIfAbsent(contact.peer(), peer -> new Entry());
     Session earlier = entry.session;
     entry.replaced = earlier == null ? null : earlier.contact.session();
@@ -148,6 +185,7 @@ final class Peers {
     entry.openedAt = stamp();
     entry.session = session;
     sessions.put(contact.session(), session);
+    limit(session, maxPayload);
     note(contact.peer());
   }
 
@@ -194,6 +232,7 @@ final class Peers {
         close(session);
       }
     }
+    findMaxMessage();
     entries
         .entrySet()
         .removeIf(

@@ -29,6 +29,7 @@ final class Protocol {
   }
 
   private final PeerId self;
+  private final SessionId process;
   private final Peers peers;
   private final Host host;
   private final Sealer sealer;
@@ -45,6 +46,7 @@ final class Protocol {
       int maxFrame,
       Host host) {
     this.self = identity.card().key().toPeerId();
+    this.process = identity.session();
     this.peers = peers;
     this.host = host;
     sealer = new Sealer(identity, subjects, peers);
@@ -87,6 +89,16 @@ final class Protocol {
       inbound.receive(subject, route, message);
     } catch (DecodeException e) {
       // Anybody may have published it, so there is nobody to blame or to tell.
+    }
+  }
+
+  /** Returns whether a message claims to be from this process or a present one. */
+  boolean isFromKnownProcess(byte[] message) {
+    try {
+      SessionId sender = Envelope.decode(message, Lane.MAX_CONTROL_FRAME).header().session();
+      return sender.equals(process) || peers.session(sender) != null;
+    } catch (DecodeException e) {
+      return false;
     }
   }
 

@@ -31,19 +31,22 @@ final class Sealer {
     return new Greeting(identity.card(), ask, echo, control.get(), bulk.get());
   }
 
-  /** Returns the next fragment, as a message of at most {@code maxPayload} bytes. */
+  /**
+   * Returns the next fragment, as a message of at most {@code maxPayload} bytes. It also fits the
+   * peers' servers, since a server closes a leaf connection that brings a larger one.
+   */
   Sealed next(Outgoing item, long maxPayload) {
     Peers.Audience audience =
         item.to == null ? peers.audience() : new Peers.Audience(List.of(item.to), false);
     List<Contact> tagged = audience.tagged();
     int room =
-        (int) Math.min(maxPayload, MAX_MESSAGE)
+        (int) Math.min(Math.min(maxPayload, MAX_MESSAGE), peers.maxMessage())
             - Envelope.HEADER_LENGTH
             - Envelope.trailer(tagged.size(), audience.signed());
     int length = Math.min(room, item.payload.length() - item.offset);
     long sequence = (item.lane() == Lane.CONTROL ? control : bulk).getAndIncrement();
     if (item.frame < 0) {
-      item.frame = sequence;
+      item.frame = item.kind == Envelope.Kind.FRAME ? sequence : sequence + maxPayload;
     }
     Envelope envelope =
         Envelope.of(

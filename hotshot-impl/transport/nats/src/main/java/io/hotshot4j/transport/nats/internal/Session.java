@@ -15,6 +15,9 @@ final class Session {
   /** Whether the peer takes itself for a member, and so exchanges heartbeats with everybody. */
   volatile boolean claimsMembership;
 
+  /** The largest message that reaches the peer. */
+  volatile long maxMessage = Long.MAX_VALUE;
+
   private final ReplayWindow[] windows;
   private final Reassembly[] unfinished;
   private boolean paused; // Guarded by delivery, like the next.

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The subjects of one network: {@code PREFIX.NETWORK.ROLE.LANE.DESTINATION}. */
 final class Subjects {
@@ -23,9 +24,11 @@ final class Subjects {
   record Route(Lane lane, boolean fromMember, boolean isBroadcast) {}
 
   private final String root;
+  private final String heartbeats;
 
   Subjects(String prefix, Hash genesis) {
     root = prefix + "." + abbreviated(genesis.toByteArray());
+    heartbeats = name(true, Lane.CONTROL, ALL);
   }
 
   /** Peers that share these 8 bytes receive each other's messages, and drop them. */
@@ -44,6 +47,19 @@ final class Subjects {
 
   String name(boolean fromMember, Lane lane, String destination) {
     return root + (fromMember ? ".member." : ".observer.") + lane + "." + destination;
+  }
+
+  /** Returns the subject of the members' heartbeats. */
+  String heartbeats() {
+    return heartbeats;
+  }
+
+  /** Returns a subject of each kind that a member publishes on. */
+  Set<String> publishedByMember(PeerId self, Set<Topic> topics) {
+    return wantedBy(self, true, topics).entrySet().stream()
+        .filter(each -> each.getValue().fromMember())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the subjects that a node subscribes to. Only members hear observers' heartbeats. */

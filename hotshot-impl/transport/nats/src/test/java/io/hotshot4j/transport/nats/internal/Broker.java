@@ -42,6 +42,7 @@ final class Broker {
     final Protocol protocol;
     final List<Delivery> delivered = new ArrayList<>();
     Admission answer = Admission.ACCEPTED;
+    int maxPayload = Envelope.MIN_MAX_PAYLOAD;
     int verified;
 
     Process(int number) {
@@ -62,8 +63,8 @@ final class Broker {
     @Override
     public SendResult queue(Outgoing item) {
       while (!item.isDone()) {
-        Sealer.Sealed sealed = protocol.seal(item, Envelope.MIN_MAX_PAYLOAD);
-        assertTrue(sealed.envelope().message().length <= Envelope.MIN_MAX_PAYLOAD);
+        Sealer.Sealed sealed = protocol.seal(item, maxPayload);
+        assertTrue(sealed.envelope().message().length <= maxPayload);
         pending.add(new Message(sealed.subject(), sealed.envelope().message()));
       }
       return SendResult.SENT;

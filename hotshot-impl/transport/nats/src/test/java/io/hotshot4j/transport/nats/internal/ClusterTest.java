@@ -23,4 +23,16 @@ class ClusterTest {
             new Cluster.Target(new Server(true, "b.test", 2, configured.login()), "b.test")),
         Set.copyOf(round.subList(0, 2)));
   }
+
+  @Test
+  void serversThatACutOffServerWithdrawsAreKeptUntilANewOneIsAnnounced() {
+    Cluster cluster = new Cluster(Access.of(List.of("a.test")).servers());
+    Cluster.Target by = cluster.round(null).get(0);
+    cluster.announce(by, List.of("b.test:1", "c.test:1", "d.test:1"));
+    List<Cluster.Target> round = cluster.round(null);
+    cluster.announce(by, List.of("b.test:1"));
+    assertEquals(round, cluster.round(null));
+    cluster.announce(by, List.of("b.test:1", "e.test:1"));
+    assertEquals(3, cluster.round(null).size());
+  }
 }

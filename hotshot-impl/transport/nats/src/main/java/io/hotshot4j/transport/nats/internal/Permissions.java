@@ -1,0 +1,106 @@
+package io.hotshot4j.transport.nats.internal;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out whether a newcomer may use a member's subjects. A server cannot be asked, so it tries
+ * them, on a separate connection that a denial does no harm to. Any thread.
+ */
+final class Permissions {
+  private static final Logger LOG = LoggerFactory.getLogger(Permissions.class);
+
+  private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final String PENDING = "its NATS permissions have not been checked yet";
+
+  /** Every release drops a message that is too short for a header. */
+  private static final byte[] PROBE = new byte[0];
+
+  private final Dialer dialer;
+
+  // Guarded by this.
+  private @Nullable Place triedAt;
+  private @Nullable Place checkedAt;
+  private Optional<String> denial = Optional.empty();
+  private String unknown = PENDING;
+  private boolean isRunning;
+  private long nextCheck;
+
+  Permissions(Dialer dialer) {
+    this.dialer = dialer;
+  }
+
+  /**
+   * Returns the latest denial, or else why nothing is known about this server. A node that has no
+   * server is not held up, because it may have another transport.
+   */
+  synchronized Optional<String> problem(@Nullable Place server) {
+    return denial.or(
+        () -> server == null || server.equals(checkedAt) ? Optional.empty() : Optional.of(unknown));
+  }
+
+  /** Forgets the result, which says nothing about a later change of members. */
+  synchronized void reset() {
+    triedAt = null;
+    checkedAt = null;
+    denial = Optional.empty();
+    unknown = PENDING;
+  }
+
+  /** Starts a check if one is due. Permissions and credentials files can change at any time. */
+  synchronized void check(Place server, Set<String> subscribed, Set<String> published) {
+    if (!isRunning && (!server.equals(triedAt) || System.nanoTime() - nextCheck >= 0)) {
+      triedAt = server;
+      isRunning = true;
+      dialer.spawn("permissions", () -> run(server, subscribed, published));
+    }
+  }
+
+  private void run(Place server, Set<String> subscribed, Set<String> published) {
+    Link link = new Link(server.target(), server.address(), () -> {});
+    try {
+      dialer.dial(link, "permissions", Lane.CONTROL, (subject, message) -> {});
+      link.subscribe(subscribed);
+      published.forEach(subject -> link.publish(subject, PROBE));
+      // The server answers in order, so its complaints come before the end of the flush.
+      link.flush(TIMEOUT);
+      link.check();
+      onAnswer(server, link.denial());
+    } catch (Link.Failure e) {
+      onFailure(server, e);
+    } finally {
+      link.close();
+      synchronized (this) {
+        isRunning = false;
+        nextCheck = System.nanoTime() + REPEAT_NANOS;
+      }
+    }
+  }
+
+  private synchronized void onAnswer(Place server, Optional<String> complaint) {
+    checkedAt = server;
+    unknown = PENDING;
+    boolean wasDenied = denial.isPresent();
+    denial =
+        complaint.map(
+            text ->
+                "%s denies it a member's access (%s); give it a member's NATS credentials"
+                    .formatted(server, text));
+    if (!wasDenied) {
+      denial.ifPresent(why -> LOG.warn("This node cannot become a member: {}", why));
+    }
+  }
+
+  private synchronized void onFailure(Place server, Link.Failure failure) {
+    unknown = "its NATS permissions cannot be checked at " + server + ": " + failure.getMessage();
+    if (failure.isRefusal) {
+      checkedAt = null;
+    }
+  }
+}

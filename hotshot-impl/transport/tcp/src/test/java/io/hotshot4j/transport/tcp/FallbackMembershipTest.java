@@ -1,0 +1,32 @@
+package io.hotshot4j.transport.tcp;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.transport.Transport;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class FallbackMembershipTest {
+  private static Transport with(Optional<String> problem) {
+    return (Transport)
+        Proxy.newProxyInstance(
+            Transport.class.getClassLoader(),
+            new Class<?>[] {Transport.class},
+            (proxy, method, arguments) -> problem);
+  }
+
+  private static Optional<String> problemOf(Optional<String> first, Optional<String> second) {
+    try (FallbackTransport both = FallbackTransport.of(with(first), with(second))) {
+      return both.membershipProblem();
+    }
+  }
+
+  @Test
+  void eitherTransportCanKeepANewcomerFromBeingReady() {
+    Optional<String> denied = Optional.of("denied");
+    assertEquals(denied, problemOf(denied, Optional.empty()));
+    assertEquals(denied, problemOf(Optional.empty(), denied));
+    assertEquals(Optional.empty(), problemOf(Optional.empty(), Optional.empty()));
+  }
+}
