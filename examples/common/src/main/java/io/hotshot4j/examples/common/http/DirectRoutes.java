@@ -3,7 +3,6 @@ package io.hotshot4j.examples.common.http;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -11,8 +10,8 @@ import org.eclipse.jetty.util.Callback;
 
 /**
  * Serves {@code POST} routes that never block, in front of the servlet layer. A small request is
- * answered on the thread that selected its socket. Large ones, and all requests for other routes,
- * go to the thread pool. Must be the outermost handler of its server.
+ * read on the thread that selected its socket. Large ones, and all requests for other routes, go to
+ * the thread pool. Only {@link RequestBounds} may be in front of it.
  */
 public final class DirectRoutes extends Handler.Wrapper {
   /** A client that always has its next request ready must not keep the selector to itself. */
@@ -64,10 +63,14 @@ public final class DirectRoutes extends Handler.Wrapper {
       if (!onSelector) {
         return super.handle(request, response, callback);
       }
-      request.getComponents().getExecutor().execute(() -> pass(request, response, callback));
+      request
+          .getComponents()
+          .getExecutor()
+          .execute(() -> Errors.pass(getHandler(), request, response, callback));
       return true;
     }
-    Exchange exchange = new Exchange(request, response, callback, proxies, memory, route.isQuick());
+    Exchange exchange =
+        new Exchange(request, response, callback, proxies, memory, route.isQuick(), onSelector);
     Runnable start = () -> exchange.attempt(() -> route.handler().accept(exchange));
     long number = request.getConnectionMetaData().getConnection().getMessagesIn();
     if (onSelector && (!exchange.isQuick() || number % REQUESTS_PER_TURN == 0)) {
@@ -76,16 +79,5 @@ public final class DirectRoutes extends Handler.Wrapper {
       start.run();
     }
     return true;
-  }
-
-  private void pass(Request request, Response response, Callback callback) {
-    try {
-      if (!super.handle(request, response, callback)) {
-        Response.writeError(request, response, callback, HttpStatus.NOT_FOUND_404);
-      }
-    } catch (Exception | Error e) {
-      // Failure policy: as if the server had called the handler itself.
-      callback.failed(e);
-    }
   }
 }

@@ -7,8 +7,12 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.ee10.servlet.ServletContextResponse;
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +67,39 @@ public final class Errors {
     LOG.error("request {} {} failed", method, ApiError.echo(path), failure);
   }
 
+  /** Calls a handler, and ends the request as the server would if it declines or throws. */
+  static void pass(Handler handler, Request request, Response response, Callback callback) {
+    try {
+      if (!handler.handle(request, response, callback)) {
+        Response.writeError(request, response, callback, 404);
+      }
+    } catch (Exception | Error e) {
+      // Failure policy: as if the server had called the handler itself.
+      callback.failed(e);
+    }
+  }
+
+  /** Returns a whole response, for a connection that has no request yet. */
+  static byte[] closingResponse(String statusAndHeaders, ApiError error) {
+    byte[] body = Json.bytes(error.body());
+    String head =
+        "HTTP/1.1 "
+            + statusAndHeaders
+            + "\r\nContent-Type: application/json\r\nContent-Length: "
+            + body.length
+            + "\r\nConnection: close\r\n\r\n";
+    return (head + new String(body, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
+  }
+
+  static ApiError busy() {
+    return ApiError.unavailable("busy", "too many requests are in progress; try again later");
+  }
+
+  /** Whether the response says when to try again. */
+  static boolean isTemporary(int status) {
+    return status == 429 || status == 503;
+  }
+
   static ApiError internal() {
     return ApiError.of(500, "internal", "internal error; see the node's log");
   }
@@ -100,6 +137,9 @@ public final class Errors {
     ApiError.ErrorBody body = error.body();
     context.status(body.status());
     context.contentType("application/json");
+    if (isTemporary(body.status()) && !response.containsHeader("Retry-After")) {
+      context.header("Retry-After", "1");
+    }
     if (endsConnection(body.status())) {
       context.header("Connection", "close");
     }

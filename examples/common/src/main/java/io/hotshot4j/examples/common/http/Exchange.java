@@ -3,6 +3,9 @@ package io.hotshot4j.examples.common.http;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * call {@link #answer} or {@link #refuse} once. Any thread may use it, one at a time.
  */
 public final class Exchange {
-  /** The memory that a request may use without asking; the limit on connections bounds the sum. */
+  /** The memory that a request may use without asking; the limit on requests bounds the sum. */
   static final int SMALL_BYTES = 16 * 1024;
 
   private static final HttpField NO_STORE =
@@ -36,6 +39,7 @@ public final class Exchange {
   private final ClientBudget memory;
   private final Upload upload;
   private final boolean isQuick;
+  private final boolean onSelector;
   private @Nullable AddressRange client;
   private long reserved;
 
@@ -45,14 +49,22 @@ public final class Exchange {
       Callback callback,
       TrustedProxies proxies,
       ClientBudget memory,
-      boolean isRouteQuick) {
+      boolean isRouteQuick,
+      boolean onSelector) {
     this.request = request;
     this.response = response;
     this.callback = callback;
     this.proxies = proxies;
     this.memory = memory;
     this.isQuick = isRouteQuick && request.getLength() >= 0 && request.getLength() <= SMALL_BYTES;
+    this.onSelector = onSelector;
     this.upload = new Upload(request, this);
+  }
+
+  /** Refuses a request of any route without blocking. */
+  static void refuse(Request request, Response response, Callback callback, ApiError error) {
+    new Exchange(request, response, callback, TrustedProxies.NONE, new ClientBudget(0), true, false)
+        .refuse(error);
   }
 
   /** Returns the first value of a request header. */
@@ -113,8 +125,14 @@ public final class Exchange {
     reserved = 0;
   }
 
-  /** Allows the connection to be silent for this much longer before the response. */
+  /**
+   * Allows the connection to be silent for this much longer before the response. The request stops
+   * counting as one in progress, so the route must count it against a quota that the server knows.
+   */
   public void expectSilence(Duration time) {
+    if (request instanceof RequestBounds.Admitted admitted) {
+      admitted.leaveQuota();
+    }
     request
         .getConnectionMetaData()
         .getConnection()
@@ -130,6 +148,40 @@ public final class Exchange {
       // Failure policy: a bug must cost one request, and not the selector.
       refuse(e);
     }
+  }
+
+  /**
+   * {@linkplain #attempt Attempts} the last step once a result is there, or refuses the request.
+   * The thread that completes the result does that for a small request, and the pool for a large
+   * one.
+   */
+  public <T> void after(CompletableFuture<T> result, Consumer<T> last) {
+    boolean wasDone = result.isDone();
+    var unused =
+        result.whenComplete(
+            (value, failure) -> {
+              Runnable step =
+                  failure == null ? () -> attempt(() -> last.accept(value)) : () -> refuse(failure);
+              if (wasDone) {
+                step.run();
+              } else if (isQuick) {
+                finish(step);
+              } else {
+                threads().execute(() -> finish(step));
+              }
+            });
+  }
+
+  private void finish(Runnable step) {
+    if (onSelector && threads() instanceof ServerThreads threads) {
+      threads.answerAndReadOn(step);
+    } else {
+      step.run();
+    }
+  }
+
+  private Executor threads() {
+    return request.getConnectionMetaData().getConnector().getExecutor();
   }
 
   /** Sets a response header. */
@@ -151,7 +203,9 @@ public final class Exchange {
 
   /** Sends an {@link ApiError}. Any other failure is logged, and the client gets the status 500. */
   public void refuse(Throwable failure) {
-    if (failure instanceof ApiError error) {
+    if (failure instanceof CompletionException && failure.getCause() != null) {
+      refuse(failure.getCause());
+    } else if (failure instanceof ApiError error) {
       upload.discard(error);
     } else {
       Errors.log(request.getMethod(), request.getHttpURI().getPath(), failure);
@@ -162,7 +216,7 @@ public final class Exchange {
   void send(ApiError error) {
     int status = error.body().status();
     response.setStatus(status);
-    if (status == 429) {
+    if (Errors.isTemporary(status)) {
       setHeader("Retry-After", "1");
     } else if (Errors.endsConnection(status)) {
       setHeader("Connection", "close");

@@ -3,6 +3,8 @@ package io.hotshot4j.examples.common.http;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import org.eclipse.jetty.ee10.servlet.SessionHandler;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.Connector;
@@ -13,18 +15,31 @@ import org.eclipse.jetty.server.handler.ContextHandler;
 import org.eclipse.jetty.session.NullSessionCache;
 import org.eclipse.jetty.session.NullSessionDataStore;
 import org.eclipse.jetty.util.component.LifeCycle;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.websocket.core.server.WebSocketServerComponents;
 
 /**
- * What an HTTP server for strangers needs: bounds on connections, requests, silence and bodies, and
- * errors that tell no more than they should.
+ * The limits of a public HTTP server, and errors that tell no more than they should.
+ *
+ * <p>Each kind of request and stream has a quota, beyond which it is refused with a response. The
+ * limits on connections and threads are computed from those quotas, so they cannot contradict them.
  */
 public final class HttpBounds {
-  private static final int THREADS = 32;
-  private static final int REQUESTS_PER_CLIENT = 16;
-  private static final int CONNECTIONS = 1_024;
-  private static final int CONNECTIONS_PER_CLIENT = 256;
+  /** The default for {@code POST} requests in progress. */
+  public static final Quota POSTS = new Quota(1_024, 256);
+
+  /** All other requests in progress. */
+  public static final Quota READS = new Quota(512, 256);
+
+  /** Connections that remain for idle and new clients when every quota is used up. */
+  private static final Quota SPARE = new Quota(512, 512);
+
+  /** Requests that have a thread, and how long the others wait for one. */
+  private static final Quota BLOCKING = new Quota(32, 16);
+
+  private static final Duration QUEUE_TIME = Duration.ofSeconds(30);
+
+  /** For acceptors, selectors and work that never blocks. */
+  private static final int OTHER_THREADS = 16;
 
   /** Silence in the middle of a request; a connection between requests may be silent longer. */
   static final int STALL_MILLIS = 10_000;
@@ -45,14 +60,26 @@ public final class HttpBounds {
     return new BoundedBody(context.req().getInputStream(), limit).readAllBytes();
   }
 
-  /** Sets the bounds of a server; the caller chooses address, port and routes. */
-  public static void configure(JavalinConfig config, TrustedProxies proxies) {
-    configure(config, proxies, CONNECTIONS, CONNECTIONS_PER_CLIENT);
+  /** Returns the limit on connections for these quotas. */
+  public static Quota connections(Quota posts, List<Quota> lasting) {
+    Quota sum = lasting.stream().reduce(posts.plus(READS).plus(SPARE), Quota::plus);
+    return RequestBounds.PROBES.stream()
+        .map(path -> RequestBounds.OF_PROBE)
+        .reduce(sum, Quota::plus);
   }
 
-  /** The same with other limits on the connections in total and of one client. */
+  /** Sets the limits of a server without streams; the caller chooses address, port and routes. */
+  public static void configure(JavalinConfig config, TrustedProxies proxies) {
+    configure(config, proxies, POSTS, List.of());
+  }
+
+  /**
+   * Sets the limits of a server.
+   *
+   * @param lasting the quotas that its routes enforce on WebSockets and on requests that wait
+   */
   public static void configure(
-      JavalinConfig config, TrustedProxies proxies, int connections, int perClient) {
+      JavalinConfig config, TrustedProxies proxies, Quota posts, List<Quota> lasting) {
     config.startup.showJavalinBanner = false;
     config.startup.showOldJavalinVersionWarning = false;
     config.startup.startupWatcherEnabled = false;
@@ -60,17 +87,21 @@ public final class HttpBounds {
     config.http.defaultContentType = "application/json";
     config.router.ignoreTrailingSlashes = true;
     config.router.javaLangErrorHandler(Errors::fatal);
-    config.jetty.threadPool = new QueuedThreadPool(THREADS, 4);
+    config.jetty.threadPool =
+        new ServerThreads(
+            BLOCKING.total()
+                + RequestBounds.PROBES.size() * ThreadBounds.OF_PROBE.total()
+                + OTHER_THREADS);
     config.jetty.modifyServer(
         jetty -> {
           jetty.setErrorHandler(new JettyErrors());
           jetty.setStopTimeout(0);
-          RequestBounds bounds = new RequestBounds(REQUESTS_PER_CLIENT, proxies);
+          ThreadBounds bounds = new ThreadBounds(BLOCKING, QUEUE_TIME, proxies);
           bounds.setHandler(new ReaderTimeout(STALL_MILLIS));
           ProxySafety safety = new ProxySafety();
           safety.setHandler(bounds);
           jetty.setHandler(safety);
-          jetty.addEventListener(boundConnections(jetty, proxies, connections, perClient));
+          jetty.addEventListener(admit(jetty, proxies, posts, connections(posts, lasting)));
         });
     config.jetty.modifyHttpConfiguration(HttpBounds::limit);
     config.jetty.modifyServletContextHandler(
@@ -102,18 +133,19 @@ public final class HttpBounds {
     http.setIdleTimeout(STALL_MILLIS);
   }
 
-  /** Connectors are there by the time the server starts. */
-  private static LifeCycle.Listener boundConnections(
-      Server jetty, TrustedProxies proxies, int connections, int perClient) {
+  /** Connectors and all other handlers are there by the time the server starts. */
+  private static LifeCycle.Listener admit(
+      Server jetty, TrustedProxies proxies, Quota posts, Quota connections) {
     return new LifeCycle.Listener() {
       @Override
       public void lifeCycleStarting(LifeCycle starting) {
-        ConnectionBounds bounds = new ConnectionBounds(connections, perClient, proxies);
+        ConnectionBounds bounds = new ConnectionBounds(connections, proxies);
+        jetty.insertHandler(new RequestBounds(posts, READS, bounds, proxies));
         for (Connector connector : jetty.getConnectors()) {
           ((AbstractConnector) connector).addBean(bounds);
           if (connector instanceof ServerConnector listening) {
-            // A client may open all of its connections at once.
-            listening.setAcceptQueueSize(perClient);
+            // Clients may open all of their connections at once.
+            listening.setAcceptQueueSize(connections.total());
           }
         }
       }

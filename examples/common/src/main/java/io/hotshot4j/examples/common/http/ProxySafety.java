@@ -34,7 +34,7 @@ public final class ProxySafety extends Handler.Wrapper {
     socketOf(connection).close();
   }
 
-  private static EndPoint socketOf(EndPoint connection) {
+  static EndPoint socketOf(EndPoint connection) {
     return connection instanceof EndPoint.Wrapper tls ? socketOf(tls.unwrap()) : connection;
   }
 

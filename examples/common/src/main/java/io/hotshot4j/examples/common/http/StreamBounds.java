@@ -9,10 +9,8 @@ import java.util.Optional;
 import org.eclipse.jetty.websocket.api.Session;
 
 /**
- * Bounds the streams of each client and of all together, below what {@code ConnectionBounds} has,
- * so that some connections are left for requests.
- *
- * <p>Threads: any.
+ * Limits the streams of each client and of all together. {@link HttpBounds} must know the quota, so
+ * that the server has connections for them. Thread-safe.
  */
 public final class StreamBounds {
   private final int total;
@@ -24,9 +22,9 @@ public final class StreamBounds {
   private boolean isClosed;
 
   /** Creates limits for all clients together and for each. */
-  public StreamBounds(int total, int perClient) {
-    this.total = total;
-    this.perClient = perClient;
+  public StreamBounds(Quota quota) {
+    this.total = quota.total();
+    this.perClient = quota.perClient();
   }
 
   /** Returns the client of a WebSocket, which a trusted proxy may have named. */

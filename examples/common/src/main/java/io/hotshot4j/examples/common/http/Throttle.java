@@ -27,7 +27,6 @@ public final class Throttle {
   public Handler around(Handler handler) {
     return context -> {
       if (!permits.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
-        context.header("Retry-After", "1");
         throw ApiError.unavailable(
             "busy", "too many block requests are in progress; try again later");
       }

@@ -30,6 +30,9 @@ public final class LogOutput {
   /** So that a full file is put aside at once, not a minute later. */
   private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(0);
 
+  /** A thread whose name starts with this never waits for the log's output. */
+  public static final String SERVER_THREADS = "http";
+
   private LogOutput() {}
 
   /** The format of log lines. */
@@ -59,6 +62,7 @@ public final class LogOutput {
     lines.start();
     output.setContext(context);
     output.setEncoder(lines);
+    output.addFilter(new ServerLines(output));
     output.start();
     root(context).detachAndStopAllAppenders();
     root(context).addAppender(output);

@@ -4,20 +4,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.examples.common.http.Errors;
 import io.hotshot4j.examples.common.http.HttpBounds;
 import io.hotshot4j.examples.common.http.PortFault;
+import io.hotshot4j.examples.common.http.Quota;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /** JSON-RPC 2.0 over HTTP and WebSocket. Serves from its construction until it is closed. */
 public final class RpcServer implements AutoCloseable {
   /** Libraries on Node.js open a connection, or two, for each transaction of a burst. */
-  private static final int CONNECTIONS_PER_CLIENT = 4_096;
-
-  private static final int CONNECTIONS = 2 * CONNECTIONS_PER_CLIENT;
+  private static final Quota POSTS = new Quota(8_192, 4_096);
 
   private final Backend backend;
   private final SyncState sync;
@@ -59,7 +59,7 @@ public final class RpcServer implements AutoCloseable {
     this.server =
         Javalin.create(
             config -> {
-              HttpBounds.configure(config, proxies, CONNECTIONS, CONNECTIONS_PER_CLIENT);
+              HttpBounds.configure(config, proxies, POSTS, List.of(Sockets.QUOTA));
               host.ifPresent(name -> config.jetty.host = name);
               config.jetty.port = port;
               // Pages may read what everybody may read, and send what somebody has signed.

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.l2adaptor.rpc;
 
 import io.hotshot4j.examples.common.http.AddressRange;
 import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Quota;
 import io.hotshot4j.examples.common.http.StreamBounds;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.javalin.websocket.WsConfig;
@@ -21,10 +22,8 @@ import org.eclipse.jetty.websocket.api.StatusCode;
 
 /** JSON-RPC over WebSocket: admits clients and connects them to Jetty. Thread-safe. */
 final class Sockets implements AutoCloseable {
-  /** Below the server's connection limits, so that some remain for HTTP. */
-  private static final int SOCKETS = 512;
+  static final Quota QUOTA = new Quota(512, 64);
 
-  private static final int SOCKETS_PER_CLIENT = 64;
   private static final int THREADS = 12;
   private static final Duration PING = Duration.ofSeconds(20);
   private static final Duration STALL = Duration.ofSeconds(60);
@@ -34,7 +33,7 @@ final class Sockets implements AutoCloseable {
   private final TrustedProxies proxies;
   private final Requests.Handler methods;
   private final Subscriptions subscriptions;
-  private final StreamBounds bounds = new StreamBounds(SOCKETS, SOCKETS_PER_CLIENT);
+  private final StreamBounds bounds = new StreamBounds(QUOTA);
   private final Map<Session, Open> open = new ConcurrentHashMap<>();
   private final AtomicLong queued = new AtomicLong();
   private final ScheduledExecutorService threads =

@@ -5,6 +5,7 @@ import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.examples.common.http.Guards;
 import io.hotshot4j.examples.common.http.HttpBounds;
 import io.hotshot4j.examples.common.http.PortFault;
+import io.hotshot4j.examples.common.http.Quota;
 import io.hotshot4j.examples.common.http.ReaderTimeout;
 import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.query.ChainReader;
@@ -31,6 +32,13 @@ public final class ApiServer implements AutoCloseable {
 
   /** Answers at once for which a whole payload is in memory. */
   private static final int LARGE_ANSWERS = 8;
+
+  /** What keeps a connection for long: streams, viewers of the live page, and waiting requests. */
+  static final List<Quota> LASTING =
+      List.of(
+          Streams.QUOTA,
+          new Quota(LivePage.MAX_WATCHERS, LivePage.MAX_WATCHERS),
+          new Quota(Waiters.MOST, Waiters.MOST / 2));
 
   private final Javalin server;
   private final Streams streams;
@@ -78,7 +86,7 @@ public final class ApiServer implements AutoCloseable {
     Javalin server =
         Javalin.create(
             config -> {
-              HttpBounds.configure(config, settings.trustedProxies());
+              HttpBounds.configure(config, settings.trustedProxies(), HttpBounds.POSTS, LASTING);
               config.jetty.modifyServer(ApiServer::addAliases);
               settings.host().ifPresent(name -> config.jetty.host = name);
               config.jetty.port = settings.port();

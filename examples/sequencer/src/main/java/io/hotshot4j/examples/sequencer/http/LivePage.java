@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** The page at {@code /}, and what it is told over a WebSocket while somebody looks at it. */
 final class LivePage implements AutoCloseable {
   private static final long PERIOD_MILLIS = 500;
-  private static final int MAX_WATCHERS = 100;
+  static final int MAX_WATCHERS = 100;
 
   /** Updates that may wait for a watcher before it is cut off. */
   private static final int MAX_MISSED = 40;

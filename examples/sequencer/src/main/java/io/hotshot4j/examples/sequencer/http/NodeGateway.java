@@ -22,6 +22,7 @@ import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The node as the API sees it, from before the network starts until after it has ended. */
 public interface NodeGateway {
@@ -29,10 +30,11 @@ public interface NodeGateway {
    * Offers transactions without blocking; before the start they wait in a pool of their own. Those
    * that are accepted or duplicates would survive a kill, if the node has storage.
    *
-   * @return a result for each, in order
-   * @throws IllegalStateException if the node takes nothing any more; it may have taken some
+   * @return a result for each, in order. It fails with an {@link IllegalStateException} if the node
+   *     takes nothing any more, or with an {@link ApiError}; the node may have taken some. What
+   *     depends on it must not block.
    */
-  List<SubmitResult> submit(List<Transaction> transactions);
+  CompletableFuture<List<SubmitResult>> submit(List<Transaction> transactions);
 
   /** Whether queries are so far behind consensus that submitters must wait. */
   boolean isBacklogged();

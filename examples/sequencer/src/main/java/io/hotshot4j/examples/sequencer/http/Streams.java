@@ -6,6 +6,7 @@ import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.ForeignPages;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.Quota;
 import io.hotshot4j.examples.common.http.StreamBounds;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.query.ArchivedBlock;
@@ -22,10 +23,7 @@ import org.jspecify.annotations.Nullable;
  * and in order, in the words of the routes for one.
  */
 final class Streams implements AutoCloseable {
-  /** Below the bounds of connections. */
-  private static final int STREAMS = 768;
-
-  static final int STREAMS_PER_CLIENT = 240;
+  static final Quota QUOTA = new Quota(768, 240);
 
   /** A dozen of the largest blocks, or less where the heap is small. */
   private static final long MOST_MEMORY = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
@@ -39,7 +37,7 @@ final class Streams implements AutoCloseable {
   private final BlockAnswers answers;
   private final TrustedProxies proxies;
   private final PageOrigins pages;
-  private final StreamBounds bounds = new StreamBounds(STREAMS, STREAMS_PER_CLIENT);
+  private final StreamBounds bounds = new StreamBounds(QUOTA);
   private final StreamThread thread = new StreamThread();
   private final StreamHub hub;
 

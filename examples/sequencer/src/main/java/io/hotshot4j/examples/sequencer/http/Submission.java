@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,24 @@ final class Submission {
       ApiError.of(429, "pool_full", "the transaction pool is full; try again later");
   private static final ApiError BACKLOGGED =
       ApiError.of(429, "pool_full", "the query database is behind consensus; try again later");
+
+  private static final ApiError NOT_RUNNING =
+      ApiError.unavailable(
+          "not_running", "the node is not accepting transactions; see /readyz for the reason");
+
+  /** Fails a future without the stack trace that it would otherwise take for each refusal. */
+  private static final class Refusal extends CompletionException {
+    private static final long serialVersionUID = 1L;
+
+    Refusal(Throwable cause) {
+      super(null, cause);
+    }
+
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+      return this;
+    }
+  }
 
   /** A request that may submit, with the name of its token. */
   private record Admitted(Exchange exchange, Optional<String> submitter, boolean isBinary) {}
@@ -120,10 +141,12 @@ final class Submission {
         request,
         form,
         jsonLimit,
-        transaction -> {
-          submit(request, transaction);
-          request.exchange().answer(JSON, SubmitAnswers.hash(transaction));
-        });
+        transaction ->
+            request
+                .exchange()
+                .after(
+                    submit(request, transaction),
+                    result -> request.exchange().answer(JSON, SubmitAnswers.hash(transaction))));
   }
 
   /** Espresso's clients have their own binary format, and their own hash of a transaction. */
@@ -136,13 +159,14 @@ final class Submission {
               request.isBinary()
                   ? EspressoEncoding.readSubmission(Bytes.wrap(body), MAX_PAYLOAD)
                   : SubmitBody.CURRENT.read(body, MAX_PAYLOAD);
-          submit(request, transaction);
           boolean binary = wantsBinary(exchange);
           byte[] answer =
               binary
                   ? EspressoEncoding.submissionAnswer(EspressoEncoding.hash(transaction))
                   : Json.bytes(EspressoShapes.hashOf(transaction));
-          exchange.answer(binary ? BINARY : JSON, ByteBuffer.wrap(answer));
+          exchange.after(
+              submit(request, transaction),
+              result -> exchange.answer(binary ? BINARY : JSON, ByteBuffer.wrap(answer)));
         });
   }
 
@@ -155,22 +179,12 @@ final class Submission {
         MAX_JSON,
         transaction -> {
           exchange.expectSilence(timeout);
-          Consumer<Transaction> submitter =
-              each -> {
-                submit(request, each);
-                exchange.release(); // Only the pool holds the transaction from now on.
-              };
-          var unused =
-              waiters
-                  .await(exchange.client(), transaction, timeout, submitter)
-                  .whenComplete(
-                      (decided, failure) -> {
-                        if (failure == null) {
-                          exchange.answer(JSON, SubmitAnswers.decided(decided));
-                        } else {
-                          exchange.refuse(failure);
-                        }
-                      });
+          // Afterwards only the pool holds the transaction.
+          Function<Transaction, CompletableFuture<SubmitResult>> submitter =
+              each -> submit(request, each).whenComplete((result, failure) -> exchange.release());
+          exchange.after(
+              waiters.await(exchange.client(), transaction, timeout, submitter),
+              decided -> exchange.answer(JSON, SubmitAnswers.decided(decided)));
         });
   }
 
@@ -183,10 +197,12 @@ final class Submission {
               request.isBinary() ? BinaryBody.batch(body) : SubmitBody.CURRENT.batch(body);
           boolean binary = wantsBinary(exchange);
           exchange.reserve(binary ? batch.size() : SubmitAnswers.jsonLength(batch.size()));
-          List<SubmitResult> results = submit(request, batch);
-          exchange.answer(
-              binary ? BINARY : JSON,
-              binary ? SubmitAnswers.binary(results) : SubmitAnswers.json(batch, results));
+          exchange.after(
+              submit(request, batch),
+              results ->
+                  exchange.answer(
+                      binary ? BINARY : JSON,
+                      binary ? SubmitAnswers.binary(results) : SubmitAnswers.json(batch, results)));
         });
   }
 
@@ -199,21 +215,32 @@ final class Submission {
     }
   }
 
-  private void submit(Admitted request, Transaction transaction) {
-    if (submit(request, List.of(transaction)).get(0) == SubmitResult.TOO_LARGE) {
-      throw ApiError.tooLarge(
-          "the transaction of " + transaction.bytes().length() + " bytes does not fit in a block");
-    }
+  private CompletableFuture<SubmitResult> submit(Admitted request, Transaction transaction) {
+    int length = transaction.bytes().length();
+    return submit(request, List.of(transaction))
+        .thenApply(
+            results -> {
+              if (results.get(0) == SubmitResult.TOO_LARGE) {
+                throw ApiError.tooLarge(
+                    "the transaction of " + length + " bytes does not fit in a block");
+              }
+              return results.get(0);
+            });
   }
 
-  private List<SubmitResult> submit(Admitted request, List<Transaction> transactions) {
-    List<SubmitResult> results;
-    try {
-      results = node.submit(transactions);
-    } catch (IllegalStateException e) {
-      throw ApiError.unavailable(
-          "not_running", "the node is not accepting transactions; see /readyz for the reason");
-    }
+  private CompletableFuture<List<SubmitResult>> submit(
+      Admitted request, List<Transaction> transactions) {
+    return node.submit(transactions)
+        .handle(
+            (results, failure) -> {
+              if (failure != null) {
+                throw new Refusal(failure instanceof IllegalStateException ? NOT_RUNNING : failure);
+              }
+              return counted(request, results);
+            });
+  }
+
+  private List<SubmitResult> counted(Admitted request, List<SubmitResult> results) {
     int taken = 0;
     int full = 0;
     for (SubmitResult result : results) {
@@ -221,7 +248,7 @@ final class Submission {
       full += result == SubmitResult.POOL_FULL ? 1 : 0;
     }
     if (full == results.size()) {
-      throw POOL_FULL;
+      throw new Refusal(POOL_FULL);
     }
     if (taken > 0 && request.submitter().isPresent()) {
       node.submittedBy(request.submitter().get(), taken);

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.http;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.AddressRange;
@@ -24,7 +25,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,8 @@ import org.slf4j.LoggerFactory;
 final class Waiters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Waiters.class);
 
-  /** More than there are connections, because a client that hangs up is not noticed. */
-  static final int MOST = 2048;
+  /** A request counts until it is answered, because a client that hangs up is not noticed. */
+  static final int MOST = 1024;
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(300);
@@ -97,13 +98,13 @@ final class Waiters implements AutoCloseable {
 
   /**
    * Submits a transaction unless the database has it, because the pool may no longer remember it.
-   * The future fails with an {@link ApiError}, or with what submitting throws.
+   * The future fails with an {@link ApiError}, or as submitting does.
    */
   synchronized CompletableFuture<Decided> await(
       AddressRange client,
       Transaction transaction,
       Duration timeout,
-      Consumer<Transaction> submit) {
+      Function<Transaction, CompletableFuture<SubmitResult>> submit) {
     Hash hash = transaction.hash();
     if (closed) {
       throw stopping(hash);
@@ -144,14 +145,24 @@ final class Waiters implements AutoCloseable {
   }
 
   private void submitIfUnknown(
-      Transaction transaction, Consumer<Transaction> submit, CompletableFuture<Decided> result) {
+      Transaction transaction,
+      Function<Transaction, CompletableFuture<SubmitResult>> submit,
+      CompletableFuture<Decided> result) {
     try {
       Optional<TransactionPlace> place = chain.transaction(transaction.hash());
       if (place.isPresent()) {
         result.complete(
             new Decided(transaction.hash().toString(), place.get().height(), place.get().index()));
       } else {
-        submit.accept(transaction);
+        var unused =
+            submit
+                .apply(transaction)
+                .whenComplete(
+                    (taken, failure) -> {
+                      if (failure != null) {
+                        result.completeExceptionally(failure);
+                      }
+                    });
       }
     } catch (QueryException e) {
       LOG.debug("cannot look up transaction {}", transaction.hash(), e);

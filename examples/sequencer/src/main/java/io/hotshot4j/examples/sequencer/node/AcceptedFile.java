@@ -1,184 +1,141 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.PoolLimits;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.support.internal.file.DurableFiles;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
-import java.io.EOFException;
+import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.zip.CRC32C;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads, rewrites and maps the file of an {@link AcceptedLog}, which is a series of {@link
- * AcceptedSegment}s. In release 2 it was a series of a 4-byte length, a 4-byte CRC-32C and the
- * transaction; that format is still read.
+ * An open accepted log, which notices when another program changes it. It is not mapped: a thread
+ * that waits for a page of a mapping keeps the whole JVM from collecting garbage. Not thread-safe.
  */
-final class AcceptedFile {
-  /** Takes the transactions of a file. */
-  interface Sink {
-    void accept(Transaction transaction) throws IOException;
+final class AcceptedFile implements Closeable {
+  private static final int PAGE_BYTES = 4096;
+
+  /** Opens a file for reading and writing, and creates it if it is missing. */
+  interface Opener {
+    Opener DISK =
+        path ->
+            FileChannel.open(
+                path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+
+    FileChannel open(Path path) throws IOException;
   }
 
-  private record Place(long sequence, long position) {}
+  private final Path path;
+  private final FileChannel channel;
+  private final @Nullable Object identity;
+  private FileTime modified;
 
-  private AcceptedFile() {}
-
-  /** Reads the transactions that are not marked as decided, oldest first. */
-  static void read(Path file, Sink each) throws IOException {
-    try (FileChannel in = FileChannel.open(file)) {
-      if (isOfRelease2(in)) {
-        readOfRelease2(in, each);
-        return;
-      }
-      List<Place> places = new ArrayList<>();
-      ByteBuffer head = ByteBuffer.allocate(AcceptedSegment.HEAD_BYTES);
-      for (long at = 0; at < in.size(); at += AcceptedSegment.BYTES) {
-        places.add(new Place(new AcceptedSegment(fill(head, in, at)).sequence(), at));
-      }
-      places.sort(Comparator.comparingLong(Place::sequence));
-      for (Place place : places) {
-        ByteBuffer content = fill(ByteBuffer.allocate(AcceptedSegment.BYTES), in, place.position());
-        new AcceptedSegment(content).read((transaction, at) -> each.accept(transaction));
-      }
-    }
-  }
-
-  /** A segment begins with a negative number, and a record of release 2 with its length. */
-  private static boolean isOfRelease2(FileChannel in) throws IOException {
-    ByteBuffer first = fill(ByteBuffer.allocate(Integer.BYTES), in, 0);
-    return first.limit() == Integer.BYTES && first.getInt(0) > 0;
-  }
-
-  private static void readOfRelease2(FileChannel file, Sink each) throws IOException {
-    DataInputStream in =
-        new DataInputStream(new BufferedInputStream(Channels.newInputStream(file), 1 << 16));
+  AcceptedFile(Path path, Opener opener) throws IOException {
+    this.path = path;
+    this.channel = opener.open(path);
     try {
-      while (true) {
-        int size = in.readInt();
-        int crc = in.readInt();
-        Bytes record =
-            Bytes.wrap(
-                in.readNBytes(Math.min(Math.max(size, 1), PoolLimits.MAX_TRANSACTION_BYTES)));
-        if (record.length() != size || crc != crcOf(record)) {
-          return;
-        }
-        each.accept(Transaction.of(record));
-      }
-    } catch (EOFException e) {
-      return; // The end, perhaps of a record that was cut off.
+      BasicFileAttributes now = Files.readAttributes(path, BasicFileAttributes.class);
+      identity = now.fileKey();
+      modified = now.lastModifiedTime();
+    } catch (IOException e) {
+      channel.close();
+      throw e;
     }
+  }
+
+  long size() throws IOException {
+    return channel.size();
   }
 
   /**
-   * Creates the file, or replaces it with one that has the present format and no free segments.
-   * Without space for a copy, a file that can be mapped stays as it is.
+   * Whether the name still leads to this file, and nobody has written to it since {@link #seal}.
    */
-  static void compact(Path file) throws IOException {
+  boolean isUnchanged(long size) throws IOException {
+    FileTime before = modified;
+    return seal(size) && modified.equals(before);
+  }
+
+  /** Ends a series of writes. Returns whether the name leads to this file, and it has this size. */
+  boolean seal(long size) throws IOException {
     try {
-      DurableFiles.rewrite(
-          file,
-          out -> {
-            Copy copy = new Copy(out);
-            if (Files.exists(file)) {
-              read(file, copy);
-            }
-            copy.flush();
-          });
+      BasicFileAttributes now = Files.readAttributes(path, BasicFileAttributes.class);
+      modified = now.lastModifiedTime();
+      return Objects.equals(identity, now.fileKey()) && now.size() == size && channel.isOpen();
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+
+  void write(ByteBuffer source, long at) throws IOException {
+    for (long next = at; source.hasRemaining(); ) {
+      next += channel.write(source, next);
+    }
+  }
+
+  void truncate(long size) throws IOException {
+    channel.truncate(size);
+  }
+
+  /** An interrupt of a thread that uses the file closes it. */
+  boolean isOpen() {
+    return channel.isOpen();
+  }
+
+  ByteBuffer read(ByteBuffer target, long at) throws IOException {
+    return read(channel, target, at);
+  }
+
+  /**
+   * Fills a buffer from its start to its limit or the end of the file, and flips it. Pages that the
+   * disk cannot read are returned as zeros, unless that is true of a whole segment.
+   */
+  static ByteBuffer read(FileChannel in, ByteBuffer target, long at) throws IOException {
+    try {
+      fill(in, target, at);
+    } catch (ClosedChannelException e) {
+      throw e;
     } catch (IOException e) {
-      if (!Files.exists(file)) {
+      int end = (int) Math.max(0, Math.min(target.limit(), in.size() - at));
+      int unreadable = 0;
+      for (int from = target.position(); from < end; from = target.limit()) {
+        target.limit((int) Math.min(end, from + PAGE_BYTES - (at + from) % PAGE_BYTES));
+        unreadable += fillOrZero(in, target.position(from), at);
+      }
+      if (unreadable == AcceptedSegment.BYTES) {
         throw e;
       }
-      try (FileChannel in = FileChannel.open(file)) {
-        if (isOfRelease2(in)) {
-          throw new IOException(
-              "converting it needs up to %s MiB of free space; free them and start again (%s)"
-                  .formatted(((2 * in.size() + AcceptedSegment.BYTES) >> 20) + 1, e),
-              e);
-        }
-      }
-    }
-  }
-
-  /** Maps the segment with this index, which the file has. */
-  static AcceptedSegment map(Path file, int index) throws IOException {
-    try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      return new AcceptedSegment(
-          channel.map(FileChannel.MapMode.READ_WRITE, position(index), AcceptedSegment.BYTES));
-    }
-  }
-
-  /** Appends a segment. It is written first: a full disk would fault in a hole that is mapped. */
-  static AcceptedSegment grow(Path file, int index) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      ByteBuffer zeros = ByteBuffer.allocate(1 << 16);
-      for (long at = position(index); at < position(index + 1); at += zeros.capacity()) {
-        write(zeros.clear(), channel, at);
-      }
-    }
-    return map(file, index);
-  }
-
-  private static long position(int index) {
-    return (long) index * AcceptedSegment.BYTES;
-  }
-
-  private static ByteBuffer fill(ByteBuffer target, FileChannel in, long at) throws IOException {
-    target.clear();
-    while (target.hasRemaining() && in.read(target, at + target.position()) >= 0) {
-      // Until it is full or the file ends.
     }
     return target.flip();
   }
 
-  private static void write(ByteBuffer source, FileChannel out, long at) throws IOException {
-    while (source.hasRemaining()) {
-      out.write(source, at + source.position());
+  /** Returns the number of bytes that could not be read. */
+  private static int fillOrZero(FileChannel in, ByteBuffer target, long at) throws IOException {
+    try {
+      fill(in, target, at);
+      return 0;
+    } catch (ClosedChannelException e) {
+      throw e;
+    } catch (IOException e) {
+      int missing = target.remaining();
+      target.put(new byte[missing]);
+      return missing;
     }
   }
 
-  static int crcOf(Bytes bytes) {
-    CRC32C crc = new CRC32C();
-    bytes.updateChecksum(crc);
-    return (int) crc.getValue();
+  private static void fill(FileChannel in, ByteBuffer target, long at) throws IOException {
+    while (target.hasRemaining() && in.read(target, at + target.position()) >= 0) {
+      // Until it is full or the file ends.
+    }
   }
 
-  /** Writes a new file without mapping it, because Windows cannot rename a mapped file. */
-  private static final class Copy implements Sink {
-    private final OutputStream out;
-    private final ByteBuffer content = ByteBuffer.allocate(AcceptedSegment.BYTES);
-    private final AcceptedSegment segment = new AcceptedSegment(content);
-    private int begun;
-
-    Copy(OutputStream out) {
-      this.out = out;
-    }
-
-    @Override
-    public void accept(Transaction transaction) throws IOException {
-      if (!segment.hasRoomFor(transaction)) {
-        flush();
-        segment.begin(++begun);
-      }
-      segment.append(transaction);
-    }
-
-    void flush() throws IOException {
-      if (begun > 0) {
-        out.write(content.array());
-      }
-    }
+  @Override
+  public void close() throws IOException {
+    channel.close();
   }
 }

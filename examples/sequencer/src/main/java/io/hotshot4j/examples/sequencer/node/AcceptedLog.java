@@ -1,34 +1,36 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import com.google.common.collect.Iterables;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.sequencer.node.AcceptedPart.Entry;
 import io.hotshot4j.query.QueryException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Stores accepted transactions until they are decided, so that a killed node can resubmit them at
- * its next start. The file is mapped into memory and never synced: a record survives the process as
- * soon as it is copied, but a power failure may lose it.
+ * its next start. The file is never synced: a record survives the process once {@link #commit} has
+ * returned, but a power failure may lose it.
  *
  * <p>A transaction that has left the pool is decided. The query database is asked only about the
- * <em>unfinished</em> ones, which were accepted for the pool of an earlier engine. Thread-safe.
+ * <em>unfinished</em> ones, which were accepted for the pool of an earlier engine.
+ *
+ * <p>Thread-safe. The lock is held during file access, so the synchronized methods wait for the
+ * disk.
  */
 public final class AcceptedLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedLog.class);
@@ -36,19 +38,16 @@ public final class AcceptedLog implements AutoCloseable {
   /** The file takes at most this many times the bytes of a pool. */
   private static final int POOLS = 4;
 
-  private record Entry(Hash hash, AcceptedSegment segment, int offset) {}
-
-  private final Path file;
   private final PoolLimits limits;
   private final Predicate<Hash> isDecided;
 
   // Guarded by this.
-  private final List<AcceptedSegment> segments = new ArrayList<>();
-  private final List<Entry> pooled = new ArrayList<>();
-  private final Map<Hash, Entry> unfinished = new LinkedHashMap<>();
+  private final AcceptedRecords records;
+  private final Map<Hash, Entry> pooled = new LinkedHashMap<>();
   private Predicate<Hash> isPooled = hash -> true;
-  private @Nullable AcceptedSegment current;
-  private long sequence;
+
+  /** Changed under the lock of this log, and read without it. */
+  private final Map<Hash, Entry> unfinished = Collections.synchronizedMap(new LinkedHashMap<>());
 
   /** Sweeps get rarer as more segments stay in use, so that their cost per record is constant. */
   private long sweepAt;
@@ -56,29 +55,19 @@ public final class AcceptedLog implements AutoCloseable {
   /** Whether the pool had no room for the unfinished transactions, which therefore come first. */
   private boolean isResuming;
 
-  private boolean warned;
   private boolean closed;
 
   /** No transaction that was decided up to this height would be resubmitted. */
   private volatile long cleanTo;
 
-  private AcceptedLog(Path file, PoolLimits limits, Predicate<Hash> isDecided) throws IOException {
-    this.file = file;
+  private AcceptedLog(
+      Path file, AcceptedFile.Opener opener, PoolLimits limits, Predicate<Hash> isDecided)
+      throws IOException {
     this.limits = limits;
     this.isDecided = isDecided;
-    AcceptedFile.compact(file);
-    for (long count = Files.size(file) / AcceptedSegment.BYTES; segments.size() < count; ) {
-      segments.add(AcceptedFile.map(file, segments.size()));
-    }
-    for (AcceptedSegment segment :
-        segments.stream().sorted(Comparator.comparingLong(AcceptedSegment::sequence)).toList()) {
-      sequence = segment.sequence();
-      segment.read(
-          (transaction, offset) -> {
-            segment.live++;
-            addUnfinished(new Entry(transaction.hash(), segment, offset));
-          });
-    }
+    this.records = new AcceptedRecords(file, opener, this::forget);
+    records.entries().forEach(this::addUnfinished);
+    records.flush();
   }
 
   /**
@@ -89,17 +78,30 @@ public final class AcceptedLog implements AutoCloseable {
    * @throws SequencerException if the file cannot be used
    */
   static AcceptedLog open(Path file, PoolLimits limits, Predicate<Hash> isDecided) {
+    return open(file, AcceptedFile.Opener.DISK, limits, isDecided);
+  }
+
+  /** Opens the file on a disk that a test controls. */
+  static AcceptedLog open(
+      Path file, AcceptedFile.Opener opener, PoolLimits limits, Predicate<Hash> isDecided) {
     try {
-      return new AcceptedLog(file, limits, isDecided);
+      return new AcceptedLog(file, opener, limits, isDecided);
     } catch (IOException e) {
-      throw new SequencerException("cannot use " + file + ": " + e, e);
+      throw new SequencerException(
+          ("cannot use %s: %s. Check the disk and the permissions; if you move the file away,"
+                  + " clients must resubmit the transactions that are not decided")
+              .formatted(file, e),
+          e);
     }
   }
 
-  /** Reads the transactions that are not marked as decided. A node may be writing the file. */
-  public static void read(Path file, PoolLimits limits, Consumer<Transaction> each)
+  /**
+   * Reads the intact transactions that are not marked as decided. A node may be writing the file,
+   * and then a write in progress can look like damage.
+   */
+  public static AcceptedDamage read(Path file, PoolLimits limits, Consumer<Transaction> each)
       throws IOException {
-    AcceptedFile.read(
+    return AcceptedStart.read(
         file,
         transaction -> {
           if (transaction.bytes().length() <= limits.transactionBytes()) {
@@ -108,15 +110,25 @@ public final class AcceptedLog implements AutoCloseable {
         });
   }
 
+  /** Returns how often damage was found. */
+  long damages() {
+    return records.damages();
+  }
+
+  /** Returns the number of records that damage has cost. */
+  long lostRecords() {
+    return records.lostRecords();
+  }
+
   /** Sets the test for whether the pool still holds a transaction. */
   synchronized void follow(Predicate<Hash> pool) {
     isPooled = pool;
   }
 
   /**
-   * Offers a transaction to the pool, and stores it if the pool accepts it. Both happen under one
-   * lock, so nobody is told of a duplicate that is not stored yet. If the file has no room, the
-   * pool is not asked.
+   * Offers a transaction to the pool, and adds it if the pool has it. Nobody may be told that it is
+   * accepted or a duplicate unless {@link #commit} succeeds. If the file has no room, the pool is
+   * not asked.
    */
   synchronized SubmitResult accept(
       Transaction transaction, Function<Transaction, SubmitResult> pool) {
@@ -126,92 +138,72 @@ public final class AcceptedLog implements AutoCloseable {
     if (transaction.bytes().length() > limits.transactionBytes()) {
       return SubmitResult.TOO_LARGE;
     }
-    if (!unfinished.isEmpty() && unfinished.containsKey(transaction.hash())) {
+    Entry known = unfinished.isEmpty() ? null : unfinished.get(transaction.hash());
+    if (known != null) {
+      records.confirm(known, transaction);
       return SubmitResult.DUPLICATE;
     }
-    AcceptedSegment segment = isResuming ? null : segmentFor(transaction);
-    if (segment == null) {
+    if (isResuming || records.isBroken() || !makeRoomFor(transaction)) {
       return SubmitResult.POOL_FULL;
     }
     SubmitResult result = pool.apply(transaction);
-    if (result == SubmitResult.ACCEPTED) {
-      pooled.add(append(transaction, segment));
+    if (result == SubmitResult.ACCEPTED
+        || (result == SubmitResult.DUPLICATE && isPooled.test(transaction.hash()))) {
+      known = pooled.get(transaction.hash());
+      if (known == null) {
+        pooled.put(transaction.hash(), records.append(transaction));
+      } else {
+        records.confirm(known, transaction);
+      }
     }
     return result;
   }
 
-  private @Nullable AcceptedSegment segmentFor(Transaction transaction) {
-    if (current != null && current.hasRoomFor(transaction)) {
-      return current;
+  /** Writes what was accepted. Returns whether the file has all transactions that are pending. */
+  synchronized boolean commit() {
+    return !closed && records.flush();
+  }
+
+  private boolean makeRoomFor(Transaction transaction) {
+    if (records.hasRoomFor(transaction)) {
+      return true;
     }
-    if (sequence >= sweepAt) {
+    if (records.sequence() >= sweepAt) {
       sweep();
     }
-    AcceptedSegment next =
-        segments.stream().filter(each -> each.live == 0).findFirst().orElse(null);
-    next = next == null ? grow() : next;
-    if (next != null) {
-      next.begin(++sequence);
-      current = next;
-      warned = false;
-      if (isAtLimit() && segments.stream().filter(each -> each.live == 0).count() == 1) {
-        emptySparsestInto(next);
-      }
+    if (!records.beginSegment(!isAtLimit())) {
+      return false;
     }
-    return next;
+    if (isAtLimit() && records.parts().stream().filter(each -> each.live == 0).count() == 1) {
+      emptySparsest();
+    }
+    return true;
   }
 
   private boolean isAtLimit() {
-    return (long) segments.size() * AcceptedSegment.BYTES >= POOLS * limits.bytes();
+    return records.size() >= POOLS * limits.bytes();
   }
 
   /** Otherwise one slow transaction in each segment would fill the file. */
-  private void emptySparsestInto(AcceptedSegment target) {
+  private void emptySparsest() {
     sweep();
-    Map<AcceptedSegment, Integer> bytes = new HashMap<>();
-    for (Entry entry : Iterables.concat(pooled, unfinished.values())) {
-      bytes.merge(entry.segment(), entry.segment().bytesAt(entry.offset()), Integer::sum);
-    }
-    bytes.entrySet().stream()
-        .min(Map.Entry.comparingByValue())
-        .filter(least -> least.getValue() <= AcceptedSegment.BYTES / POOLS)
-        .ifPresent(
-            least -> {
-              unfinished.replaceAll((hash, entry) -> moved(entry, least.getKey(), target));
-              pooled.replaceAll(entry -> moved(entry, least.getKey(), target));
-            });
+    records.parts().stream()
+        .filter(each -> each.live > 0 && each.liveBytes <= AcceptedSegment.BYTES / POOLS)
+        .min(Comparator.comparingInt(each -> each.liveBytes))
+        .ifPresent(least -> least.liveEntries().toList().forEach(this::move));
   }
 
   /** A kill between the two steps leaves two records, of which the next start drops one. */
-  private static Entry moved(Entry entry, AcceptedSegment from, AcceptedSegment to) {
-    if (!entry.segment().equals(from)) {
-      return entry;
-    }
-    Entry copy = append(from.transactionAt(entry.offset()), to);
-    drop(entry);
-    return copy;
-  }
-
-  private static Entry append(Transaction transaction, AcceptedSegment segment) {
-    segment.live++;
-    return new Entry(transaction.hash(), segment, segment.append(transaction));
-  }
-
-  private @Nullable AcceptedSegment grow() {
-    if (isAtLimit()) {
-      return null;
-    }
-    try {
-      AcceptedSegment added = AcceptedFile.grow(file, segments.size());
-      segments.add(added);
-      return added;
-    } catch (IOException e) {
-      if (!warned) {
-        LOG.warn("refusing transactions, because {} cannot grow: {}", file, e + "");
-      }
-      warned = true;
-      return null;
-    }
+  private void move(Entry entry) {
+    records
+        .tryRead(entry)
+        .ifPresent(
+            transaction -> {
+              Entry copy = records.append(transaction);
+              pooled.replace(entry.hash, copy);
+              unfinished.replace(entry.hash, copy);
+              records.drop(entry);
+            });
   }
 
   /** Marks the transactions that have left the pool as decided, which frees their space. */
@@ -219,26 +211,38 @@ public final class AcceptedLog implements AutoCloseable {
     if (closed) {
       return;
     }
-    removeUnless(isPooled).forEach(AcceptedLog::drop);
-    sweepAt = sequence + 1 + segments.stream().filter(each -> each.live > 0).count() / 2;
+    removeUnless(isPooled).forEach(records::drop);
+    records.flush();
+    long inUse = records.parts().stream().filter(each -> each.live > 0).count();
+    sweepAt = records.sequence() + 1 + inUse / 2;
+  }
+
+  /** Sweeps, and repairs the file if it is damaged. Call it every second. */
+  synchronized void check() {
+    sweep();
+    if (!closed) {
+      records.check();
+    }
   }
 
   /** Asks once about each pooled transaction, because the answer may change. */
   private List<Entry> removeUnless(Predicate<Hash> stays) {
     List<Entry> removed = new ArrayList<>();
-    pooled.removeIf(entry -> !stays.test(entry.hash()) && removed.add(entry));
+    pooled.values().removeIf(entry -> !stays.test(entry.hash) && removed.add(entry));
     return removed;
   }
 
-  private static void drop(Entry entry) {
-    entry.segment().markDecided(entry.offset());
-    entry.segment().live--;
+  private void addUnfinished(Entry entry) {
+    if (unfinished.putIfAbsent(entry.hash, entry) != null) {
+      records.drop(entry);
+    } else if (!records.isBroken()) {
+      entry.transaction = null;
+    }
   }
 
-  private void addUnfinished(Entry entry) {
-    if (unfinished.putIfAbsent(entry.hash(), entry) != null) {
-      drop(entry);
-    }
+  private void forget(Entry lost) {
+    unfinished.remove(lost.hash, lost);
+    isResuming &= !unfinished.isEmpty();
   }
 
   /** The engine has stopped: its transactions are unfinished, except those that another holds. */
@@ -250,12 +254,12 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /** Returns the number of transactions that wait to be resubmitted. */
-  synchronized int unfinished() {
+  int unfinished() {
     return unfinished.size();
   }
 
   /** Whether a transaction waits to be resubmitted. */
-  synchronized boolean isUnfinished(Hash transaction) {
+  boolean isUnfinished(Hash transaction) {
     return unfinished.containsKey(transaction);
   }
 
@@ -290,7 +294,11 @@ public final class AcceptedLog implements AutoCloseable {
       return false;
     }
     Entry entry = unfinished.values().iterator().next();
-    SubmitResult result = pool.apply(entry.segment().transactionAt(entry.offset()));
+    Optional<Transaction> transaction = records.tryRead(entry);
+    if (transaction.isEmpty()) {
+      return records.flush() && !unfinished.containsKey(entry.hash);
+    }
+    SubmitResult result = pool.apply(transaction.get());
     if (result == SubmitResult.POOL_FULL) {
       isResuming = true;
       return false;
@@ -298,10 +306,11 @@ public final class AcceptedLog implements AutoCloseable {
     if (result == SubmitResult.TOO_LARGE) {
       LOG.warn(
           "transaction {}, accepted before the last shutdown, is now too large and was dropped",
-          entry.hash());
+          entry.hash);
     }
-    unfinished.remove(entry.hash());
-    pooled.add(entry);
+    entry.transaction = transaction.get();
+    unfinished.remove(entry.hash);
+    pooled.put(entry.hash, entry);
     return true;
   }
 
@@ -313,6 +322,7 @@ public final class AcceptedLog implements AutoCloseable {
     }
     try {
       all.stream().filter(isDecided).forEach(this::dropUnfinished);
+      commit();
       return true;
     } catch (QueryException e) {
       LOG.debug("cannot tell which accepted transactions are decided: {}", e.getMessage());
@@ -323,7 +333,7 @@ public final class AcceptedLog implements AutoCloseable {
   private synchronized void dropUnfinished(Hash hash) {
     Entry entry = closed ? null : unfinished.remove(hash);
     if (entry != null) {
-      drop(entry);
+      records.drop(entry);
       isResuming &= !unfinished.isEmpty();
     }
   }
@@ -341,21 +351,17 @@ public final class AcceptedLog implements AutoCloseable {
       return true;
     }
     sweep();
-    if (!dropDecided() || isClosed()) {
+    if (!dropDecided() || !commit()) {
       return false;
     }
     cleanTo = latest;
     return true;
   }
 
-  private synchronized boolean isClosed() {
-    return closed;
-  }
-
-  /** Stops writing. Java 17 cannot unmap a file, so the garbage collector does. */
   @Override
   public synchronized void close() {
     sweep();
     closed = true;
+    records.close();
   }
 }

@@ -3,104 +3,192 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import java.io.IOException;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
 /**
- * A part of the accepted log that is filled once and reused when all its transactions are decided.
- * It begins with a magic number and an 8-byte sequence number. Each record is a 4-byte length, a
- * 4-byte CRC-32C, a byte that is 1 once the transaction is decided, and the transaction. A length
- * of 0 follows the last record. Not thread-safe.
+ * The format of a segment, which is a part of the accepted log that is filled once and reused when
+ * all its transactions are decided.
+ *
+ * <p>The head is a magic number, a 2-byte tag and a 6-byte sequence number. Each record is a 4-byte
+ * length, a 4-byte CRC-32C, a byte that is 1 once the transaction is decided, and the transaction.
+ * A negative number that contains the count of records marks the end, and zeros fill the rest. In
+ * release 3 the tag and the end mark were 0, and old content followed.
  */
 final class AcceptedSegment {
   static final int BYTES = 2 << 20;
   static final int HEAD_BYTES = Integer.BYTES + Long.BYTES;
+  static final int END_BYTES = Integer.BYTES;
+
+  /** The offsets of a record's state and transaction. */
+  static final int STATE = 8;
+
+  static final int TRANSACTION = 9;
+  static final byte DECIDED = 1;
+
+  /** Differs from {@link #DECIDED} in every bit. Release 3 wrote 0. */
+  private static final byte PENDING = (byte) 0xfe;
 
   private static final int MAGIC = 0xacce9702;
+  private static final short TAG = 0x5ec3;
+  private static final long SEQUENCES = (1L << 48) - 1;
+  private static final int FREE = -1;
   private static final int CRC = 4;
-  private static final int DECIDED = 8;
-  private static final int TRANSACTION = 9;
+  private static final int COUNT_SHIFT = 13;
 
-  /** Takes the records of a segment. */
+  /** Takes the intact records of a segment that are not marked as decided. */
   interface Records {
-    void accept(Transaction transaction, int offset) throws IOException;
+    void accept(int offset, int length) throws IOException;
   }
 
-  private final ByteBuffer content;
+  private AcceptedSegment() {}
 
-  /** Where the next record goes. Nothing is appended before {@link #begin}. */
-  private int end = BYTES;
-
-  /** The number of records that the log still needs. */
-  int live;
-
-  /** Uses a buffer, which for reading may be shorter than a segment. */
-  AcceptedSegment(ByteBuffer content) {
-    this.content = content;
+  static boolean hasMagic(ByteBuffer content) {
+    return content.limit() >= HEAD_BYTES && content.getInt(0) == MAGIC;
   }
 
-  /** Returns the position of this segment in the log, or 0 if it was never used. */
-  long sequence() {
-    return content.limit() >= HEAD_BYTES && content.getInt(0) == MAGIC
-        ? content.getLong(Integer.BYTES)
-        : 0;
+  /** Returns the position of a segment in the log. */
+  static long sequence(ByteBuffer content) {
+    return content.limit() < HEAD_BYTES ? 0 : content.getLong(Integer.BYTES) & SEQUENCES;
   }
 
-  /** Empties the segment. */
-  void begin(long sequence) {
-    content.putInt(HEAD_BYTES, 0);
-    VarHandle.storeStoreFence();
-    content.putLong(Integer.BYTES, sequence).putInt(0, MAGIC);
-    end = HEAD_BYTES;
+  static void putHead(ByteBuffer target, long sequence) {
+    target.putInt(MAGIC).putLong((long) TAG << 48 | (sequence & SEQUENCES));
   }
 
-  boolean hasRoomFor(Transaction transaction) {
-    return transaction.bytes().length() <= BYTES - end - TRANSACTION - Integer.BYTES;
+  /** Returns the head of a segment whose content does not count. */
+  static ByteBuffer freeHead() {
+    return ByteBuffer.allocate(HEAD_BYTES + END_BYTES).putInt(0, MAGIC).putInt(HEAD_BYTES, FREE);
   }
 
-  /** Returns the record's offset. Its length comes last, so that a kill leaves all or nothing. */
-  int append(Transaction transaction) {
-    Bytes bytes = transaction.bytes();
-    int offset = end;
-    content.putInt(offset + CRC, AcceptedFile.crcOf(bytes)).put(offset + DECIDED, (byte) 0);
-    bytes.putInto(content.position(offset + TRANSACTION));
-    end = offset + TRANSACTION + bytes.length();
-    content.position(0).putInt(end, 0);
-    VarHandle.storeStoreFence();
-    content.putInt(offset, bytes.length());
-    return offset;
+  /** Whether a transaction fits into a segment whose records end at an offset. */
+  static boolean hasRoom(int end, Transaction transaction) {
+    return transaction.bytes().length() <= BYTES - end - TRANSACTION - END_BYTES;
   }
 
-  void markDecided(int offset) {
-    content.put(offset + DECIDED, (byte) 1);
+  /** Returns the record's checksum. */
+  static int putRecord(ByteBuffer target, Bytes transaction) {
+    int crc = crcOf(transaction);
+    transaction.putInto(target.putInt(transaction.length()).putInt(crc).put(PENDING));
+    return crc;
   }
 
-  /** Returns the size of a record. */
-  int bytesAt(int offset) {
-    return TRANSACTION + content.getInt(offset);
+  /** Fills a gap between two records with one that is decided. */
+  static void putFiller(ByteBuffer target, int until) {
+    int offset = target.position();
+    if (until - offset > TRANSACTION) {
+      putRecord(target, Bytes.wrap(new byte[until - offset - TRANSACTION]));
+      target.put(offset + STATE, DECIDED);
+    }
+    target.position(until);
   }
 
-  Transaction transactionAt(int offset) {
-    byte[] bytes = new byte[content.getInt(offset)];
-    content.get(offset + TRANSACTION, bytes);
+  /** Returns the end mark, whose last byte is never 0. */
+  static int endMark(int offset, int count) {
+    int check = (count * 0x9e3779b1 + offset) * 0x85ebca6b >>> 20;
+    return Integer.MIN_VALUE | count << COUNT_SHIFT | check << 1 | 1;
+  }
+
+  static int crcAt(ByteBuffer content, int offset) {
+    return content.getInt(offset + CRC);
+  }
+
+  static int crcOf(Bytes bytes) {
+    CRC32C crc = new CRC32C();
+    bytes.updateChecksum(crc);
+    return (int) crc.getValue();
+  }
+
+  static Transaction transactionAt(ByteBuffer content, int from, int length) {
+    byte[] bytes = new byte[length];
+    content.get(from, bytes);
     return Transaction.of(Bytes.wrap(bytes));
   }
 
-  /** Reads the records that are neither decided nor damaged. */
-  void read(Records each) throws IOException {
-    int offset = HEAD_BYTES;
-    while (sequence() != 0 && offset + TRANSACTION <= content.limit()) {
-      int length = content.getInt(offset);
-      if (length <= 0 || length > content.limit() - offset - TRANSACTION) {
-        return;
-      }
-      if (content.get(offset + DECIDED) != 1) {
-        Transaction transaction = transactionAt(offset);
-        if (AcceptedFile.crcOf(transaction.bytes()) == content.getInt(offset + CRC)) {
-          each.accept(transaction, offset);
-        }
-      }
-      offset += TRANSACTION + length;
+  /**
+   * Returns the length of the transaction in an intact record, or else 0.
+   *
+   * @param header the offset of the transaction in the record
+   */
+  static int intactLength(ByteBuffer content, int offset, int header) {
+    int room = content.limit() - offset - header;
+    int length = room > 0 ? content.getInt(offset) : 0;
+    if (length <= 0 || length > room) {
+      return 0;
     }
+    CRC32C crc = new CRC32C();
+    crc.update(content.slice(offset + header, length));
+    return (int) crc.getValue() == crcAt(content, offset) ? length : 0;
+  }
+
+  /**
+   * Reads a segment, which may be cut off. After damage it searches byte by byte for the next
+   * intact record, because a damaged length could point past it.
+   */
+  static AcceptedDamage read(ByteBuffer content, Records each) throws IOException {
+    int first = HEAD_BYTES + END_BYTES;
+    if (content.limit() < first) {
+      return AcceptedDamage.of(1);
+    }
+    if (content.slice(0, first).equals(freeHead())) {
+      return AcceptedDamage.NONE;
+    }
+    short tag = content.getShort(Integer.BYTES);
+    boolean isOfRelease3 = tag == 0 && content.getInt(0) != 0;
+    int lost = readRecords(content, tag == TAG, isOfRelease3, each);
+    return new AcceptedDamage(lost > 0 || !hasMagic(content) || (tag != TAG && tag != 0), lost);
+  }
+
+  /** Returns the number of damaged records. Without the end mark, a damaged range counts as one. */
+  private static int readRecords(
+      ByteBuffer content, boolean isTagged, boolean isOfRelease3, Records each) throws IOException {
+    int used = usedBytes(content);
+    int intact = 0;
+    int gaps = 0;
+    int announced = -1;
+    boolean inGap = false;
+    for (int offset = HEAD_BYTES; offset <= Math.min(used, content.limit() - END_BYTES); ) {
+      byte state = offset + STATE < content.limit() ? content.get(offset + STATE) : 0;
+      boolean isLikely =
+          !inGap || state == PENDING || state == DECIDED || (state == 0 && !isTagged);
+      int length = isLikely ? intactLength(content, offset, TRANSACTION) : 0;
+      if (length > 0) {
+        if (state != DECIDED) {
+          each.accept(offset, length);
+        }
+        intact++;
+        announced = -1;
+        inGap = false;
+        offset += TRANSACTION + length;
+        continue;
+      }
+      int word = content.getInt(offset);
+      int count = (word & Integer.MAX_VALUE) >> COUNT_SHIFT;
+      if (word == endMark(offset, count) && (!inGap || offset + END_BYTES == used)) {
+        announced = count;
+      } else if (!inGap && word == 0 && isOfRelease3) {
+        return gaps;
+      } else if (!inGap) {
+        gaps++;
+      }
+      inGap = true;
+      offset++;
+    }
+    if (announced >= 0) {
+      return Math.max(announced - intact, gaps);
+    }
+    return inGap || (isOfRelease3 && content.limit() == BYTES) ? gaps : gaps + 1;
+  }
+
+  /** Returns the length without the zeros at the end. */
+  static int usedBytes(ByteBuffer content) {
+    int used = content.limit();
+    while (used >= Long.BYTES && content.getLong(used - Long.BYTES) == 0) {
+      used -= Long.BYTES;
+    }
+    while (used > 0 && content.get(used - 1) == 0) {
+      used--;
+    }
+    return used;
   }
 }

@@ -32,6 +32,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
@@ -62,6 +63,7 @@ public final class SequencerGateway implements NodeGateway {
     this.retrieves = retrieves;
     this.ethereumKey = key;
     this.meters = new NodeMeters(this, this::meshStatus);
+    submissions.bindTo(meters.all().registry());
   }
 
   RunState state() {
@@ -88,11 +90,10 @@ public final class SequencerGateway implements NodeGateway {
   /** Connects a started engine. Early transactions reach it before any later one. */
   void started(HotShotNode running, Timing timing) {
     IntSupplier size = () -> place.map(known -> committee(known).size()).orElse(1);
-    synchronized (state) {
-      if (state.start(running, new Health(timing, size))) {
-        running.events().subscribe(new EventBursts(List.of(activity::onNext, meters::onEvent)));
-        submissions.handOver(running);
-      }
+    // Not under the state's lock, because the hand-over may wait for the disk.
+    if (state.start(running, new Health(timing, size))) {
+      running.events().subscribe(new EventBursts(List.of(activity::onNext, meters::onEvent)));
+      submissions.handOver(running);
     }
   }
 
@@ -104,7 +105,7 @@ public final class SequencerGateway implements NodeGateway {
   }
 
   @Override
-  public List<SubmitResult> submit(List<Transaction> transactions) {
+  public CompletableFuture<List<SubmitResult>> submit(List<Transaction> transactions) {
     return submissions.submit(transactions);
   }
 

@@ -6,13 +6,17 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.sequencer.node.SubmitQueue.Request;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -23,14 +27,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Accepts transactions: into a pool of its own before the engine starts, into the engine's after
- * that, and into the accepted log if there is one. Thread-safe; locks are taken in the order run
- * state, this, accepted log.
+ * that, and into the accepted log if there is one. Thread-safe. The lock is held while the log is
+ * written, so only {@link #handOver}, {@link #offerAgain} and the thread of the {@link SubmitQueue}
+ * wait for it.
  */
 final class Submissions {
   private static final Logger LOG = LoggerFactory.getLogger(Submissions.class);
-
-  /** A batch takes the lock for this many transactions at a time. */
-  private static final int AT_ONCE = 256;
 
   private static final long NONE = -1;
 
@@ -50,6 +52,7 @@ final class Submissions {
   private final PreStartPool early;
   private final Function<Transaction, SubmitResult> pool = this::offer;
   private volatile Optional<AcceptedLog> accepted = Optional.empty();
+  private volatile Optional<SubmitQueue> queue = Optional.empty();
   private volatile LongFunction<Stored> stored = height -> Stored.WHOLE;
   private final AtomicInteger checksWithoutPayloads = new AtomicInteger();
 
@@ -79,12 +82,39 @@ final class Submissions {
     early.learn(network);
   }
 
-  /** Opens the accepted log, before the first submission. The caller closes it. */
-  AcceptedLog keepIn(Path file, QueryStore database) {
+  /** Registers the metrics of the accepted log. */
+  void bindTo(MeterRegistry registry) {
+    FunctionCounter.builder(
+            "hotshot.accepted.log.damages",
+            this,
+            self -> self.accepted.map(AcceptedLog::damages).orElse(0L))
+        .description("Times that the accepted log was found damaged or changed by another program.")
+        .register(registry);
+    FunctionCounter.builder(
+            "hotshot.accepted.log.lost.records",
+            this,
+            self -> self.accepted.map(AcceptedLog::lostRecords).orElse(0L))
+        .description("Records of the accepted log that damage has made unreadable.")
+        .register(registry);
+  }
+
+  /** Opens the accepted log, before the first submission. The caller closes the result. */
+  AutoCloseable keepIn(Path file, QueryStore database) {
     AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
     database.pruner().guardWith(log::letGo);
     keepIn(log, height -> stored(database, height));
-    return log;
+    SubmitQueue started = startQueue().ticking();
+    return () -> {
+      started.close();
+      log.close();
+    };
+  }
+
+  /** From now on, submitters do not write the log themselves. The caller closes the queue. */
+  SubmitQueue startQueue() {
+    SubmitQueue started = new SubmitQueue(this::write, accepted.orElseThrow()::check);
+    queue = Optional.of(started);
+    return started;
   }
 
   /** Uses a log, and a test for whether all transactions up to a height can be looked up. */
@@ -117,39 +147,72 @@ final class Submissions {
   }
 
   /**
-   * Returns a result for each transaction, after the accepted ones are stored.
-   *
-   * @throws IllegalStateException if the node takes no transactions
+   * Completes with a result for each transaction after the accepted ones are stored, or with an
+   * {@link IllegalStateException} if the node takes no transactions.
    */
-  List<SubmitResult> submit(List<Transaction> transactions) {
-    Optional<String> refusal = state.refusal();
-    if (refusal.isPresent()) {
-      throw new IllegalStateException(refusal.get());
+  CompletableFuture<List<SubmitResult>> submit(List<Transaction> transactions) {
+    for (int i = 0; i < transactions.size() && !wasFull; i++) {
+      var unused = transactions.get(i).hash();
     }
-    List<SubmitResult> results = new ArrayList<>(transactions.size());
-    while (results.size() < transactions.size()) {
-      int until = Math.min(transactions.size(), results.size() + AT_ONCE);
-      for (int i = results.size(); i < until && !wasFull; i++) {
-        var unused = transactions.get(i).hash();
-      }
-      accept(transactions, until, results);
-      wasFull = results.get(until - 1) == SubmitResult.POOL_FULL;
+    Optional<SubmitQueue> writer = queue;
+    if (writer.isPresent()) {
+      return writer.get().add(transactions);
     }
-    return results;
+    Request request = new Request(transactions, new CompletableFuture<>(), 0, 0);
+    write(List.of(request));
+    return request.results();
   }
 
-  private synchronized void accept(List<Transaction> all, int until, List<SubmitResult> results) {
-    Optional<AcceptedLog> log = accepted;
-    Transaction refused = null;
-    for (int i = results.size(); i < until; i++) {
-      Transaction next = all.get(i);
-      if (refused != null && isAlike(next, refused)) {
-        results.add(SubmitResult.POOL_FULL);
-      } else {
-        results.add(log.isPresent() ? log.get().accept(next, pool) : offer(next));
-        refused = results.get(i) == SubmitResult.POOL_FULL ? next : refused;
+  /** Stores a group of requests with one write, and answers them without the lock. */
+  private void write(List<Request> group) {
+    Optional<String> refusal = state.refusal();
+    List<Outcome> outcomes = new ArrayList<>(group.size());
+    boolean isStored;
+    synchronized (this) {
+      for (Request request : group) {
+        outcomes.add(
+            refusal.isPresent()
+                ? new Outcome(List.of(), new IllegalStateException(refusal.get()))
+                : accept(request.transactions()));
       }
+      isStored = accepted.map(AcceptedLog::commit).orElse(true);
     }
+    for (int i = 0; i < group.size(); i++) {
+      outcomes.get(i).complete(group.get(i).results(), isStored);
+    }
+  }
+
+  private record Outcome(List<SubmitResult> results, @Nullable RuntimeException failure) {
+    void complete(CompletableFuture<List<SubmitResult>> future, boolean isStored) {
+      if (failure != null) {
+        future.completeExceptionally(failure);
+        return;
+      }
+      if (!isStored) {
+        results.replaceAll(each -> each == SubmitResult.TOO_LARGE ? each : SubmitResult.POOL_FULL);
+      }
+      future.complete(results);
+    }
+  }
+
+  private Outcome accept(List<Transaction> all) {
+    Optional<AcceptedLog> log = accepted;
+    List<SubmitResult> results = new ArrayList<>(all.size());
+    Transaction refused = null;
+    try {
+      for (Transaction next : all) {
+        SubmitResult result = SubmitResult.POOL_FULL;
+        if (refused == null || !isAlike(next, refused)) {
+          result = log.isPresent() ? log.get().accept(next, pool) : offer(next);
+          refused = result == SubmitResult.POOL_FULL ? next : refused;
+        }
+        results.add(result);
+      }
+    } catch (IllegalStateException e) {
+      return new Outcome(results, e);
+    }
+    wasFull = refused != null;
+    return new Outcome(results, null);
   }
 
   /** Consensus needs the pool's lock too, so a flood does not take it for each transaction. */
@@ -220,8 +283,9 @@ final class Submissions {
   void offerAgain() {
     HotShotNode node = engine;
     if (node != null) {
-      offerEarly(node);
-      accepted.ifPresent(AcceptedLog::sweep);
+      if (early.size() > 0) {
+        offerEarly(node);
+      }
       accepted.filter(log -> log.unfinished() > 0).ifPresent(log -> resume(log, node));
     }
   }

@@ -9,7 +9,9 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.ApiSettings;
+import io.hotshot4j.examples.common.http.HttpBounds;
 import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.Quota;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.query.ChainReader;
@@ -39,6 +41,8 @@ final class ApiFixture implements AutoCloseable {
                   SampleChain.KEYS.stream()
                       .map(key -> MemberAddress.of(key.publicKey(), key::deriveSecret).encoded())
                       .toList()));
+
+  static final Quota CONNECTIONS = HttpBounds.connections(HttpBounds.POSTS, ApiServer.LASTING);
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 

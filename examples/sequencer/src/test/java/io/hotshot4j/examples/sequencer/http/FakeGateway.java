@@ -34,8 +34,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,11 @@ final class FakeGateway implements NodeGateway {
   final List<String> submitters = new CopyOnWriteArrayList<>();
   volatile SubmitResult result = SubmitResult.ACCEPTED;
   volatile Function<Transaction, SubmitResult> pool = transaction -> result;
+  volatile CompletableFuture<Boolean> stored = CompletableFuture.completedFuture(true);
+
+  /** Gets a permit for each submission. */
+  final Semaphore held = new Semaphore(0);
+
   volatile boolean backlogged;
   volatile boolean running = true;
 
@@ -89,12 +96,19 @@ final class FakeGateway implements NodeGateway {
   }
 
   @Override
-  public List<SubmitResult> submit(List<Transaction> transactions) {
+  public CompletableFuture<List<SubmitResult>> submit(List<Transaction> transactions) {
     if (!running) {
-      throw new IllegalStateException("internal words");
+      return CompletableFuture.failedFuture(new IllegalStateException("internal words"));
     }
     submitted.addAll(transactions);
-    return transactions.stream().map(pool).toList();
+    List<SubmitResult> results = transactions.stream().map(pool).toList();
+    held.release();
+    return stored.thenApply(any -> results);
+  }
+
+  /** Answers no submission until {@link #stored} is completed. */
+  void holdsSubmissions() {
+    stored = new CompletableFuture<>();
   }
 
   @Override

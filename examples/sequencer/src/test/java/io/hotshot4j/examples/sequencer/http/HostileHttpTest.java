@@ -153,10 +153,11 @@ class HostileHttpTest {
   @Test
   void h18_whoNeverEndsItsHeadersMakesRoomForOthers() throws IOException {
     RawClient first = client().send("GET /healthz HTTP/1.1\r\n" + HOST + "X-Slow: ");
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < ApiFixture.CONNECTIONS.perClient() + 44; i++) {
       client().send("GET /healthz HTTP/1.1\r\nX-Slow: ");
     }
     assertEquals(200, client().send("GET /healthz HTTP/1.1\r\n" + HOST + "\r\n").status());
+    assertEquals(429, first.status());
     assertTrue(first.isClosed());
   }
 
@@ -179,7 +180,7 @@ class HostileHttpTest {
   void h18_aProxySpeaksForManyClients() throws Exception {
     try (ApiFixture behindProxy = new ApiFixture(TrustedProxies.parse("127.0.0.3"))) {
       List<RawClient> proxied = new ArrayList<>();
-      for (int i = 0; i < 400; i++) {
+      for (int i = 0; i < ApiFixture.CONNECTIONS.perClient() + 144; i++) {
         proxied.add(client(behindProxy, "127.0.0.3"));
         proxied
             .get(i)

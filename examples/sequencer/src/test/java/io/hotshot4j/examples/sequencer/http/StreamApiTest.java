@@ -143,7 +143,7 @@ class StreamApiTest {
     List<StreamClient> waiting = new ArrayList<>();
     List<RawClient> idle = new ArrayList<>();
     try {
-      for (int i = 0; i < Streams.STREAMS_PER_CLIENT; i++) {
+      for (int i = 0; i < Streams.QUOTA.perClient(); i++) {
         waiting.add(new StreamClient(api, "leaves/1000").admitted());
       }
       try (StreamClient oneMore = new StreamClient(api, "leaves/0")) {
@@ -151,7 +151,7 @@ class StreamApiTest {
       }
       assertEquals(200, api.send(api.request("/healthz")).statusCode());
       // More connections than one client may have: those that are idle make room, not the streams.
-      for (int i = 0; i < 30; i++) {
+      while (idle.size() + waiting.size() < ApiFixture.CONNECTIONS.perClient() + 14) {
         idle.add(new RawClient(api.port()));
       }
       assertEquals(200, api.send(api.request("/healthz")).statusCode());

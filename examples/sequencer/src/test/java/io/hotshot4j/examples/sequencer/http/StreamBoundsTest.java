@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotshot4j.examples.common.http.AddressRange;
 import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Quota;
 import io.hotshot4j.examples.common.http.StreamBounds;
 import org.junit.jupiter.api.Test;
 
 class StreamBoundsTest {
-  private final StreamBounds bounds = new StreamBounds(3, 2);
+  private final StreamBounds bounds = new StreamBounds(new Quota(3, 2));
 
   private static AddressRange client(String address) {
     return AddressRange.ofClient(AddressRange.address(address));

@@ -301,7 +301,7 @@ class SubmitRoutesTest {
         AddressRange.ofClient(address),
         SampleChain.transaction(9, payload),
         Duration.ofSeconds(60),
-        transaction -> {});
+        transaction -> CompletableFuture.completedFuture(SubmitResult.ACCEPTED));
   }
 
   @Test

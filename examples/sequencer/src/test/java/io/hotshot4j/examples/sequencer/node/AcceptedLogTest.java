@@ -76,6 +76,7 @@ class AcceptedLogTest {
     for (Transaction transaction : transactions) {
       assertEquals(SubmitResult.ACCEPTED, log.accept(transaction, this::offer));
     }
+    assertTrue(log.commit());
   }
 
   private List<Transaction> stored() throws IOException {
@@ -250,7 +251,7 @@ class AcceptedLogTest {
     Transaction next = transaction(1, "x".repeat(200_000));
     Bytes hidden = transaction(1, "hidden").bytes();
     ByteBuffer old = ByteBuffer.allocate(1_000_000).position(next.bytes().length());
-    hidden.putInto(old.putInt(hidden.length()).putInt(AcceptedFile.crcOf(hidden)).put((byte) 0));
+    hidden.putInto(old.putInt(hidden.length()).putInt(AcceptedSegment.crcOf(hidden)).put((byte) 0));
     AcceptedLog log = open();
     add(log, Transaction.of(Bytes.wrap(old.array())), large(1), large(2));
     pool.clear();
@@ -282,7 +283,7 @@ class AcceptedLogTest {
     assertEquals(SubmitResult.POOL_FULL, log.accept(transaction(1, "a"), this::offer));
     assertEquals(List.of(), pool);
     Files.delete(file());
-    Files.createFile(file());
+    log.check();
     add(log, transaction(1, "a"));
     assertEquals(1, open().unfinished());
   }

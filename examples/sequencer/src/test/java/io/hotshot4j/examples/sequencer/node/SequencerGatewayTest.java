@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -117,7 +118,7 @@ class SequencerGatewayTest {
     try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
       gateway.submissions().keepIn(log, height -> Stored.WHOLE);
       start();
-      gateway.submit(List.of(transaction(1, "decided"), transaction(1, "pending")));
+      gateway.submit(List.of(transaction(1, "decided"), transaction(1, "pending"))).join();
       node.submitted.remove(0);
       gateway.state().suspend("the disk is full");
       node.close();
@@ -137,7 +138,7 @@ class SequencerGatewayTest {
     start();
     node.room = 300;
     List<Transaction> batch = IntStream.range(0, 600).mapToObj(i -> transaction(i, "a")).toList();
-    List<SubmitResult> results = gateway.submit(batch);
+    List<SubmitResult> results = gateway.submit(batch).join();
     assertEquals(batch.subList(0, 300), node.submitted);
     assertEquals(Collections.nCopies(300, SubmitResult.ACCEPTED), results.subList(0, 300));
     assertEquals(Collections.nCopies(300, SubmitResult.POOL_FULL), results.subList(300, 600));
@@ -150,7 +151,7 @@ class SequencerGatewayTest {
     List<Transaction> batch =
         List.of(
             transaction(1, "a"), transaction(1, "b"), transaction(1, "cc"), transaction(2, "d"));
-    assertEquals(Collections.nCopies(4, SubmitResult.POOL_FULL), gateway.submit(batch));
+    assertEquals(Collections.nCopies(4, SubmitResult.POOL_FULL), gateway.submit(batch).join());
     assertEquals(3, node.offers);
   }
 
@@ -283,7 +284,8 @@ class SequencerGatewayTest {
   @Test
   void takesNothingAfterTheEnd() {
     gateway.ended("the node has stopped");
-    assertThrows(IllegalStateException.class, () -> submit(transaction(1, "a")));
+    Throwable refusal = assertThrows(CompletionException.class, () -> submit(transaction(1, "a")));
+    assertTrue(refusal.getCause() instanceof IllegalStateException);
     assertFalse(gateway.readiness().ready());
     assertTrue(gateway.readiness().detail().contains("stopped"));
   }
@@ -293,6 +295,6 @@ class SequencerGatewayTest {
   }
 
   private static SubmitResult submit(SequencerGateway gateway, Transaction transaction) {
-    return gateway.submit(List.of(transaction)).get(0);
+    return gateway.submit(List.of(transaction)).join().get(0);
   }
 }

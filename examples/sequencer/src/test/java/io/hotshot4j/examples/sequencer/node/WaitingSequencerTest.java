@@ -57,7 +57,7 @@ class WaitingSequencerTest {
   }
 
   private static SubmitResult submit(Sequencer sequencer, String payload) {
-    return sequencer.gateway().submit(List.of(transaction(1, payload))).get(0);
+    return sequencer.gateway().submit(List.of(transaction(1, payload))).join().get(0);
   }
 
   @Test

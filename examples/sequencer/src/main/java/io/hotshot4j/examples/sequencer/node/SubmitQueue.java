@@ -1,0 +1,205 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.log.LogOutput;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands submissions to the thread that writes the accepted log, which takes all that wait at once.
+ * While the disk stalls, they are refused after a few seconds. Thread-safe; the lock is never held
+ * during a write.
+ */
+final class SubmitQueue implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SubmitQueue.class);
+
+  /** Seconds that a submission may wait. Less than its connection may be silent. */
+  static final int STALL_TICKS = 5;
+
+  /** As much as the requests in progress may have. A request that has timed out has none. */
+  static final long MEMORY_BYTES =
+      Math.max(16L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
+
+  private static final int BYTES_PER_TRANSACTION = 128;
+  private static final int GROUP_BYTES = 1 << 20;
+  private static final long IDLE = Long.MAX_VALUE;
+  private static final ApiError STALLED =
+      ApiError.unavailable(
+          "busy",
+          "the node's disk is not taking writes, so the submission is not confirmed; send it again"
+              + " later, or to another node");
+
+  /** A submission, and the tick at which it arrived. */
+  record Request(
+      List<Transaction> transactions,
+      CompletableFuture<List<SubmitResult>> results,
+      long bytes,
+      long since) {}
+
+  private final Consumer<List<Request>> write;
+  private final Runnable check;
+  private final Thread writer;
+  private final ScheduledExecutorService clock =
+      Executors.newSingleThreadScheduledExecutor(
+          DaemonThreads.named(LogOutput.SERVER_THREADS + "-submit-clock"));
+
+  // Guarded by this. Ticks are counted, so that a pause of the process is not taken for a stall.
+  private final Deque<Request> waiting = new ArrayDeque<>();
+  private List<Request> writing = List.of();
+  private long bytes;
+  private long ticks;
+  private long checkedAt;
+  private long busySince = IDLE;
+  private boolean isStalled;
+  private boolean closed;
+
+  /**
+   * Starts the thread.
+   *
+   * @param write completes each request of a group
+   * @param check runs on the same thread after each tick
+   */
+  SubmitQueue(Consumer<List<Request>> write, Runnable check) {
+    this.write = write;
+    this.check = check;
+    this.writer = DaemonThreads.start(LogOutput.SERVER_THREADS + "-submit", this::run);
+  }
+
+  /** Starts to tick every second. */
+  SubmitQueue ticking() {
+    var unused = clock.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+    return this;
+  }
+
+  /** Never blocks. */
+  CompletableFuture<List<SubmitResult>> add(List<Transaction> transactions) {
+    long size = 0;
+    for (Transaction transaction : transactions) {
+      size += BYTES_PER_TRANSACTION + transaction.bytes().length();
+    }
+    synchronized (this) {
+      if (closed || isStalled) {
+        return CompletableFuture.failedFuture(closed ? stopped() : STALLED);
+      }
+      if (bytes + size > MEMORY_BYTES) {
+        return CompletableFuture.completedFuture(
+            Collections.nCopies(transactions.size(), SubmitResult.POOL_FULL));
+      }
+      Request request = new Request(transactions, new CompletableFuture<>(), size, ticks);
+      waiting.add(request);
+      bytes += size;
+      notifyAll();
+      return request.results();
+    }
+  }
+
+  private static IllegalStateException stopped() {
+    return new IllegalStateException("the accepted log is closed");
+  }
+
+  private void run() {
+    while (awaitWork()) {
+      List<Request> group = take();
+      try {
+        if (!group.isEmpty()) {
+          write.accept(group);
+        }
+        if (isCheckDue()) {
+          check.run();
+        }
+      } catch (RuntimeException | Error e) {
+        // Failure policy: a bug must cost these requests, and not the thread.
+        LOG.error("cannot store submissions", e);
+        group.forEach(request -> request.results().completeExceptionally(e));
+      }
+    }
+  }
+
+  /** Returns false once the queue is closed. */
+  private synchronized boolean awaitWork() {
+    writing.forEach(request -> bytes -= request.bytes());
+    writing = List.of();
+    busySince = IDLE;
+    if (isStalled) {
+      isStalled = false;
+      LOG.info("the disk takes writes again");
+    }
+    try {
+      while (!closed && waiting.isEmpty() && checkedAt == ticks) {
+        wait();
+      }
+    } catch (InterruptedException e) {
+      closed = true;
+    }
+    return !closed;
+  }
+
+  private synchronized List<Request> take() {
+    writing = new ArrayList<>();
+    for (long size = 0; size < GROUP_BYTES && !waiting.isEmpty(); ) {
+      size += waiting.element().bytes();
+      writing.add(waiting.remove());
+    }
+    busySince = ticks;
+    return writing;
+  }
+
+  private synchronized boolean isCheckDue() {
+    boolean isDue = checkedAt != ticks;
+    checkedAt = ticks;
+    return isDue;
+  }
+
+  /** Refuses the requests that have waited too long, and lets the writer check its file. */
+  void tick() {
+    List<Request> late = new ArrayList<>();
+    boolean hasStalled;
+    synchronized (this) {
+      ticks++;
+      hasStalled = !isStalled && ticks - busySince > STALL_TICKS;
+      isStalled |= hasStalled;
+      if (hasStalled) {
+        late.addAll(writing);
+      }
+      while (!waiting.isEmpty() && (isStalled || ticks - waiting.element().since() > STALL_TICKS)) {
+        bytes -= waiting.element().bytes();
+        late.add(waiting.remove());
+      }
+      notifyAll();
+    }
+    if (hasStalled) {
+      LOG.warn(
+          "refusing transactions, because a write to the accepted log takes over {} s",
+          STALL_TICKS);
+    }
+    late.forEach(request -> request.results().completeExceptionally(STALLED));
+  }
+
+  /** Refuses the requests that wait, and waits a moment for the write in progress. */
+  @Override
+  public void close() {
+    List<Request> left;
+    synchronized (this) {
+      closed = true;
+      left = List.copyOf(waiting);
+      waiting.clear();
+      notifyAll();
+    }
+    clock.shutdownNow();
+    left.forEach(request -> request.results().completeExceptionally(stopped()));
+    DaemonThreads.join(writer, TimeUnit.SECONDS.toNanos(STALL_TICKS));
+  }
+}
