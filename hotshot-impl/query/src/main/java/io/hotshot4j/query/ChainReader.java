@@ -59,6 +59,13 @@ public interface ChainReader extends BlockReader {
   /** Returns the lowest height in a range whose payload is missing; {@code until} is excluded. */
   Optional<Long> firstMissing(long from, long until);
 
+  /**
+   * Returns why the database may lack blocks or index entries that the node retains, if it may. An
+   * empty look-up proves nothing then, so ask this before the look-up. It does not cover missing
+   * payloads, or the blocks that were decided a moment ago.
+   */
+  Optional<String> incompleteness();
+
   /** Returns which payloads are missing. */
   SyncState syncState();
 

@@ -18,7 +18,7 @@ public interface SecondHashes {
   /** No stored transaction has the hash. */
   record Unknown() implements Answer {}
 
-  /** No block below height {@code next} has the hash, and the others are not indexed yet. */
+  /** No block below height {@code next} has the hash, and that block is not indexed yet. */
   record Indexing(long next) implements Answer {}
 
   /** Looks a hash up. Blocks for up to half a second if the index is slightly behind. */

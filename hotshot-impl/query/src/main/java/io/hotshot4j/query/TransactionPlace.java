@@ -1,7 +1,8 @@
 package io.hotshot4j.query;
 
 /**
- * The position of a transaction in the chain; the first one if it was decided more than once.
+ * The position of a transaction in the chain; the first one if it was decided more than once, or a
+ * later one if that is pruned.
  *
  * @param height height of its block
  * @param index its index in the block

@@ -14,10 +14,14 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.db.Backfill;
 import io.hotshot4j.query.internal.db.Backlog;
 import io.hotshot4j.query.internal.db.EmptyBlocks;
+import io.hotshot4j.query.internal.db.FileCheck;
+import io.hotshot4j.query.internal.db.LocalWriter;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
@@ -89,12 +93,36 @@ public final class QueryStore implements AutoCloseable {
 
   /**
    * Starts a writer for one run of a node. Consensus does not wait for a database on a server: the
-   * writer copies from the log what that has missed.
+   * writer copies from the log what that has missed. It rebuilds damaged files in the same way.
    *
    * @param retrieves whether the node fetches the payloads that it lacks
    */
   public ArchiveWriter writer(DecidedLog log, boolean retrieves) {
+    if (database.isInDirectory()) {
+      return LocalWriter.start(database, log, retrieves);
+    }
     return isEmbedded ? new EmptyBlocks(database) : Backlog.start(database, log, retrieves);
+  }
+
+  /**
+   * Tells the database what the node retains, for {@link ChainReader#incompleteness} before the
+   * node has started.
+   *
+   * @param logHeight the highest height in the node's log; called on the threads of queries
+   * @param backfills whether the node will run a {@link #backfill}
+   */
+  public void expect(LongSupplier logHeight, boolean backfills) {
+    database.coverage().expect(logHeight, backfills);
+  }
+
+  /**
+   * Reads all files of the database in a directory, which another process may be using, and
+   * describes each that is damaged. Opening the database rebuilds it then.
+   *
+   * @throws QueryException if the files cannot be read for another reason
+   */
+  public static List<String> check(Path directory) {
+    return FileCheck.of(directory);
   }
 
   /**
@@ -119,12 +147,12 @@ public final class QueryStore implements AutoCloseable {
 
   /** Returns the reader of this database. */
   public BlockReader reader() {
-    return database.reader();
+    return database.served();
   }
 
   /** Returns the reader with proofs, namespaces and subscriptions. */
   public ChainReader chain() {
-    return database.reader();
+    return database.served();
   }
 
   /** Returns the controls for pruning. */
@@ -137,7 +165,7 @@ public final class QueryStore implements AutoCloseable {
     return database.height();
   }
 
-  /** Returns why a database on a server cannot be used now, if it cannot. */
+  /** Returns why the database cannot be used now, if it cannot. */
   public Optional<String> trouble() {
     return database.trouble();
   }

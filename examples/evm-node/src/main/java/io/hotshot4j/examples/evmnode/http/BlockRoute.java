@@ -8,6 +8,7 @@ import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.examples.evmnode.http.ExecutionIndex.Found;
+import io.hotshot4j.examples.sequencer.http.Lookups;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.http.Parameters;
 import io.hotshot4j.query.ChainReader;
@@ -24,11 +25,13 @@ public final class BlockRoute {
 
   private final ExecutionIndex index;
   private final NodeGateway node;
+  private final Lookups lookups;
 
   /** Creates the route. */
   public BlockRoute(ChainReader chain, NodeGateway node) {
     this.index = new ExecutionIndex(chain);
     this.node = node;
+    this.lookups = new Lookups(chain, node);
   }
 
   /** Adds the route under the path of the API's version. */
@@ -93,7 +96,7 @@ public final class BlockRoute {
 
   private Found find(Context context) {
     if (context.pathParam("number").equals("latest")) {
-      return index.latest().orElseThrow(() -> unknown(1));
+      return lookups.inBlocks(index::latest).orElseThrow(() -> unknown(1));
     }
     long number = Parameters.height(context, "number");
     if (number == 0) {
@@ -101,7 +104,7 @@ public final class BlockRoute {
           "genesis_block",
           "no HotShot block carries execution block 0; its hash is the genesis's initialState");
     }
-    return index.find(number).orElseThrow(() -> unknown(number));
+    return lookups.inBlocks(() -> index.find(number)).orElseThrow(() -> unknown(number));
   }
 
   private ApiError unknown(long number) {

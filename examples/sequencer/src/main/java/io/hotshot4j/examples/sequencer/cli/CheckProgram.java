@@ -1,8 +1,12 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.store.QueryStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -12,17 +16,35 @@ import picocli.CommandLine.Parameters;
     name = "sequencer check",
     description =
         "Verifies the whole chain in a state directory against its genesis: checksums, changes of members,"
-            + " certificates, parent links, payloads and block Merkle roots. The sequencer may be"
-            + " running. Exits with 0 if the chain is valid; otherwise prints the first error and"
+            + " certificates, parent links, payloads and block Merkle roots. Also reads the query database and its indexes."
+            + " The sequencer may be"
+            + " running. Exits with 0 if all is valid; otherwise prints the first error and"
             + " exits with 1.")
 final class CheckProgram extends StateProgram {
   @Parameters(paramLabel = "DIR", description = "State directory of a sequencer.")
   private @Nullable Path directory;
 
+  /** The chain can be checked where SQLite cannot run, as with a noexec temporary directory. */
+  private List<String> damagedQueryFiles() {
+    try {
+      return QueryStore.check(Objects.requireNonNull(directory).resolve("query"));
+    } catch (QueryException e) {
+      say(String.valueOf(e.getMessage()));
+      return List.of();
+    }
+  }
+
   @Override
   void run() {
     List<String> repairs = new ArrayList<>();
-    say("good: " + timed(() -> tools(directory).check(repairs::add)));
+    String chain = timed(() -> tools(directory).check(repairs::add));
+    List<String> damaged = damagedQueryFiles();
+    if (!damaged.isEmpty()) {
+      throw new ProgramException(
+          "the chain is valid (%s), but the query database is not: %s. A running sequencer rebuilds it by itself; deleting query/ while it is stopped does the same"
+              .formatted(chain, String.join("; ", damaged)));
+    }
+    say("good: " + chain);
     repairs.forEach(repair -> say("the next start repairs this crash damage: " + repair));
   }
 }

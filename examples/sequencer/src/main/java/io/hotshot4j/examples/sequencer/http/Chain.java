@@ -21,11 +21,17 @@ final class Chain {
   private final ChainReader reader;
   private final boolean retrieves;
   private final KnownEpochs epochs;
+  private final Lookups lookups;
 
   Chain(ChainReader reader, NodeGateway node) {
     this.reader = reader;
     this.retrieves = node.retrieves();
     this.epochs = new KnownEpochs(reader, node);
+    this.lookups = new Lookups(reader, node);
+  }
+
+  Lookups lookups() {
+    return lookups;
   }
 
   KnownEpochs epochs() {
@@ -39,7 +45,27 @@ final class Chain {
   /** The block at a height. */
   ArchivedBlock block(long height) {
     requireKept(height);
-    return reader.blockAt(height).orElseThrow(() -> unknown(height));
+    return at(height, reader::blockAt);
+  }
+
+  private <T> T at(long height, LongFunction<Optional<T>> read) {
+    return read.apply(height)
+        .or(
+            () -> {
+              lookups.awaitBlock(height);
+              return read.apply(height);
+            })
+        .orElseThrow(() -> unknown(height));
+  }
+
+  /** Refuses a height above the latest block. */
+  void requireDecided(long height) {
+    if (height > reader.height()) {
+      lookups.awaitBlock(height);
+      if (height > reader.height()) {
+        throw unknown(height);
+      }
+    }
   }
 
   /**
@@ -60,7 +86,7 @@ final class Chain {
 
   /** Leaf and header at a height. */
   Block header(long height) {
-    return reader.headerAt(height).orElseThrow(() -> unknown(height));
+    return at(height, reader::headerAt);
   }
 
   /**
@@ -137,8 +163,12 @@ final class Chain {
   }
 
   private void requireKept(long height) {
-    long oldest = reader.oldest();
-    if (height > 0 && height < oldest) {
+    if (height == 0 || height >= reader.oldest()) {
+      return;
+    }
+    lookups.requireComplete();
+    long oldest = reader.oldest(); // The block may have been restored just now.
+    if (height < oldest) {
       throw ApiError.notFound(
           "pruned",
           "block %s has been pruned; this node has genesis and blocks from %s on; try another node"
@@ -151,6 +181,7 @@ final class Chain {
     long oldest = reader.oldest();
     long from = Math.max(reader.provableFrom(), oldest > 1 ? oldest - 1 : 0);
     if (height < from) {
+      lookups.requireComplete();
       throw ApiError.notFound(
           "pruned",
           "this node has the block tree only from height %s on; try another node".formatted(from));
@@ -172,7 +203,9 @@ final class Chain {
 
   /** The same for a hash that the path has in another notation. */
   long heightOfBlock(Context context, Hash hash) {
-    return reader.heightOfBlock(hash).orElseThrow(() -> unknownHash("block", context));
+    return lookups
+        .inBlocks(() -> reader.heightOfBlock(hash))
+        .orElseThrow(() -> unknownHash("block", context));
   }
 
   /** Height of the first block whose payload has the hash of the path. */
@@ -182,7 +215,9 @@ final class Chain {
 
   /** The same for a hash that the path has in another notation. */
   long heightOfPayload(Context context, Hash hash) {
-    return reader.heightOfPayload(hash).orElseThrow(() -> unknownHash("payload", context));
+    return lookups
+        .inBlocks(() -> reader.heightOfPayload(hash))
+        .orElseThrow(() -> unknownHash("payload", context));
   }
 
   /** The error for a transaction hash that is not in the chain. */
@@ -200,11 +235,7 @@ final class Chain {
           "unknown_height",
           "the network has not started, so there is no genesis block yet; try again later");
     }
-    return undecided(height);
-  }
 
-  /** The error for a height above the latest block. */
-  ApiError undecided(long height) {
     return ApiError.notFound(
         "unknown_height",
         "no block has been decided at height %s yet (the latest is %s); try again later"

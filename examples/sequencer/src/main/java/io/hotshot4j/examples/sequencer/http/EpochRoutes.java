@@ -65,9 +65,7 @@ record EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
   /** Also for a pruned block. */
   private Membership atHeight(Context context) {
     long height = Parameters.height(context, "height");
-    if (height > chain.reader().height()) {
-      throw chain.undecided(height);
-    }
+    chain.requireDecided(height);
     return chain.epochs().all().at(new BlockHeight(height));
   }
 

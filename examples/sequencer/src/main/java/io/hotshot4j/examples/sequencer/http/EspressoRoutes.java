@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.examples.sequencer.http.EspressoShapes.CommonAnswer;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -137,20 +137,26 @@ final class EspressoRoutes {
     };
   }
 
-  /** Espresso's nodes answer 404 for anything they do not have yet, and its clients retry. */
   private TransactionPlace place(Context context) {
-    SecondHashes.Answer answer = hashes.find(hash(context, TaggedBase64.TX));
-    if (answer instanceof SecondHashes.Found found) {
-      return found.place();
-    }
+    Hash hash = hash(context, TaggedBase64.TX);
+    return chain
+        .lookups()
+        .inPayloads(() -> indexed(context, hash))
+        .orElseThrow(() -> chain.unknownTransaction(context.pathParam("hash")));
+  }
+
+  private Optional<TransactionPlace> indexed(Context context, Hash hash) {
+    SecondHashes.Answer answer = hashes.find(hash);
     if (answer instanceof SecondHashes.Indexing indexing) {
       context.header("Retry-After", "1");
-      throw ApiError.notFound(
+      throw Lookups.cannotTell(
           "indexing",
-          "the index of TX~ hashes has reached height %s of %s; try again later"
+          "the index of TX~ hashes lacks block %s of %s"
               .formatted(indexing.next(), chain.reader().height()));
     }
-    throw chain.unknownTransaction(context.pathParam("hash"));
+    return answer instanceof SecondHashes.Found found
+        ? Optional.of(found.place())
+        : Optional.empty();
   }
 
   private void windows(RoutesConfig routes) {

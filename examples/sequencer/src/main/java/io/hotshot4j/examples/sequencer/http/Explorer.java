@@ -168,9 +168,7 @@ final class Explorer {
   /** A height at which there is a block. */
   private long known(long height) {
     chain.requireKept(height, height + 1);
-    if (height > chain.reader().height()) {
-      throw chain.unknown(height);
-    }
+    chain.requireDecided(height);
     return height;
   }
 
@@ -285,11 +283,20 @@ final class Explorer {
             .toList();
     if (blocks.isEmpty() && namespaces.isEmpty()) {
       requireIndex();
+      chain.lookups().requireComplete();
     }
     return new Results(blocks, List.of(), namespaces);
   }
 
   private Results byHash(Hash hash) {
+    Results none = new Results(List.of(), List.of(), List.of());
+    return chain
+        .lookups()
+        .inPayloads(() -> Optional.of(withHash(hash)).filter(found -> !found.equals(none)))
+        .orElse(none);
+  }
+
+  private Results withHash(Hash hash) {
     List<BlockLine> blocks =
         at(chain.reader().heightOfBlock(hash).or(() -> chain.reader().heightOfPayload(hash)));
     List<TransactionLine> transactions =

@@ -50,10 +50,8 @@ record HeaderWindow(Chain chain, BlockAnswers answers) {
   /** From a height until the end that the path has. */
   Span span(Context context, long first) {
     long end = Parameters.height(context, "end");
+    chain.requireDecided(first - 1);
     long latest = chain.reader().height();
-    if (first > latest + 1) {
-      throw chain.unknown(first);
-    }
     chain.requireKept(first, first + 1);
     return new Span(first, Math.max(first, firstFrom(end)), latest);
   }

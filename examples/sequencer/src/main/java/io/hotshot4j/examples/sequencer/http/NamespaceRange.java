@@ -117,6 +117,18 @@ final class NamespaceRange {
   }
 
   private List<RangeProof.Content> read(long from, long until, long namespace) {
+    List<RangeProof.Content> blocks = readStored(from, until, namespace);
+    if (blocks.isEmpty()) {
+      chain.provable(chain.block(from)); // Says why there is nothing, unless it has just arrived.
+      blocks = readStored(from, until, namespace);
+    }
+    if (blocks.isEmpty()) {
+      throw chain.unknown(from);
+    }
+    return blocks;
+  }
+
+  private List<RangeProof.Content> readStored(long from, long until, long namespace) {
     chain.requireKept(from, until);
     List<RangeProof.Content> blocks = new ArrayList<>();
     Budget budget = new Budget();
@@ -126,10 +138,7 @@ final class NamespaceRange {
         break;
       }
     }
-    if (blocks.isEmpty()) {
-      chain.provable(chain.block(from)); // Says why there is nothing.
-      throw chain.unknown(from);
-    }
+
     return blocks;
   }
 

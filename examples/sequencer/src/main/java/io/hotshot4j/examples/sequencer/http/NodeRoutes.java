@@ -40,7 +40,7 @@ final class NodeRoutes {
     totals(routes, base + "/node/payloads/size", Totals::payloadBytes);
     routes.get(
         base + "/node/payloads/total-size",
-        c -> Json.write(c, chain.totals(chain.height()).payloadBytes()));
+        c -> Json.write(c, upTo(chain.height()).payloadBytes()));
     routes.get(base + "/node/sync-status", this::syncStatus);
   }
 
@@ -63,16 +63,15 @@ final class NodeRoutes {
       @Nullable Long prunedHeight) {}
 
   private void totals(RoutesConfig routes, String path, ToLongFunction<Totals> which) {
-    routes.get(path, c -> Json.write(c, which.applyAsLong(chain.totals(chain.height()))));
-    routes.get(
-        path + "/{to}", c -> Json.write(c, which.applyAsLong(chain.totals(knownHeight(c, "to")))));
+    routes.get(path, c -> Json.write(c, which.applyAsLong(upTo(chain.height()))));
+    routes.get(path + "/{to}", c -> Json.write(c, which.applyAsLong(upTo(knownHeight(c, "to")))));
     routes.get(
         path + "/{from}/{to}",
         c -> {
           checkOrder(Parameters.height(c, "from"), Parameters.height(c, "to"));
           long from = knownHeight(c, "from");
-          Totals below = from == 0 ? Totals.NONE : chain.totals(from - 1);
-          Json.write(c, which.applyAsLong(chain.totals(knownHeight(c, "to")).minus(below)));
+          Totals below = from == 0 ? Totals.NONE : upTo(from - 1);
+          Json.write(c, which.applyAsLong(upTo(knownHeight(c, "to")).minus(below)));
         });
   }
 
@@ -85,14 +84,25 @@ final class NodeRoutes {
 
   private long knownHeight(Context context, String name) {
     long height = Parameters.height(context, name);
-    if (height > chain.height()) {
-      throw blocks.undecided(height);
-    }
+    blocks.requireDecided(height);
     return height;
+  }
+
+  /** The sums up to a height. Those within the pruned part are gone. */
+  private Totals upTo(long height) {
+    blocks.lookups().requireComplete();
+    if (height > 0) {
+      blocks.requireKept(height + 1, height + 2);
+    }
+    return chain.totals(height);
   }
 
   private void timeSinceLastDecide(Context context) throws IOException {
     long height = chain.height();
+    if (height == 0) {
+      blocks.lookups().awaitBlock(1);
+      height = chain.height();
+    }
     if (height == 0) {
       throw ApiError.notFound("nothing_decided", "no block has been decided yet; try again later");
     }

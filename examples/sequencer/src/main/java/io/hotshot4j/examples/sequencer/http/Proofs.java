@@ -30,7 +30,7 @@ record Proofs(
     routes.get(
         path + "/block/{height}/namespace/{namespace}",
         lasting.around(large.around(this::namespace)));
-    routes.get(path + "/transaction/hash/{hash}", large.around(this::transactionByHash));
+    routes.get(path + "/transaction/hash/{hash}", this::transactionByHash);
     routes.get(
         path + "/transaction/{height}/{index}",
         lasting.around(large.around(this::transactionByIndex)));
@@ -58,13 +58,18 @@ record Proofs(
     transaction(context, chain.block(height), index);
   }
 
-  private void transactionByHash(Context context) throws IOException {
+  /** The look-up may wait for the database, so it is outside the throttle. */
+  private void transactionByHash(Context context) throws Exception {
     Hash hash = Parameters.hash(context);
     TransactionPlace place =
         chain
-            .reader()
+            .lookups()
             .transaction(hash)
             .orElseThrow(() -> chain.unknownTransaction(hash.toString()));
+    large.around(c -> transactionAt(c, place)).handle(context);
+  }
+
+  private void transactionAt(Context context, TransactionPlace place) throws IOException {
     ArchivedBlock block = chain.block(place.height());
     OutdatedClients.check(context, block.block());
     transaction(context, block, place.index());

@@ -26,7 +26,11 @@ final class QueryErrors {
           } else if (!closing.getAsBoolean()) {
             LOG.error("query of {} failed", ApiError.echo(c.path()), e);
           }
-          Errors.answer(c, ApiError.unavailable("database", "the query database is unavailable"));
+          Errors.answer(
+              c,
+              ApiError.unavailable(
+                  "database",
+                  "the query database is unavailable, so this node cannot tell yet; see /readyz"));
         });
   }
 }

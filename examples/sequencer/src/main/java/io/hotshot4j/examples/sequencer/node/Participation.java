@@ -208,7 +208,7 @@ final class Participation implements NodeExtension {
     ArchiveWriter writer = requireNonNull(archive);
     executing.ifPresent(it -> run.own(it.attach(node, settlement)));
     // Added again, so that it stops reading the log before the engine closes that.
-    settings.queryServer().ifPresent(server -> run.own(writer));
+    run.own(writer);
     if (Retainer.needsSnapshots(settings, state)) {
       run.own(requireNonNull(retainer).begin(node));
     }

@@ -111,8 +111,10 @@ final class Retainer implements AutoCloseable {
       }
       isFailing = false;
     } catch (IOException | RuntimeException e) {
-      // The database reports by itself that its server is unreachable.
-      boolean isKnown = e instanceof QueryException failure && failure.isTransient();
+      // The database reports by itself that it is unreachable or being rebuilt.
+      boolean isKnown =
+          e instanceof QueryException failure && failure.isTransient()
+              || database.trouble().isPresent();
       if (!isFailing && !isKnown && !thread.isShutdown()) {
         LOG.warn("cannot apply the retention; trying again: {}", e.toString());
         isFailing = true;

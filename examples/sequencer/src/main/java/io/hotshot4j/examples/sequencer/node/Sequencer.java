@@ -59,6 +59,9 @@ public final class Sequencer implements AutoCloseable {
           .needs(() -> database.trouble().or(() -> execution.flatMap(Execution::trouble)));
       execution.ifPresent(it -> it.bindTo(gateway.registry().registry()));
       database.pruner().retain(settings.retention());
+      database.expect(
+          state.map(StoredChain::heightOf).orElse(() -> 0),
+          Retainer.needsSnapshots(settings, state));
       Participation participation =
           new Participation(settings, identity, state, database, payloads, gateway, execution);
       identity.genesis().ifPresent(participation::learn);

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import com.google.common.base.Suppliers;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.BlockHeight;
@@ -8,13 +9,16 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.StorageView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +38,23 @@ record StoredChain(ConsensusStorage storage, Optional<Path> file) implements Dec
       throw new QueryException(
           "cannot fill the query database: block " + height + " in the log is damaged", e);
     }
+  }
+
+  /** Returns the highest height in a log, which is read once, at the first call. */
+  static LongSupplier heightOf(NodeHome home) {
+    if (!home.hasRun()) {
+      return () -> 0;
+    }
+    return Suppliers.memoize(
+            () -> {
+              try (StorageView view = StorageView.openInUse(home.consensus())) {
+                return view.state().lastDecided().map(BlockHeight::value).orElse(0L);
+              } catch (IOException e) {
+                LOG.debug("the engine reports what is wrong with the log: {}", e.toString());
+                return 0L;
+              }
+            })
+        ::get;
   }
 
   private static Entry decode(StoredBlock stored) throws DecodeException {

@@ -61,10 +61,8 @@ class MissingPayloadApiTest {
     }
     String message =
         api.error(
-            404,
-            "unknown_transaction",
-            api.send(api.request(BASE + "/transaction/hash/" + SOUGHT.hash())));
-    assertTrue(message.contains("may be decided later"), message);
+            503, "database", api.send(api.request(BASE + "/transaction/hash/" + SOUGHT.hash())));
+    assertTrue(message.contains("cannot tell yet: the payload of block 2"), message);
   }
 
   /** An empty answer would make a rollup skip the block. */

@@ -26,13 +26,15 @@ final class Arrivals {
     CompletableFuture<Void> arrival = new CompletableFuture<>();
     Waiting waiting = new Waiting(height, arrival);
     all.add(waiting);
+    CompletableFuture<Void> result =
+        arrival
+            .orTimeout(most.toMillis(), TimeUnit.MILLISECONDS)
+            .whenComplete((done, failure) -> all.remove(waiting));
     // Looked at after it is known here, or a block could come between the two.
     if (latest.getAsLong() >= height) {
       arrival.complete(null);
     }
-    return arrival
-        .orTimeout(most.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((done, failure) -> all.remove(waiting));
+    return result;
   }
 
   /** There is a block at a height now. */

@@ -1,6 +1,5 @@
 package io.hotshot4j.query.internal.db;
 
-import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -11,7 +10,7 @@ import java.sql.Statement;
  * @param pool of connections
  * @param dialect of the database
  */
-record AtOnce(HikariDataSource pool, Dialect dialect) {
+record AtOnce(Pool pool, Dialect dialect) {
   /** Changes of one transaction; what they read is not changed by others meanwhile. */
   interface Changes<T> {
     T make(Connection connection) throws SQLException;
@@ -34,7 +33,9 @@ record AtOnce(HikariDataSource pool, Dialect dialect) {
   /** The same, with more to do around the commit. */
   <T> T make(String what, Changes<T> changes, Commit commit) {
     try (Connection connection = pool.getConnection()) {
-      return make(connection, changes, commit);
+      T result = make(connection, changes, commit);
+      pool.committed();
+      return result;
     } catch (SQLException e) {
       throw dialect.failure(what, e);
     }
@@ -75,7 +76,7 @@ record AtOnce(HikariDataSource pool, Dialect dialect) {
       // SQLite has done so by itself, as on a full disk, and the driver does not know. A server
       // does when the connection ends.
       cause.addSuppressed(e);
-      pool.evictConnection(connection);
+      pool.evict(connection);
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.hotshot4j.query.internal.db;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.query.PayloadLog;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -9,14 +8,14 @@ import java.util.Optional;
  * The open parts of one kind of query database.
  *
  * @param place what messages call it
- * @param former the files of release 1 that it may have to replace
+ * @param file its files, if it is in a directory
  * @param server checks a server and creates its tables; empty for an embedded database
  */
 record Backend(
     String place,
     AtOnce atOnce,
     PayloadStore payloads,
-    Optional<FormerDatabase> former,
+    Optional<DatabaseFile> file,
     Optional<Runnable> server) {
 
   static Backend inMemory() {
@@ -26,14 +25,14 @@ record Backend(
   }
 
   static Backend inDirectory(Path directory, Optional<PayloadLog> log, FileIndex.Tuning tuning) {
-    HikariDataSource pool = DatabaseFile.inDirectory(directory);
-    AtOnce atOnce = new AtOnce(pool, new SqliteDialect(Optional.of(directory)));
+    DatabaseFile pool = DatabaseFile.inDirectory(directory);
+    AtOnce atOnce = new AtOnce(pool, new SqliteDialect(Optional.of(pool.damage)));
     try {
       return new Backend(
           directory.toString(),
           atOnce,
           PayloadStore.inFiles(directory, atOnce, log, tuning),
-          Optional.of(new FormerDatabase(directory)),
+          Optional.of(pool),
           Optional.empty());
     } catch (RuntimeException e) {
       pool.close();
@@ -45,7 +44,7 @@ record Backend(
     Dialect dialect = new PostgresDialect(address.toString());
     return new Backend(
         address.toString(),
-        new AtOnce(DatabaseServer.pool(address), dialect),
+        new AtOnce(Pool.of(DatabaseServer.pool(address)), dialect),
         PayloadStore.inTables(),
         Optional.empty(),
         Optional.of(() -> DatabaseServer.prepare(address, dialect)));

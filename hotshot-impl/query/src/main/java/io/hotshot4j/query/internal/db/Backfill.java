@@ -78,6 +78,7 @@ public final class Backfill {
     this.database = database;
     this.log = log;
     this.earlierTree = earlierTree;
+    database.coverage().backfills();
   }
 
   /** Records that the database begins with a snapshot at this height. */
@@ -98,11 +99,14 @@ public final class Backfill {
    * @return the height below which the database needs no block of the log
    */
   public long run(long lastDecided) {
+    long openings = database.coverage().openings();
     State state = state();
     if (state.treeFrom() > lastDecided) {
       return 0; // Another sequencer began the database, and this one has yet to get there.
     }
     if (state.treeFrom() != settled || state.isOpen() && state.oldest() != filled) {
+      database.coverage().reopen(); // Another sequencer may have begun the database.
+      openings++;
       long before = state.oldest();
       state = fill(state);
       filled = state.oldest();
@@ -111,6 +115,7 @@ public final class Backfill {
       }
       settled = state.treeFrom() > state.oldest() ? link(state) : state.treeFrom();
     }
+    database.coverage().restored(openings);
     return settled == NONE ? 0 : state.oldest();
   }
 

@@ -26,10 +26,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps consensus independent of a database on a server. The engine only reports how far the chain
- * has come, and never waits or fails. A thread copies the blocks after the database's latest one
- * from the node's log, whatever height the database has at that moment. Memory use does not depend
- * on how far it is behind. Thread-safe.
+ * Keeps consensus independent of a database. The engine only reports how far the chain has come,
+ * and never waits or fails. A thread copies the blocks after the database's latest one from the
+ * node's log, whatever height the database has at that moment. Memory use does not depend on how
+ * far it is behind.
+ *
+ * <p>For a database in files it stands by while a {@link LocalWriter} writes, and takes over to
+ * replace damaged files or to catch up. Thread-safe.
  */
 public final class Backlog implements ArchiveWriter {
   /** One transaction; small enough to end long before the server counts as unavailable. */
@@ -45,6 +48,9 @@ public final class Backlog implements ArchiveWriter {
   /** The same if the database is empty, so that no block is lost by starting at a later one. */
   private static final long EMPTY_PATIENCE = TimeUnit.SECONDS.toNanos(3);
 
+  /** Limits the work and the warnings if a disk damages each new file. */
+  private static final long RENEW_EVERY = TimeUnit.SECONDS.toNanos(5);
+
   /** A block and the tree over the blocks below it. */
   private record Point(Block block, BlockTree below) {}
 
@@ -56,6 +62,9 @@ public final class Backlog implements ArchiveWriter {
   private final LatePayloads payloads;
   private final Semaphore news = new Semaphore(0);
   private volatile boolean isClosed;
+
+  /** Whether another writer stores the blocks, so that this only follows the tree. */
+  private volatile boolean standsBy;
 
   /** The engine reports the blocks above this height. */
   private volatile long start;
@@ -75,6 +84,7 @@ public final class Backlog implements ArchiveWriter {
   private long gapSince;
   private BlockTree toSave = BlockTree.EMPTY;
   private long nextSave;
+  private long nextRenewal;
 
   Backlog(QueryDatabase database, DecidedLog log, boolean retrieves, LongSupplier nanoClock) {
     this.database = database;
@@ -83,6 +93,7 @@ public final class Backlog implements ArchiveWriter {
     this.nanoClock = nanoClock;
     this.patience = new Patience(PAUSE_MILLIS, nanoClock);
     this.nextSave = nanoClock.getAsLong();
+    this.nextRenewal = nextSave;
     this.payloads = new LatePayloads(database, log, nextSave);
   }
 
@@ -92,9 +103,34 @@ public final class Backlog implements ArchiveWriter {
    * @param retrieves whether the node fetches the payloads that it lacks
    */
   public static Backlog start(QueryDatabase database, DecidedLog log, boolean retrieves) {
-    Backlog backlog = new Backlog(database, log, retrieves, System::nanoTime);
-    DaemonThreads.start("query-backlog", backlog::run);
-    return backlog;
+    return new Backlog(database, log, retrieves, System::nanoTime).started();
+  }
+
+  Backlog started() {
+    DaemonThreads.start("query-backlog", this::run);
+    return this;
+  }
+
+  /** Leaves the writing to another, which continues after this tree. */
+  synchronized void standBy(BlockTree below) {
+    tree = below;
+    start = below.size();
+    standsBy = true;
+  }
+
+  boolean standsBy() {
+    return standsBy;
+  }
+
+  /** Copies from the log until the database has caught up. */
+  synchronized void takeOver() {
+    standsBy = false;
+    noted();
+  }
+
+  /** Returns why the last step failed, if it did. */
+  Optional<String> failure() {
+    return patience.trouble();
   }
 
   @Override
@@ -161,6 +197,7 @@ public final class Backlog implements ArchiveWriter {
   @Override
   public synchronized void expect(long lastDecided) {
     lag.require(lastDecided);
+    database.coverage().expect(lastDecided);
   }
 
   /** Only for the height that {@link #resumeFrom} has returned. */
@@ -213,7 +250,7 @@ public final class Backlog implements ArchiveWriter {
 
   private CompletionStage<Void> noted() {
     observe();
-    if (news.availablePermits() == 0) {
+    if (!standsBy && news.availablePermits() == 0) {
       news.release();
     }
     return CompletableFuture.completedStage(null);
@@ -229,6 +266,11 @@ public final class Backlog implements ArchiveWriter {
 
   private synchronized Optional<Point> tip() {
     return Optional.ofNullable(latest).map(entry -> new Point(entry.block(), tree));
+  }
+
+  /** For a node that has decided nothing since its start. */
+  private synchronized Optional<Point> tipInLog() {
+    return log.at(tree.size()).map(entry -> new Point(entry.block(), tree));
   }
 
   private synchronized Optional<Entry> inMemory(long height) {
@@ -259,15 +301,19 @@ public final class Backlog implements ArchiveWriter {
     observe();
     long stored = database.height();
     long last = height();
-    if (last == 0 || !database.isAvailable()) {
+    if (last == 0 && database.damage().isEmpty() || !database.isAvailable()) {
       gapAfter = -1;
       return false;
     }
+    boolean wasDamaged = database.damage().isPresent();
     try {
       return patience.once(() -> work(stored, last));
     } catch (RuntimeException e) {
-      if (database.height() < stored) {
+      if (database.height() < stored && database.damage().isEmpty()) {
         return true; // It has lost blocks, so the next one is a lower one.
+      }
+      if (!wasDamaged && database.damage().isPresent()) {
+        return true; // The next step replaces the files.
       }
       Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
       patience.note(
@@ -279,11 +325,39 @@ public final class Backlog implements ArchiveWriter {
   }
 
   private boolean work(long stored, long last) {
+    if (database.damage().isPresent()) {
+      return renew(last);
+    }
+    if (standsBy) {
+      save(Math.min(stored, last));
+      return false;
+    }
     boolean hasCopied = (stored < last || checked != last) && copy(stored, last);
     long top = Math.min(database.height(), last);
     boolean hasFilled = payloads.step(top, nanoClock.getAsLong());
     save(top);
+    if (database.isInDirectory()
+        && top == last
+        && database.reader().firstMissing(0, last + 1).isEmpty()) {
+      standByAt(last);
+    }
     return hasCopied || hasFilled;
+  }
+
+  private boolean renew(long last) {
+    long now = nanoClock.getAsLong();
+    if (now - nextRenewal < 0) {
+      return false;
+    }
+    takeOver();
+    database.renew(last);
+    nextRenewal = now + RENEW_EVERY;
+    checked = 0;
+    return true;
+  }
+
+  private synchronized void standByAt(long stored) {
+    standsBy = tree.size() == stored;
   }
 
   /**
@@ -309,7 +383,7 @@ public final class Backlog implements ArchiveWriter {
         at <= last && blocks.size() < BLOCKS_AT_ONCE && bytes < BYTES_AT_ONCE;
         at++) {
       long height = at;
-      Optional<Entry> next = inMemory(height).or(() -> log.at(height));
+      Optional<Entry> next = inMemory(height).or(() -> fromLog(height));
       if (next.isEmpty()) {
         break;
       }
@@ -319,6 +393,22 @@ public final class Backlog implements ArchiveWriter {
     return blocks;
   }
 
+  private Optional<Entry> fromLog(long height) {
+    try {
+      return log.at(height);
+    } catch (QueryException | UncheckedIOException e) {
+      if (isClosed || !database.isInDirectory()) {
+        throw e;
+      }
+      // Without a saved tree the engine reads the blocks at its start, and repairs them.
+      log.save(BlockTree.EMPTY);
+      throw new QueryException(
+          "cannot fill the query database: block %s of the consensus log cannot be read (%s); restart the node, which then fetches it from other members"
+              .formatted(height, e.getMessage()),
+          e);
+    }
+  }
+
   /** The log has pruned the next block. Starts at a later one, which discards the older blocks. */
   private boolean skipGap(long stored) {
     long now = nanoClock.getAsLong();
@@ -326,13 +416,15 @@ public final class Backlog implements ArchiveWriter {
       gapAfter = stored;
       gapSince = now;
     }
-    if (now - gapSince < (stored == 0 ? EMPTY_PATIENCE : GAP_PATIENCE)) {
+    if (!database.isInDirectory()
+        && now - gapSince < (stored == 0 ? EMPTY_PATIENCE : GAP_PATIENCE)) {
       return false;
     }
     Point start =
         snapshot()
             .filter(point -> point.below().size() > stored)
             .or(this::tip)
+            .or(this::tipInLog)
             .orElseThrow(
                 () ->
                     new QueryException(

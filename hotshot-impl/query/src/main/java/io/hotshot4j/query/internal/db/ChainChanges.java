@@ -50,7 +50,7 @@ final class ChainChanges {
     if (found.isEmpty()) {
       payloads.insert(connection, genesis.block(), Optional.empty(), Payload.EMPTY);
       Schema.putSetting(connection, "genesis", hash);
-      NamespaceIndex.keepFrom(connection, 1);
+      Reindexer.nothingToDo(connection);
     } else if (!found.get().equals(hash)) {
       String why =
           ("the query database in %s holds the chain of another network (genesis %s, this network"
@@ -136,7 +136,7 @@ final class ChainChanges {
       throws SQLException {
     Optional<Hash> kept = ChainWriter.read(connection, at).map(Block::commitment);
     if (kept.isEmpty() && there.contains(at)) {
-      throw new QueryException("block " + at + " is missing from the query database in " + place);
+      throw dialect.damaged("block " + at + " is missing from the query database in " + place);
     }
     if (kept.isPresent() && !kept.get().equals(decided)) {
       String why =

@@ -10,6 +10,8 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.query.QueryException;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +57,29 @@ final class ChainWriter {
 
   /** Returns the block at a height, unless it is pruned or still to come. */
   static Optional<Block> read(Connection connection, long height) throws SQLException {
-    String sql = "SELECT header FROM blocks WHERE height = ?";
-    return Sql.first(connection, sql, row -> decode(row.getBytes(1)), height);
+    String sql = "SELECT header, leaf FROM blocks WHERE height = ?";
+    return Sql.first(connection, sql, row -> decode(row, height), height);
   }
 
-  static Block decode(byte[] encoded) {
+  private static Block decode(ResultSet row, long height) throws SQLException {
+    Block block = decode(row);
+    if (block.height().value() != height) {
+      throw new SQLDataException("block " + height + " is damaged");
+    }
+    return block;
+  }
+
+  /** Reads a row that begins with header and leaf, and verifies that they match. */
+  static Block decode(ResultSet row) throws SQLException {
     try {
-      return Block.read(new CanonicalReader(Bytes.wrap(encoded)));
+      Block block =
+          Block.read(new CanonicalReader(SqlChainReader.bytes(row, 1).orElse(Bytes.EMPTY)));
+      if (!block.commitment().equals(Sql.hash(row, 2))) {
+        throw new SQLDataException("block " + block.height() + " is damaged");
+      }
+      return block;
     } catch (DecodeException e) {
-      throw new QueryException("a block in the query database is damaged", e);
+      throw new SQLDataException("a block is damaged", e);
     }
   }
 
@@ -85,7 +101,7 @@ final class ChainWriter {
     String sql = "SELECT hash FROM tree_nodes WHERE level = ? AND position = ?";
     return level == 0
         ? read(connection, index + 1).map(child -> BlockTree.leafHash(child.leaf().parent()))
-        : Sql.first(connection, sql, row -> Hash.of(row.getBytes(1)), level, index);
+        : Sql.first(connection, sql, row -> Sql.hash(row, 1), level, index);
   }
 
   /** Whether a block waits for its payload. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -37,7 +38,8 @@ final class Compaction {
   }
 
   /** See {@link Housekeeping#shrink}. */
-  boolean step(Connection connection, long usableBytes, boolean isUrgent) throws SQLException {
+  boolean step(Connection connection, Checkpoints checkpoints, long usableBytes, boolean isUrgent)
+      throws IOException, SQLException {
     try (Statement sql = connection.createStatement()) {
       long pageBytes = pragma(sql, "page_size");
       long free = pragma(sql, "freelist_count") * pageBytes;
@@ -58,9 +60,9 @@ final class Compaction {
         LOG.info("rewriting the query database once, to free {} MiB", free >> 20);
         rewrite(sql);
       }
-      if (frees || rewrites || isUrgent) {
-        // Only a checkpoint truncates the file. PASSIVE does not wait for readers.
-        pragma(sql, isUrgent ? "wal_checkpoint(TRUNCATE)" : "wal_checkpoint(PASSIVE)");
+      // Only a checkpoint truncates the file. The log may go once that is complete and recorded.
+      if ((frees || rewrites || isUrgent) && checkpoints.run() && isUrgent) {
+        pragma(sql, "wal_checkpoint(TRUNCATE)");
       }
       return frees;
     }

@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.query.QueryException;
@@ -9,42 +10,55 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
-import org.sqlite.SQLiteErrorCode;
-import org.sqlite.SQLiteException;
 
 /**
- * Opens the SQLite database of a directory, and makes it anew if it is damaged: all it holds is in
- * the chain too. One connection writes at a time; the others read beside it.
+ * The SQLite database of a directory, which is locked until this is closed. Damaged files are
+ * replaced by empty ones: all they hold is in the chain too. One connection writes at a time; the
+ * others read beside it. Any thread may get a connection, and the writer calls the rest.
  */
-final class DatabaseFile {
+final class DatabaseFile implements Pool {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseFile.class);
-
   private static final int CONNECTIONS = 16;
 
-  /** The file, and what SQLite keeps beside it while it is open. */
+  /** The checksums go first: without the database they would report it as lost. */
   private static final List<String> FILES =
-      List.of("chain.sqlite", "chain.sqlite-wal", "chain.sqlite-shm");
+      List.of(PageSums.NAME, PageSums.DATABASE, PageSums.LOG, PageSums.DATABASE + "-shm");
 
-  /** Left by a query that met damage; the next start makes the database anew. */
-  private static final String DAMAGED = "chain.damaged";
+  /** The start verifies this much, in about a second. The {@link Scrubber} reads all. */
+  private static final long VERIFIED_AT_START = (1L << 30) / PageSums.BLOCK_BYTES;
 
-  private static final List<SQLiteErrorCode> DAMAGE =
-      List.of(SQLiteErrorCode.SQLITE_CORRUPT, SQLiteErrorCode.SQLITE_NOTADB);
+  /** Up to this size, SQLite checks the structure of a file that has no checksums yet. */
+  private static final long INSPECTED_AT_START = (64L << 20) / PageSums.BLOCK_BYTES;
 
-  private DatabaseFile() {}
+  private static final Duration READERS_PATIENCE = Duration.ofSeconds(10);
+
+  final Path directory;
+  final Damage damage;
+  private final DirectoryLock lock;
+  private volatile @Nullable HikariDataSource pool;
+  private volatile @Nullable Checkpoints checkpoints;
+  private volatile boolean wasReplaced;
+
+  private DatabaseFile(Path directory, DirectoryLock lock) {
+    this.directory = directory;
+    this.damage = new Damage(directory);
+    this.lock = lock;
+  }
 
   /** In memory: gone when closed, and everybody takes turns on the one connection. */
-  static HikariDataSource inMemory() {
-    HikariDataSource pool = pool(source(new SQLiteConfig(), "jdbc:sqlite::memory:"), 1, () -> {});
+  static Pool inMemory() {
+    HikariDataSource pool = pool(source(new SQLiteConfig(), "jdbc:sqlite::memory:"), 1);
     try (Connection connection = pool.getConnection()) {
       Schema.create(connection, new SqliteDialect(Optional.empty()));
-      return pool;
+      return Pool.of(pool);
     } catch (SQLException e) {
       pool.close();
       throw new QueryException("cannot create an in-memory query database: " + e.getMessage(), e);
@@ -52,23 +66,29 @@ final class DatabaseFile {
   }
 
   /**
-   * In the files of a directory, made if missing. It is locked until the pool is closed.
+   * In the files of a directory, made if missing.
    *
    * @throws QueryException if it cannot be used
    */
-  static HikariDataSource inDirectory(Path directory) {
+  static DatabaseFile inDirectory(Path directory) {
     try {
       if (!Files.isDirectory(directory)) {
         Files.createDirectories(directory);
       }
       // A second FileIndex would miss the entries of the first, and delete its new files.
-      DirectoryLock lock =
-          DirectoryLock.tryLock(directory, "chain.lock").orElseThrow(() -> inUse(directory));
+      DatabaseFile file =
+          new DatabaseFile(
+              directory,
+              DirectoryLock.tryLock(directory, "chain.lock").orElseThrow(() -> inUse(directory)));
       try {
-        repair(directory);
-        return pool(source(directory), CONNECTIONS, () -> release(lock));
+        file.defect().ifPresent(file.damage::note);
+        if (file.damage.found().isPresent()) {
+          file.replace();
+          file.damage.clear();
+        }
+        return file;
       } catch (IOException | SQLException | RuntimeException e) {
-        release(lock);
+        file.close();
         throw e;
       }
     } catch (IOException | SQLException e) {
@@ -84,75 +104,138 @@ final class DatabaseFile {
             .formatted(directory));
   }
 
-  private static void release(DirectoryLock lock) {
+  /** Opens the database, or returns why it has to be replaced. */
+  private Optional<String> defect() throws IOException, SQLException {
+    Optional<String> known = FileCheck.noted(directory);
+    if (known.isPresent()) {
+      return known;
+    }
+    try {
+      return open();
+    } catch (SQLException e) {
+      shut();
+      // A damaged file header has many symptoms.
+      Optional<String> shown = Damage.shownBy(directory, e);
+      return Optional.of(
+          (shown.isPresent() ? shown : FileCheck.pages(directory)).orElseThrow(() -> e));
+    }
+  }
+
+  private Optional<String> open() throws IOException, SQLException {
+    boolean hasSums = Files.exists(directory.resolve(PageSums.NAME));
+    Connection connection = source(directory).getConnection();
+    Checkpoints opened;
+    try {
+      opened = new Checkpoints(directory, connection);
+    } catch (IOException | SQLException e) {
+      connection.close();
+      throw e;
+    }
+    checkpoints = opened;
+    checkpoint(opened::run);
+    Optional<String> defect = Optional.empty();
+    if (defect.isEmpty() && !hasSums && opened.blocks() <= INSPECTED_AT_START) {
+      defect = FileCheck.structure(directory, connection);
+    }
+    long blocks = Math.min(opened.blocks(), VERIFIED_AT_START);
+    for (long first = 0; first < blocks && defect.isEmpty(); first += PageSums.STEP) {
+      defect = opened.verify(first);
+    }
+    if (defect.isPresent()) {
+      return defect;
+    }
+    Compaction.prepare(connection);
+    String version = Schema.createInFile(connection);
+    pool = pool(source(directory), CONNECTIONS);
+    return version.equals(Schema.FILE_VERSION)
+        ? Optional.empty()
+        : Optional.of("its schema version is " + version + ", expected " + Schema.FILE_VERSION);
+  }
+
+  /** Replaces the files by those of an empty database. The caller then clears the damage. */
+  void replace() throws IOException, SQLException {
+    shut();
+    wasReplaced = true;
+    for (String name : FILES) {
+      Files.deleteIfExists(directory.resolve(name));
+    }
+    Optional<String> defect = open();
+    if (defect.isPresent()) {
+      throw new IOException(defect.get());
+    }
+  }
+
+  /** Returns whether the files have been replaced since the directory was locked. */
+  boolean wasReplaced() {
+    return wasReplaced;
+  }
+
+  /** Returns the checkpoints of the files that are open now. */
+  Optional<Checkpoints> checkpoints() {
+    return Optional.ofNullable(checkpoints);
+  }
+
+  @Override
+  public Connection getConnection() throws SQLException {
+    return Optional.ofNullable(pool)
+        .orElseThrow(() -> new SQLException("the database is closed"))
+        .getConnection();
+  }
+
+  @Override
+  public void evict(Connection connection) {
+    Optional.ofNullable(pool).ifPresent(open -> open.evictConnection(connection));
+  }
+
+  @Override
+  public void committed() {
+    checkpoints().ifPresent(open -> checkpoint(open::runIfDue));
+  }
+
+  private interface Step {
+    void run() throws IOException, SQLException;
+  }
+
+  /** The log keeps what a checkpoint fails to copy, as on a full disk. */
+  private void checkpoint(Step step) {
+    try {
+      step.run();
+    } catch (IOException | SQLException e) {
+      LOG.debug("cannot run a checkpoint in {}: {}", directory, e.toString());
+      if (e instanceof SQLException failure) {
+        Damage.shownBy(directory, failure).ifPresent(damage::note);
+      }
+    }
+  }
+
+  /** Closes all connections, after the queries that use them. */
+  private void shut() {
+    HikariDataSource open = pool;
+    pool = null;
+    if (open != null) {
+      long deadline = System.nanoTime() + READERS_PATIENCE.toNanos();
+      while (open.getHikariPoolMXBean().getActiveConnections() > 0
+          && System.nanoTime() - deadline < 0) {
+        Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(1));
+      }
+      open.close();
+    }
+    Checkpoints last = checkpoints;
+    checkpoints = null;
+    if (last != null) {
+      checkpoint(last::run);
+      checkpoint(last::close);
+    }
+  }
+
+  @Override
+  public void close() {
+    shut();
     try {
       lock.close();
     } catch (IOException e) {
       LOG.debug("cannot release the lock: {}", e.toString());
     }
-  }
-
-  private static void repair(Path directory) throws IOException, SQLException {
-    Optional<String> defect = defect(directory);
-    if (defect.isPresent()) {
-      LOG.warn("rebuilding the query database in {} from the chain: {}", directory, defect.get());
-      renew(directory);
-    }
-  }
-
-  /** Why the database has to be made again; it exists after this. */
-  private static Optional<String> defect(Path directory) throws SQLException {
-    if (isNotedAsDamaged(directory)) {
-      return Optional.of("it is damaged");
-    }
-    try (Connection connection = source(directory).getConnection()) {
-      Compaction.prepare(connection);
-      String version = Schema.createInFile(connection);
-      return version.equals(Schema.FILE_VERSION)
-          ? Optional.empty()
-          : Optional.of("its schema version is " + version + ", expected " + Schema.FILE_VERSION);
-    } catch (SQLException e) {
-      if (isDamage(e)) {
-        return Optional.of(String.valueOf(e.getMessage()));
-      }
-      throw e;
-    }
-  }
-
-  /** Has the next start make the database anew if a failure says that it is damaged. */
-  static void noteDamage(Path directory, SQLException failure) {
-    if (isDamage(failure)) {
-      noteDamaged(directory, failure);
-    }
-  }
-
-  /** Has the next start rebuild the database. */
-  static void noteDamaged(Path directory, Exception failure) {
-    try {
-      Files.writeString(directory.resolve(DAMAGED), failure + System.lineSeparator());
-    } catch (IOException e) {
-      failure.addSuppressed(e);
-    }
-  }
-
-  static boolean isNotedAsDamaged(Path directory) {
-    return Files.exists(directory.resolve(DAMAGED));
-  }
-
-  private static boolean isDamage(SQLException e) {
-    return e instanceof SQLiteException failure
-        && DAMAGE.stream().anyMatch(code -> (failure.getResultCode().code & 0xff) == code.code);
-  }
-
-  private static void renew(Path directory) throws IOException, SQLException {
-    for (String name : FILES) {
-      Files.deleteIfExists(directory.resolve(name));
-    }
-    try (Connection connection = source(directory).getConnection()) {
-      Compaction.prepare(connection);
-      Schema.createInFile(connection);
-    }
-    Files.deleteIfExists(directory.resolve(DAMAGED));
   }
 
   private static SQLiteDataSource source(Path directory) {
@@ -164,7 +247,7 @@ final class DatabaseFile {
     config.setBusyTimeout(10_000);
     config.setJournalSizeLimit(16 << 20);
     // As a URI, since any character may stand in a path.
-    return source(config, "jdbc:sqlite:" + directory.resolve(FILES.get(0)).toUri());
+    return source(config, "jdbc:sqlite:" + directory.resolve(PageSums.DATABASE).toUri());
   }
 
   private static SQLiteDataSource source(SQLiteConfig config, String url) {
@@ -181,12 +264,12 @@ final class DatabaseFile {
     return source;
   }
 
-  private static HikariDataSource pool(SQLiteDataSource source, int connections, Runnable onClose) {
+  private static HikariDataSource pool(SQLiteDataSource source, int connections) {
     HikariConfig config = new HikariConfig();
     config.setDataSource(source);
     config.setPoolName("query");
-    // A checkpoint makes its block wait for the disk. At 12 MiB fewer than 1 in 200 small ones do.
-    config.setConnectionInitSql("PRAGMA wal_autocheckpoint = 3000");
+    // See Checkpoints.
+    config.setConnectionInitSql("PRAGMA wal_autocheckpoint = 0");
     config.setMaximumPoolSize(connections);
     config.setMinimumIdle(1);
     if (connections == 1) {
@@ -194,12 +277,6 @@ final class DatabaseFile {
       config.setMaxLifetime(0);
       config.setIdleTimeout(0);
     }
-    return new HikariDataSource(config) {
-      @Override
-      public void close() {
-        super.close();
-        onClose.run();
-      }
-    };
+    return new HikariDataSource(config);
   }
 }

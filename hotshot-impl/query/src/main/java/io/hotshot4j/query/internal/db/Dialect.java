@@ -30,6 +30,11 @@ interface Dialect {
   /** What a failure means for who wanted something of the database. */
   QueryException failure(String what, SQLException cause);
 
+  /** Records that the stored data is damaged, and returns the failure of the current operation. */
+  default QueryException damaged(String what) {
+    return new QueryException(what);
+  }
+
   /** What to name so that another database is used. */
   String elsewhere();
 }

@@ -28,6 +28,11 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   private static final String WRITING = "cannot write the query database's index";
   private static final String READING = "cannot read the query database's index";
   private static final int ROWS_AT_ONCE = 16_384;
+  private static final String MANIFEST = "_index";
+  private static final String SEALS = "_seals";
+
+  /** The names of the indexes by hash and by second hash. */
+  static final List<String> NAMES = List.of("transactions", "second");
 
   /** See {@link HashIndex#HashIndex}. */
   record Tuning(int tableEntries, Executor background) {
@@ -38,30 +43,49 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   }
 
   private final Path directory;
-  private final String manifest;
+  private final String name;
+  private final Tuning tuning;
   private final String journal;
   private final String append;
   private final AtOnce database;
-  private final HashIndex index;
+  private volatile HashIndex index;
   private HashIndex.@Nullable Batch batch;
 
   /** Opens the index of this name, or creates it. */
   FileIndex(Path directory, String name, AtOnce database, Tuning tuning) {
     this.directory = directory;
-    this.manifest = name + "_index";
+    this.name = name;
+    this.tuning = tuning;
     this.journal = name + "_journal";
     this.append = "INSERT INTO " + journal + " (id, entries) VALUES (?, ?)";
     this.database = database;
-    this.index = database.make(READING, connection -> open(connection, name, tuning));
+    this.index = database.make(READING, this::open);
   }
 
-  private HashIndex open(Connection connection, String name, Tuning tuning) throws SQLException {
-    Optional<String> stored = Schema.setting(connection, manifest);
+  /** Returns the stored manifest of an index, if it has one. */
+  static Optional<Manifest> manifest(Connection connection, String name)
+      throws SQLException, DamagedIndexException {
+    Optional<String> stored = Schema.setting(connection, name + MANIFEST);
+    String seals = Schema.setting(connection, name + SEALS).orElse("");
+    return stored.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Manifest.decode(stored.get()).withSeals(seals));
+  }
+
+  private void store(Connection connection, Manifest manifest) throws SQLException {
+    Schema.putSetting(connection, name + MANIFEST, manifest.encode());
+    Schema.putSetting(connection, name + SEALS, manifest.encodeSeals());
+  }
+
+  @Override
+  public void reopen() {
+    index = database.make(READING, this::open);
+  }
+
+  private HashIndex open(Connection connection) throws SQLException {
     try {
-      Manifest found = stored.isPresent() ? Manifest.decode(stored.get()) : Manifest.create();
-      if (stored.isEmpty()) {
-        Schema.putSetting(connection, manifest, found.encode());
-      }
+      Optional<Manifest> stored = manifest(connection, name);
+      Manifest found = stored.orElseGet(Manifest::create);
       HashIndex opened =
           new HashIndex(directory, name, found, tuning.tableEntries(), tuning.background());
       try (PreparedStatement select =
@@ -69,6 +93,9 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
           ResultSet rows = select.executeQuery()) {
         while (rows.next()) {
           opened.replay(rows.getLong(1), rows.getBytes(2));
+        }
+        if (stored.isEmpty() || found.seals().size() < found.runs().size()) {
+          store(connection, opened.sealed());
         }
         return opened;
       } catch (IOException | SQLException e) {
@@ -126,6 +153,9 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
       return index.find(hash);
     } catch (IOException e) {
       throw failure(READING, e);
+    } catch (InternalError e) {
+      // The JVM's report of a mapped page that is unreadable or cut off.
+      throw database.dialect().damaged("an index file in " + directory + " cannot be read: " + e);
     }
   }
 
@@ -165,7 +195,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
     }
     Optional<Manifest> changed = changes.manifest();
     if (changed.isPresent()) {
-      Schema.putSetting(connection, manifest, changed.get().encode());
+      store(connection, changed.get());
     }
     changes.commit(commit);
   }
@@ -188,7 +218,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   public void save(Manifest next, long journalEnd, boolean isSynced) {
     AtOnce.Changes<Manifest> changes =
         connection -> {
-          Schema.putSetting(connection, manifest, next.encode());
+          store(connection, next);
           Sql.update(connection, "DELETE FROM " + journal + " WHERE id <= ?", journalEnd);
           return next;
         };
@@ -201,19 +231,17 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
 
   @Override
   public void postponed(IOException cause) {
-    noteDamage(cause);
-    LOG.warn("cannot write an index file in {}; trying again: {}", directory, cause.toString());
+    if (cause instanceof DamagedIndexException) {
+      var unused = failure(WRITING, cause);
+    } else {
+      LOG.warn("cannot write an index file in {}; trying again: {}", directory, cause.toString());
+    }
   }
 
   private QueryException failure(String what, IOException cause) {
-    noteDamage(cause);
-    return new QueryException(what + ": " + cause.getMessage(), cause);
-  }
-
-  private void noteDamage(IOException cause) {
-    if (cause instanceof DamagedIndexException) {
-      DatabaseFile.noteDamaged(directory, cause);
-    }
+    return cause instanceof DamagedIndexException
+        ? database.dialect().damaged(String.valueOf(cause.getMessage()))
+        : new QueryException(what + ": " + cause.getMessage(), cause);
   }
 
   @Override

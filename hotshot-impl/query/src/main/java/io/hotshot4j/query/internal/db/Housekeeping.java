@@ -3,11 +3,13 @@ package io.hotshot4j.query.internal.db;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Retention;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -115,6 +117,7 @@ public final class Housekeeping implements Pruner {
     if (retention.isAll() && lostUntil <= oldest) {
       return false;
     }
+    database.repeats.wake();
     long height = database.height();
     long from = Math.max(Math.min(lostUntil, height), cutoff(oldest, height));
     if (!guard.allows(from + (height - from) / 2, height) || from <= oldest) {
@@ -138,9 +141,11 @@ public final class Housekeeping implements Pruner {
   public boolean shrink(long usableBytes, boolean isUrgent) {
     return onWriter(
         () -> {
+          Optional<Checkpoints> checkpoints = database.file.flatMap(DatabaseFile::checkpoints);
           try (Connection connection = database.pool.getConnection()) {
-            return compaction.step(connection, usableBytes, isUrgent);
-          } catch (SQLException e) {
+            return checkpoints.isPresent()
+                && compaction.step(connection, checkpoints.get(), usableBytes, isUrgent);
+          } catch (IOException | SQLException e) {
             throw new QueryException("cannot shrink the query database: " + e.getMessage(), e);
           }
         });

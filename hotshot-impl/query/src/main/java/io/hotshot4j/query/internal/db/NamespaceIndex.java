@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Optional;
 
 /** In which blocks a namespace has transactions; the caller commits. */
 final class NamespaceIndex {
@@ -18,7 +17,6 @@ final class NamespaceIndex {
       "DELETE FROM namespace_blocks WHERE namespace = ? AND height = ?";
   private static final String SELECT =
       "SELECT height, entries FROM namespaces WHERE height >= ? AND height < ?";
-  private static final String FROM = "namespaces_from";
 
   private NamespaceIndex() {}
 
@@ -46,23 +44,5 @@ final class NamespaceIndex {
       }
       statement.executeBatch();
     }
-  }
-
-  /**
-   * The height from which on all blocks are in the index. An earlier version had none: what it
-   * wrote lies below.
-   *
-   * @param height of the latest block
-   */
-  static long begin(Connection connection, long height) throws SQLException {
-    Optional<Long> from = Schema.number(connection, FROM);
-    if (from.isEmpty()) {
-      keepFrom(connection, height + 1);
-    }
-    return from.orElse(height + 1);
-  }
-
-  static void keepFrom(Connection connection, long from) throws SQLException {
-    Schema.putSetting(connection, FROM, Long.toString(from));
   }
 }

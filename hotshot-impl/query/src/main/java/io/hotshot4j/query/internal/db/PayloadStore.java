@@ -12,6 +12,8 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Totals;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +35,7 @@ final class PayloadStore {
 
   private static final String INSERT = "INSERT INTO payloads (height, content) VALUES (?, ?)";
   private static final String SELECT =
-      "SELECT payloads.content, blocks.leaf, blocks.payload_state FROM blocks"
+      "SELECT payloads.content, blocks.leaf, blocks.payload_state, blocks.payload_commitment FROM blocks"
           + " LEFT JOIN payloads ON payloads.height = blocks.height WHERE blocks.height = ?";
   private static final String LAST_IN_LOG =
       "SELECT height FROM blocks WHERE height < ? AND payload_state = ? AND NOT EXISTS"
@@ -60,10 +62,11 @@ final class PayloadStore {
   /** Keeps the indexes in files beside an SQLite database. */
   static PayloadStore inFiles(
       Path directory, AtOnce database, Optional<PayloadLog> log, FileIndex.Tuning tuning) {
-    FileIndex byHash = new FileIndex(directory, "transactions", database, tuning);
+    FileIndex byHash = new FileIndex(directory, FileIndex.NAMES.get(0), database, tuning);
     try {
       byHash.migrate();
-      return new PayloadStore(byHash, new FileIndex(directory, "second", database, tuning), log);
+      return new PayloadStore(
+          byHash, new FileIndex(directory, FileIndex.NAMES.get(1), database, tuning), log);
     } catch (RuntimeException e) {
       byHash.close();
       throw e;
@@ -158,19 +161,40 @@ final class PayloadStore {
     bySecondHash.close();
   }
 
-  private record Row(Optional<Bytes> content, Hash leaf, boolean isHeld) {}
+  void reopen() {
+    byHash.reopen();
+    bySecondHash.reopen();
+  }
+
+  private record Row(Optional<Bytes> content, Hash leaf, boolean isHeld) {
+    /** Verifies a small copy. Hashing a large one would slow every query of it. */
+    static Row read(ResultSet row) throws SQLException {
+      Optional<Bytes> content = SqlChainReader.bytes(row, 1);
+      boolean isHeld = row.getInt(3) == PayloadState.HELD.ordinal();
+      if (isHeld
+          && content.isPresent()
+          && content.get().length() <= MOST_COPIED_BYTES
+          && !matches(content.get(), Sql.hash(row, 4))) {
+        throw new SQLDataException("a payload does not match its block");
+      }
+      return new Row(content, Sql.hash(row, 2), isHeld);
+    }
+
+    private static boolean matches(Bytes encoded, Hash commitment) {
+      try {
+        return NamespaceTree.of(Payload.decode(encoded, Integer.MAX_VALUE))
+            .commitment()
+            .equals(commitment);
+      } catch (DecodeException e) {
+        return false;
+      }
+    }
+  }
 
   /** Returns the encoded payload of a block, unless the block or its payload is not stored. */
   Optional<Bytes> read(SqlChainReader chain, long height) {
     return chain
-        .first(
-            SELECT,
-            row ->
-                new Row(
-                    SqlChainReader.bytes(row, 1),
-                    Hash.of(row.getBytes(2)),
-                    row.getInt(3) == PayloadState.HELD.ordinal()),
-            height)
+        .first(SELECT, Row::read, height)
         .flatMap(
             row ->
                 row.content().isEmpty() && row.isHeld()

@@ -1,6 +1,5 @@
 package io.hotshot4j.query.internal.db;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
@@ -10,22 +9,19 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.query.BlockArchive;
 import io.hotshot4j.query.DecidedLog.Entry;
-import io.hotshot4j.query.NamespaceReader;
 import io.hotshot4j.query.PayloadLog;
 import io.hotshot4j.query.QueryException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -44,7 +40,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private static final int PRUNE_EVERY = 64;
 
   private final String place;
-  final HikariDataSource pool;
+  final Pool pool;
+  final Optional<DatabaseFile> file;
+  final Optional<Scrubber> scrubber;
+  private final Coverage coverage = new Coverage(this);
   final PayloadStore payloads;
   private final AtOnce atOnce;
   private final ChainChanges chain;
@@ -52,17 +51,20 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   final WriterThread writer;
   private final Arrivals arrivals = new Arrivals();
   private final SqlChainReader reader;
+  private final SqlChainReader served;
   private volatile long height;
 
   /** Above genesis. */
   private volatile long oldest = 1;
 
-  private final NamespaceIndexer indexer;
+  private final Reindexer namespaces = Reindexer.ofNamespaces(this);
+  final Reindexer repeats = Reindexer.ofRepeats(this);
   private final Housekeeping housekeeping;
 
   private volatile @Nullable Genesis genesis;
   private volatile @Nullable EpochHistory epochs;
   private volatile boolean hasOpened;
+  private volatile Supplier<Optional<String>> filler = Optional::empty;
 
   /** Guarded by this. */
   private @Nullable SqlSecondHashes secondHashes;
@@ -75,20 +77,29 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     this.payloads = backend.payloads();
     this.chain = new ChainChanges(place, dialect, payloads);
     this.housekeeping = new Housekeeping(this, dialect);
-    this.former = backend.former();
+    this.file = backend.file();
+    this.former = file.map(open -> new FormerDatabase(open.directory));
+    this.scrubber = file.map(Scrubber::new);
     this.writer =
         new WriterThread(place, backend.server().isPresent(), () -> prepare(backend.server()));
-    this.reader =
-        new SqlChainReader(
-            this::toRead,
-            dialect,
-            () -> oldest,
-            arrivals,
-            this::complete,
-            this::isIndexed,
-            payloads,
-            this::secondHashes);
-    this.indexer = new NamespaceIndexer(reader.namespaces(), () -> oldest, this::index);
+    this.reader = newReader(coverage::incompleteness);
+    this.served = newReader(coverage);
+    if (file.filter(DatabaseFile::wasReplaced).isPresent()) {
+      coverage.rebuild();
+    }
+  }
+
+  private SqlChainReader newReader(SqlChainReader.Gate gate) {
+    return new SqlChainReader(
+        this::toRead,
+        gate,
+        atOnce.dialect(),
+        () -> oldest,
+        arrivals,
+        tables -> Reindexer.keepTables(this, tables),
+        namespaces::isDone,
+        payloads,
+        this::secondHashes);
   }
 
   /** In memory, gone when closed. */
@@ -115,7 +126,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     try {
       return on(Backend.inDirectory(directory, log, tuning));
     } catch (QueryException e) {
-      if (DatabaseFile.isNotedAsDamaged(directory)) {
+      if (Files.exists(directory.resolve(Damage.MARKER))) {
         return on(Backend.inDirectory(directory, log, tuning));
       }
       throw e;
@@ -137,6 +148,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     QueryDatabase database = new QueryDatabase(backend);
     try {
       database.writer.open();
+      database.scrubber.ifPresent(Scrubber::start);
       return database;
     } catch (QueryException e) {
       database.close();
@@ -148,12 +160,37 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private void prepare(Optional<Runnable> server) {
     server.ifPresent(Runnable::run);
     refresh();
-    long indexed =
-        atOnce(
-            "cannot read the query database",
-            connection -> NamespaceIndex.begin(connection, Extent.read(connection).height()));
+    namespaces.load();
+    repeats.load();
     hasOpened = true;
-    indexer.resume(indexed);
+    namespaces.wake();
+  }
+
+  /** Returns what is damaged in the files, until they are replaced. */
+  Optional<String> damage() {
+    return file.flatMap(open -> open.damage.found());
+  }
+
+  /** Replaces damaged files by an empty database, which answers again once it has a height. */
+  void renew(long goal) {
+    DatabaseFile files = file.orElseThrow();
+    housekeeping.onWriter(
+        () -> {
+          coverage.rebuildTo(goal);
+          height = 0;
+          oldest = 1;
+          payloads.close();
+          try {
+            files.replace();
+            payloads.reopen();
+            prepare(Optional.empty());
+            files.damage.clear();
+            return goal;
+          } catch (IOException | SQLException e) {
+            throw new QueryException(
+                "cannot rebuild the query database in " + place + ": " + e.getMessage(), e);
+          }
+        });
   }
 
   /** Finds out which blocks the database has now. */
@@ -205,9 +242,24 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return oldest;
   }
 
-  /** Returns why a database on a server cannot be used now, if it cannot. */
+  /** Returns why the database cannot be used now, if it cannot. */
   public Optional<String> trouble() {
-    return writer.trouble().or(chain::mismatch);
+    return writer.trouble().or(chain::mismatch).or(() -> filler.get()).or(coverage::outage);
+  }
+
+  /** Adds the failures of what copies the log to {@link #trouble}. */
+  void watch(Supplier<Optional<String>> failure) {
+    filler = failure;
+  }
+
+  /** Returns whether the database was found to hold another chain. */
+  boolean holdsOtherChain() {
+    return chain.mismatch().isPresent();
+  }
+
+  /** Returns whether the database has files that can be rebuilt. */
+  public boolean isInDirectory() {
+    return file.isPresent();
   }
 
   /** Returns whether the last attempt to use the database succeeded. */
@@ -230,9 +282,19 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return arrivals.size();
   }
 
-  /** Reads of the chain. */
+  /** Reads whatever is stored. */
   public SqlChainReader reader() {
     return reader;
+  }
+
+  /** Reads for clients, which fail while the database is damaged or being rebuilt. */
+  public SqlChainReader served() {
+    return served;
+  }
+
+  /** Returns what decides which answers may be given. */
+  public Coverage coverage() {
+    return coverage;
   }
 
   private synchronized SqlSecondHashes secondHashes(Function<Transaction, Hash> definition) {
@@ -241,49 +303,6 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
       secondHashes = SqlSecondHashes.start(this, definition);
     }
     return secondHashes;
-  }
-
-  private boolean isIndexed() {
-    return indexer.isDone();
-  }
-
-  private void index(List<NamespaceReader.Indexed> blocks, long from) {
-    run(() ->
-            atOnce(
-                writing(from),
-                connection -> {
-                  for (NamespaceReader.Indexed block : blocks) {
-                    if (block.table().isPresent()) {
-                      NamespaceIndex.insert(connection, block.height(), block.table().get());
-                    }
-                  }
-                  NamespaceIndex.keepFrom(connection, from);
-                  return from;
-                }))
-        .join();
-  }
-
-  /**
-   * Keeps the namespaces of blocks that an earlier version wrote; returns when that is done. Who
-   * reads does not depend on it: what cannot be kept is made again by the next one.
-   */
-  private void complete(Map<Long, NamespaceTable> missing) {
-    try {
-      run(() -> keep(missing)).join();
-    } catch (CompletionException | RejectedExecutionException e) {
-      LOG.debug("cannot store the namespace tables of {} blocks: {}", missing.size(), e.toString());
-    }
-  }
-
-  private void keep(Map<Long, NamespaceTable> missing) {
-    atOnce(
-        writing(height),
-        connection -> {
-          for (Map.Entry<Long, NamespaceTable> each : missing.entrySet()) {
-            ChainWriter.insertNamespaces(connection, each.getKey(), each.getValue());
-          }
-          return missing;
-        });
   }
 
   @Override
@@ -300,11 +319,14 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   @Override
   public void expect(long lastDecided) {
-    run(
-        () -> {
-          former.ifPresent(old -> old.expect(lastDecided));
-          former.ifPresent(old -> old.replacedBy(height, reader));
-        });
+    coverage.expect(lastDecided);
+    former.ifPresent(
+        old ->
+            run(
+                () -> {
+                  old.expect(lastDecided);
+                  old.replacedBy(height, reader);
+                }));
   }
 
   @Override
@@ -326,14 +348,17 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   CompletionStage<Void> begin(Block at, BlockTree below, LongPredicate stored) {
     return run(
         () -> {
-          if (!housekeeping.guard().allows(height + 1, height)) {
+          // During a rebuild the guard cannot look anything up.
+          if (!coverage.isRebuilding() && !housekeeping.guard().allows(height + 1, height)) {
             throw new QueryException(
                 "cannot prune the blocks up to " + height + " yet: they are still needed");
           }
+          coverage.reopen();
           update(
               writing(at.height().value()),
               (connection, there) ->
                   stored.test(there.height()) ? chain.begin(connection, there, at, below) : there);
+          coverage.reopen(); // A backfill may have looked just before the commit.
         });
   }
 
@@ -445,7 +470,9 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   @Override
   public void close() {
-    indexer.close();
+    scrubber.ifPresent(Scrubber::close);
+    namespaces.close();
+    repeats.close();
     synchronized (this) {
       Optional.ofNullable(secondHashes).ifPresent(SqlSecondHashes::close);
     }

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Hash;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -31,6 +32,15 @@ final class Sql {
         ResultSet rows = bind(select, parameters).executeQuery()) {
       return rows.next() ? Optional.of(row.read(rows)) : Optional.empty();
     }
+  }
+
+  /** Reads a column that holds a hash. */
+  static Hash hash(ResultSet row, int column) throws SQLException {
+    byte[] value = row.getBytes(column);
+    if (value == null || value.length != Hash.LENGTH) {
+      throw new SQLDataException("a hash is damaged");
+    }
+    return Hash.of(value);
   }
 
   /** Sets the parameters in order. An empty {@link Optional} stands for missing bytes. */

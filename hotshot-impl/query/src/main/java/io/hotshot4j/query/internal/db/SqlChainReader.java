@@ -18,6 +18,7 @@ import io.hotshot4j.query.TransactionPlace;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,13 @@ public final class SqlChainReader implements ChainReader {
   private static final String HEIGHT_BY_PAYLOAD =
       "SELECT MIN(height) FROM blocks WHERE payload_commitment = ? AND payload_state = ?";
 
+  private static final String IS_LOST =
+      "SELECT 1 WHERE ? <= (SELECT MAX(height) FROM blocks)"
+          + " AND ? >= COALESCE((SELECT CAST(content AS BIGINT) FROM settings WHERE name = 'oldest'), 1)"
+          + " AND NOT EXISTS (SELECT 1 FROM blocks WHERE height = ?)";
+
   private final Connections database;
+  private final Gate gate;
   private final Dialect dialect;
   private final LongSupplier oldest;
   private final Arrivals arrivals;
@@ -49,6 +57,7 @@ public final class SqlChainReader implements ChainReader {
 
   SqlChainReader(
       Connections database,
+      Gate gate,
       Dialect dialect,
       LongSupplier oldest,
       Arrivals arrivals,
@@ -59,6 +68,7 @@ public final class SqlChainReader implements ChainReader {
     this.payloads = payloads;
     this.secondHashes = secondHashes;
     this.database = database;
+    this.gate = gate;
     this.dialect = dialect;
     this.oldest = oldest;
     this.arrivals = arrivals;
@@ -108,17 +118,26 @@ public final class SqlChainReader implements ChainReader {
 
   @Override
   public Optional<Block> headerAt(long height) {
-    return with(connection -> ChainWriter.read(connection, height));
+    return with(connection -> ChainWriter.read(connection, height)).or(() -> absent(height));
   }
 
   @Override
   public Optional<ArchivedBlock> blockAt(long height) {
     return first(
-        "SELECT header, proof FROM blocks WHERE height = ?",
-        row ->
-            new ArchivedBlock(
-                ChainWriter.decode(row.getBytes(1)), () -> payloadAt(height), bytes(row, 2)),
-        height);
+            "SELECT header, leaf, proof FROM blocks WHERE height = ?",
+            row ->
+                new ArchivedBlock(ChainWriter.decode(row), () -> payloadAt(height), bytes(row, 3)),
+            height)
+        .or(() -> absent(height));
+  }
+
+  /** Throws if a block is absent although it is neither pruned nor still to come. */
+  private <T> Optional<T> absent(long height) {
+    Sql.Row<T> lost =
+        row -> {
+          throw new SQLDataException("block " + height + " is missing");
+        };
+    return first(IS_LOST, lost, height, height, height);
   }
 
   Optional<Bytes> payloadAt(long height) {
@@ -162,7 +181,12 @@ public final class SqlChainReader implements ChainReader {
 
   @Override
   public Optional<TransactionPlace> transaction(Hash hash) {
-    return payloads.byHash.find(this, hash);
+    return gate.pass(() -> payloads.byHash.find(this, hash));
+  }
+
+  @Override
+  public Optional<String> incompleteness() {
+    return gate.incompleteness();
   }
 
   @Override
@@ -204,6 +228,10 @@ public final class SqlChainReader implements ChainReader {
   }
 
   private <T> T with(AtOnce.Changes<T> query) {
+    return gate.pass(() -> connected(query));
+  }
+
+  private <T> T connected(AtOnce.Changes<T> query) {
     try (Connection connection = database.getConnection()) {
       return query.make(connection);
     } catch (SQLException e) {
@@ -259,6 +287,17 @@ public final class SqlChainReader implements ChainReader {
   static Optional<Bytes> bytes(ResultSet row, int column) throws SQLException {
     byte @Nullable [] value = row.getBytes(column);
     return value == null ? Optional.empty() : Optional.of(Bytes.wrap(value));
+  }
+
+  /** Decides whether the database may answer. The default lets everything through. */
+  interface Gate {
+    /** Returns the result of a read, or throws if it must not be used. */
+    default <T> T pass(Supplier<T> read) {
+      return read.get();
+    }
+
+    /** See {@link ChainReader#incompleteness}. */
+    Optional<String> incompleteness();
   }
 
   interface Connections {

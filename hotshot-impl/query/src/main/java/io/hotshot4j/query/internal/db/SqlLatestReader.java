@@ -17,7 +17,7 @@ public final class SqlLatestReader implements LatestReader {
   private static final int ENOUGH_READ = 32 << 20;
 
   private static final String BLOCKS =
-      "SELECT header, payload_state FROM blocks WHERE height <= ? ORDER BY height DESC LIMIT ?";
+      "SELECT header, leaf, payload_state FROM blocks WHERE height <= ? ORDER BY height DESC LIMIT ?";
   private static final String WITH_TRANSACTIONS =
       "SELECT position FROM totals WHERE level = 0 AND position <= ? AND position >= ?"
           + " AND payload_bytes > 0 ORDER BY position DESC LIMIT ?";
@@ -46,9 +46,7 @@ public final class SqlLatestReader implements LatestReader {
   public List<Line> blocks(long from, int most) {
     return chain.all(
         BLOCKS,
-        row ->
-            new Line(
-                ChainWriter.decode(row.getBytes(1)), row.getInt(2) == PayloadState.VOID.ordinal()),
+        row -> new Line(ChainWriter.decode(row), row.getInt(3) == PayloadState.VOID.ordinal()),
         from,
         most);
   }

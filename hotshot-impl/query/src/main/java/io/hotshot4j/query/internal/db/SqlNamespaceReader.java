@@ -25,7 +25,7 @@ public final class SqlNamespaceReader implements NamespaceReader {
   private static final int PART_BYTES = 4 << 20;
 
   private static final String SELECT =
-      "SELECT blocks.header, blocks.payload_state, namespaces.entries FROM blocks"
+      "SELECT blocks.header, blocks.leaf, blocks.payload_state, namespaces.entries FROM blocks"
           + " LEFT JOIN namespaces ON namespaces.height = blocks.height"
           + " WHERE blocks.height >= ? AND blocks.height < ? ORDER BY blocks.height";
 
@@ -45,9 +45,9 @@ public final class SqlNamespaceReader implements NamespaceReader {
   private record Row(Block block, PayloadState state, Optional<Bytes> entries) {
     static Row read(ResultSet row) throws SQLException {
       return new Row(
-          ChainWriter.decode(row.getBytes(1)),
-          PayloadState.values()[row.getInt(2)],
-          SqlChainReader.bytes(row, 3));
+          ChainWriter.decode(row),
+          PayloadState.values()[row.getInt(3)],
+          SqlChainReader.bytes(row, 4));
     }
 
     boolean isIncomplete() {

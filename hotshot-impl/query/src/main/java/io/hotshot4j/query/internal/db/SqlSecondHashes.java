@@ -1,7 +1,12 @@
 package io.hotshot4j.query.internal.db;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SecondHashes;
@@ -21,6 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +36,9 @@ public final class SqlSecondHashes implements SecondHashes {
 
   /** The lowest height that is not indexed; absent until the first look-up. */
   private static final String NEXT = "second_hashes_next";
+
+  /** The ranges of heights below that whose payloads could not be read, as pairs of bounds. */
+  private static final String GAPS = "second_hashes_gaps";
 
   private static final int BLOCKS_AT_ONCE = 256;
   private static final int BYTES_AT_ONCE = 1 << 20;
@@ -52,6 +61,8 @@ public final class SqlSecondHashes implements SecondHashes {
   /** Used by the thread only. */
   private boolean isFailing;
 
+  private long retryFrom;
+
   private SqlSecondHashes(QueryDatabase database, Function<Transaction, Hash> definition) {
     this.database = database;
     this.definition = definition;
@@ -65,6 +76,10 @@ public final class SqlSecondHashes implements SecondHashes {
 
   @Override
   public Answer find(Hash hash) {
+    return database.coverage().pass(() -> lookUp(hash));
+  }
+
+  private Answer lookUp(Hash hash) {
     isWanted = true;
     long height = database.reader().height();
     long deadline = System.nanoTime() + WAIT_NANOS;
@@ -77,7 +92,9 @@ public final class SqlSecondHashes implements SecondHashes {
         return new Found(place.get());
       }
       if (progress.next() > height) {
-        return new Unknown();
+        return progress.gaps().isEmpty()
+            ? new Unknown()
+            : new Indexing(progress.gaps().span().lowerEndpoint());
       }
       if (height - progress.next() > WAIT_BLOCKS || !awaitStep(deadline)) {
         return new Indexing(progress.next());
@@ -113,10 +130,12 @@ public final class SqlSecondHashes implements SecondHashes {
     long start = System.nanoTime();
     boolean isBehind = false;
     try {
-      isBehind = database.trouble().isEmpty() && step();
+      isBehind = database.trouble().isEmpty() && (step() || retry());
       isFailing = false;
     } catch (RuntimeException e) {
-      boolean isKnown = e instanceof QueryException failure && failure.isTransient();
+      boolean isKnown =
+          e instanceof QueryException failure && failure.isTransient()
+              || database.trouble().isPresent();
       if (!isFailing && !isKnown && !thread.isShutdown()) {
         LOG.warn("cannot index transactions by their second hash; trying again: {}", e.toString());
         isFailing = true;
@@ -126,13 +145,27 @@ public final class SqlSecondHashes implements SecondHashes {
     thread.schedule(this::follow, pause, TimeUnit.NANOSECONDS);
   }
 
-  private record Progress(Extent extent, boolean hasBegun, long next) {
+  private record Progress(Extent extent, boolean hasBegun, long next, RangeSet<Long> gaps) {
     static Progress read(Connection connection) throws SQLException {
       Optional<Long> stored = SqlSecondHashes.next(connection);
+      RangeSet<Long> gaps = TreeRangeSet.create();
+      List<String> bounds =
+          Splitter.on(' ')
+              .omitEmptyStrings()
+              .splitToList(Schema.setting(connection, GAPS).orElse(""));
+      for (int i = 0; i < bounds.size(); i += 2) {
+        gaps.add(
+            Range.closedOpen(Long.parseLong(bounds.get(i)), Long.parseLong(bounds.get(i + 1))));
+      }
       Extent extent = Extent.read(connection);
-      return new Progress(extent, stored.isPresent(), Math.max(extent.oldest(), stored.orElse(0L)));
+      gaps.remove(Range.lessThan(extent.oldest()));
+      return new Progress(
+          extent, stored.isPresent(), Math.max(extent.oldest(), stored.orElse(0L)), gaps);
     }
   }
+
+  /** The hashes of a block; absent if its payload is missing or cannot be read. */
+  private record Read(long height, Optional<List<Hash>> hashes, Optional<String> failure) {}
 
   /** Indexes the next blocks, and returns whether there are more. */
   private boolean step() {
@@ -142,43 +175,107 @@ public final class SqlSecondHashes implements SecondHashes {
     if (before.hasBegun() ? from > top : !isWanted) {
       return false;
     }
-    List<Optional<List<Hash>>> blocks = new ArrayList<>();
-    long bytes = 0;
-    for (long at = from; at <= top && at < from + BLOCKS_AT_ONCE && bytes < BYTES_AT_ONCE; at++) {
-      long height = at;
-      Optional<Bytes> encoded = database.reader().payloadAt(height);
-      bytes += encoded.map(Bytes::length).orElse(0);
-      blocks.add(
-          encoded.map(
-              found -> PayloadStore.hashes(PayloadStore.decode(height, found), definition)));
-    }
-    database
-        .housekeeping()
-        .onWriter(
-            () ->
-                database.change(
-                    "cannot index second hashes in the query database",
-                    connection -> write(connection, from, blocks)));
+    List<Read> blocks = read(from, top + 1);
+    change(connection -> write(connection, from, blocks));
     return from + blocks.size() <= top;
   }
 
+  /** Tries the blocks of a gap again, each gap in its turn. Returns whether any was readable. */
+  boolean retry() {
+    RangeSet<Long> gaps = database.housekeeping().read(Progress::read).gaps();
+    RangeSet<Long> later = gaps.subRangeSet(Range.atLeast(retryFrom));
+    if (later.isEmpty()) {
+      retryFrom = 0;
+      return false;
+    }
+    Range<Long> gap = later.asRanges().iterator().next();
+    List<Read> blocks = read(gap.lowerEndpoint(), gap.upperEndpoint());
+    retryFrom = gap.lowerEndpoint() + blocks.size();
+    List<Read> readable = blocks.stream().filter(block -> block.hashes().isPresent()).toList();
+    if (!readable.isEmpty()) {
+      change(connection -> add(connection, Progress.read(connection), readable));
+    }
+    return !readable.isEmpty();
+  }
+
+  private void change(AtOnce.Changes<?> changes) {
+    database
+        .housekeeping()
+        .onWriter(
+            () -> database.change("cannot index second hashes in the query database", changes));
+  }
+
+  private List<Read> read(long from, long until) {
+    List<Read> blocks = new ArrayList<>();
+    long bytes = 0;
+    for (long at = from; at < until && at < from + BLOCKS_AT_ONCE && bytes < BYTES_AT_ONCE; at++) {
+      long height = at;
+      try {
+        Optional<Bytes> encoded = database.reader().payloadAt(height);
+        bytes += encoded.map(Bytes::length).orElse(0);
+        Optional<Payload> payload = encoded.map(found -> PayloadStore.decode(height, found));
+        blocks.add(
+            new Read(
+                height,
+                payload.map(found -> PayloadStore.hashes(found, definition)),
+                Optional.empty()));
+      } catch (QueryException e) {
+        // Throws if the whole database fails, and not just this payload.
+        var unused = database.served().height();
+        blocks.add(new Read(height, Optional.empty(), Optional.of(String.valueOf(e.getMessage()))));
+      }
+    }
+    return blocks;
+  }
+
   /** Stops where the database has changed since the blocks were read. */
-  private long write(Connection connection, long from, List<Optional<List<Hash>>> blocks)
-      throws SQLException {
-    if (Progress.read(connection).next() != from) {
+  private long write(Connection connection, long from, List<Read> blocks) throws SQLException {
+    Progress progress = Progress.read(connection);
+    if (progress.next() != from) {
       return from;
     }
-    long next = from;
-    for (Optional<List<Hash>> hashes : blocks) {
-      if (hashes.isPresent()) {
-        database.payloads.bySecondHash.add(connection, next, hashes.get(), new ArrayList<>());
-      } else if (!ChainWriter.isMissing(connection, next)) {
+    int count = 0;
+    for (Read block : blocks) {
+      if (block.hashes().isEmpty()
+          && block.failure().isEmpty()
+          && !ChainWriter.isMissing(connection, block.height())) {
         break;
       }
-      next++;
+      count++;
     }
-    Schema.putSetting(connection, NEXT, Long.toString(next));
-    return next;
+    add(connection, progress, blocks.subList(0, count));
+    Schema.putSetting(connection, NEXT, Long.toString(from + count));
+    return from + count;
+  }
+
+  private RangeSet<Long> add(Connection connection, Progress progress, List<Read> blocks)
+      throws SQLException {
+    RangeSet<Long> gaps = TreeRangeSet.create(progress.gaps());
+    for (Read block : blocks) {
+      long height = block.height();
+      if (block.hashes().isPresent() && progress.extent().contains(height)) {
+        database.payloads.bySecondHash.add(
+            connection, height, block.hashes().get(), new ArrayList<>());
+        gaps.remove(Range.closedOpen(height, height + 1));
+      } else if (block.failure().isPresent()) {
+        if (!gaps.contains(height - 1) && !gaps.contains(height)) {
+          LOG.warn(
+              "the index of second hashes skips block {} until it can be read: {}",
+              height,
+              block.failure().get());
+        }
+        gaps.add(Range.closedOpen(height, height + 1));
+      }
+    }
+    if (!gaps.equals(progress.gaps())) {
+      Schema.putSetting(
+          connection,
+          GAPS,
+          gaps.asRanges().stream()
+              .map(gap -> gap.lowerEndpoint() + " " + gap.upperEndpoint())
+              .collect(Collectors.joining(" ")));
+    }
+    return gaps;
   }
 
   static Optional<Long> next(Connection connection) throws SQLException {

@@ -1,19 +1,19 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.QueryException;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Optional;
 
 /** SQLite, of which one process has the files for itself. */
 final class SqliteDialect implements Dialect {
-  private final Optional<Path> directory;
+  private final Optional<Damage> damage;
 
-  /** With the directory of the files; absent in memory. */
-  SqliteDialect(Optional<Path> directory) {
-    this.directory = directory;
+  /** With the record of damage to the files; absent in memory. */
+  SqliteDialect(Optional<Damage> damage) {
+    this.damage = damage;
   }
 
   @Override
@@ -42,8 +42,15 @@ final class SqliteDialect implements Dialect {
 
   @Override
   public QueryException failure(String what, SQLException cause) {
-    directory.ifPresent(files -> DatabaseFile.noteDamage(files, cause));
-    return new QueryException(what, cause);
+    damage.ifPresent(files -> Damage.shownBy(files.directory, cause).ifPresent(files::note));
+    return new QueryException(
+        cause instanceof SQLDataException ? what + ": " + cause.getMessage() : what, cause);
+  }
+
+  @Override
+  public QueryException damaged(String what) {
+    damage.ifPresent(files -> files.note(what));
+    return new QueryException(what);
   }
 
   @Override

@@ -14,23 +14,42 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** An index with one row for each transaction, for a database that has no local files. */
+/**
+ * An index with one row for each transaction, for a database that has no local files. A transaction
+ * in several blocks has a second row for the highest one, which answers once the lowest is pruned.
+ */
 final class TableIndex implements TransactionIndex {
   private static final String INSERT =
       "INSERT INTO transactions (hash, height, position) VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
   private static final String SELECT = "SELECT height, position FROM transactions WHERE hash = ?";
   private static final String MOVE =
       "UPDATE transactions SET height = ?, position = ? WHERE hash = ?";
+  private static final String RAISE =
+      "INSERT INTO transactions (hash, height, position) VALUES (?, ?, ?) ON CONFLICT (hash)"
+          + " DO UPDATE SET height = excluded.height, position = excluded.position"
+          + " WHERE transactions.height < excluded.height";
+
+  /** An earlier release that prunes a shared database leaves rows behind. */
+  private static final String FIND =
+      "SELECT height, position FROM transactions WHERE hash IN (?, ?) AND height >= ?"
+          + " ORDER BY height LIMIT 1";
+
   private static final int BATCH = 1000;
 
   private final byte[] prefix;
+  private final byte[] repeatPrefix;
 
   /** Indexes share one table, so that the schema stays as released; a prefix tells them apart. */
   TableIndex(String prefix) {
     this.prefix = prefix.getBytes(StandardCharsets.US_ASCII);
+    this.repeatPrefix = ("r" + prefix).getBytes(StandardCharsets.US_ASCII);
   }
 
   private byte[] key(Hash hash) {
+    return key(prefix, hash);
+  }
+
+  private static byte[] key(byte[] prefix, Hash hash) {
     byte[] key = Arrays.copyOf(prefix, prefix.length + Hash.LENGTH);
     hash.write(key, prefix.length);
     return key;
@@ -38,8 +57,11 @@ final class TableIndex implements TransactionIndex {
 
   @Override
   public Optional<TransactionPlace> find(SqlChainReader chain, Hash hash) {
-    return chain.first(
-        SELECT, row -> new TransactionPlace(row.getLong(1), row.getInt(2)), key(hash));
+    return chain.first(FIND, TableIndex::place, key(hash), key(repeatPrefix, hash), chain.oldest());
+  }
+
+  private static TransactionPlace place(ResultSet row) throws SQLException {
+    return new TransactionPlace(row.getLong(1), row.getInt(2));
   }
 
   @Override
@@ -63,11 +85,17 @@ final class TableIndex implements TransactionIndex {
     return here;
   }
 
-  /** Moves a hash down that a higher block brought first; returns whether it did. */
+  /** Records a repeated hash. Returns whether it moved down, because a higher block came first. */
   private boolean move(
       Connection connection, Hash hash, long height, int position, List<Long> displaced)
       throws SQLException {
-    long known = Sql.first(connection, SELECT, row -> row.getLong(1), key(hash)).orElseThrow();
+    TransactionPlace first =
+        Sql.first(connection, SELECT, TableIndex::place, key(hash)).orElseThrow();
+    long known = first.height();
+    if (known != height) {
+      int index = known > height ? first.index() : position;
+      Sql.update(connection, RAISE, key(repeatPrefix, hash), Math.max(known, height), index);
+    }
     if (known <= height) {
       return false;
     }
@@ -83,7 +111,8 @@ final class TableIndex implements TransactionIndex {
             connection.prepareStatement(
                 "SELECT height, content FROM payloads WHERE height >= ? AND height < ?");
         PreparedStatement delete =
-            connection.prepareStatement("DELETE FROM transactions WHERE hash = ? AND height = ?")) {
+            connection.prepareStatement(
+                "DELETE FROM transactions WHERE hash IN (?, ?) AND height = ?")) {
       // Each may have some MiB.
       select.setFetchSize(1);
       try (ResultSet rows = Sql.bind(select, from, until).executeQuery()) {
@@ -91,7 +120,8 @@ final class TableIndex implements TransactionIndex {
           long height = rows.getLong(1);
           Bytes encoded = Bytes.wrap(rows.getBytes(2));
           for (Transaction transaction : PayloadStore.decode(height, encoded).transactions()) {
-            Sql.bind(delete, key(hash.apply(transaction)), height).addBatch();
+            Hash each = hash.apply(transaction);
+            Sql.bind(delete, key(each), key(repeatPrefix, each), height).addBatch();
           }
           delete.executeBatch();
         }

@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Maps hashes of transactions to the lowest block that has them. Any thread may call {@link #find}.
- * The writer calls the rest, and a change takes effect with its connection's transaction.
+ * Maps hashes of transactions to the lowest block that has them or, once that is pruned, to another
+ * one that is retained. Any thread may call {@link #find}. The writer calls the rest, and a change
+ * takes effect with its connection's transaction.
  */
 interface TransactionIndex {
   Optional<TransactionPlace> find(SqlChainReader chain, Hash hash);
@@ -43,6 +44,9 @@ interface TransactionIndex {
 
   /** Does what is due between transactions. */
   default void maintain() {}
+
+  /** Opens the index again, after its database has been replaced by an empty one. */
+  default void reopen() {}
 
   default void close() {}
 }

@@ -9,4 +9,8 @@ public final class DamagedIndexException extends IOException {
   DamagedIndexException(String what) {
     super(what + " is damaged");
   }
+
+  DamagedIndexException(String what, Throwable cause) {
+    super(what + " cannot be read: " + cause, cause);
+  }
 }

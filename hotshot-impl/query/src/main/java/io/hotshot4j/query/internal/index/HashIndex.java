@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Maps each hash to the lowest place at which it was added. Any thread may call {@link #find}, and
  * one thread calls the rest.
  *
+ * <p>A hash that was added at several heights has a second entry, for its highest place. It answers
+ * once the lowest one is pruned. Its fingerprint is the hash's with the lower half inverted.
+ *
  * <p>The index has no log of its own. Its owner stores the {@link Manifest} and a journal of recent
  * entries in the same database transactions as the blocks. A run is synced before a manifest names
  * it, and deleted after a synced manifest has dropped it. So whichever commit a crash goes back to,
@@ -86,7 +89,7 @@ public final class HashIndex implements AutoCloseable {
     this.serial = manifest.serial();
     this.floor = manifest.floor();
     this.tableEntries = tableEntries;
-    this.runs = files.open(manifest.runs());
+    this.runs = files.open(manifest);
   }
 
   /** Adds a record of the journal; in ascending order, before any other call. */
@@ -105,7 +108,7 @@ public final class HashIndex implements AutoCloseable {
     return (int) crc.getValue();
   }
 
-  /** Returns the place of a hash, unless it is unknown or pruned. */
+  /** Returns a place of a hash, unless it is unknown or all its places are pruned. */
   public Optional<TransactionPlace> find(Hash hash) throws IOException {
     Fingerprint print = new Fingerprint(key).set(hash);
     lock.readLock().lock();
@@ -114,6 +117,10 @@ public final class HashIndex implements AutoCloseable {
         throw new IOException("the index is closed");
       }
       long place = newest(print.high, print.low);
+      long repeat = floor > 0 ? newest(print.high, ~print.low) : Places.NONE;
+      if (Places.height(repeat) >= floor && (Places.height(place) < floor || repeat < place)) {
+        place = repeat;
+      }
       return Places.height(place) < floor ? Optional.empty() : Optional.of(Places.unpack(place));
     } finally {
       lock.readLock().unlock();
@@ -155,19 +162,29 @@ public final class HashIndex implements AutoCloseable {
       added.reserve(hashes.size());
       for (int i = 0; i < hashes.size(); i++) {
         print.set(hashes.get(i));
-        long inBatch = added.get(print.high, print.low);
-        long known =
-            Places.height(
-                inBatch != Places.NONE || clears ? inBatch : newest(print.high, print.low));
+        long place = Places.of(height, i);
+        long first = known(print.low);
+        long known = Places.height(first);
         if (known < newFloor || known > height) {
-          added.put(print.high, print.low, Places.of(height, i));
+          added.put(print.high, print.low, place);
           here++;
           if (known >= newFloor) {
             displaced.add(known);
           }
         }
+        long higher = Math.max(place, first);
+        if (known >= newFloor
+            && known != height
+            && Places.height(known(~print.low)) < Places.height(higher)) {
+          added.put(print.high, ~print.low, higher);
+        }
       }
       return here;
+    }
+
+    private long known(long low) throws IOException {
+      long inBatch = added.get(print.high, low);
+      return inBatch != Places.NONE || clears ? inBatch : newest(print.high, low);
     }
 
     /** Adds a hash that the index does not have. */
@@ -236,7 +253,17 @@ public final class HashIndex implements AutoCloseable {
 
   /** Differs from the last one, because a database need not sync a change that changes nothing. */
   private Manifest nextManifest(long from, List<Run> listed) {
-    return new Manifest(key, ++serial, from, listed.stream().map(Run::id).toList());
+    return new Manifest(
+        key,
+        ++serial,
+        from,
+        listed.stream().map(Run::id).toList(),
+        listed.stream().map(Run::seal).toList());
+  }
+
+  /** Returns a new manifest of the present state, with the seals of the open files. */
+  public Manifest sealed() {
+    return nextManifest(floor, runs);
   }
 
   /**

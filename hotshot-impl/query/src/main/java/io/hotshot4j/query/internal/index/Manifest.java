@@ -13,8 +13,15 @@ import java.util.stream.Collectors;
  * @param serial above the number of every run so far
  * @param floor entries below this height are pruned
  * @param runs the numbers of the files, oldest first
+ * @param seals a checksum of each file's content, which tells it from other runs; empty if the
+ *     manifest is of an earlier release
  */
-public record Manifest(Bytes key, long serial, long floor, List<Long> runs) {
+public record Manifest(Bytes key, long serial, long floor, List<Long> runs, List<Long> seals) {
+  /** Creates a manifest without seals. */
+  public Manifest(Bytes key, long serial, long floor, List<Long> runs) {
+    this(key, serial, floor, runs, List.of());
+  }
+
   /** Returns the manifest of a new index, with a random key. */
   public static Manifest create() {
     byte[] key = new byte[Fingerprint.KEY_BYTES];
@@ -35,7 +42,31 @@ public record Manifest(Bytes key, long serial, long floor, List<Long> runs) {
         numbers.subList(2, numbers.size()));
   }
 
-  /** Returns one line of text. */
+  /**
+   * Adds the result of {@link #encodeSeals}, unless an earlier release has changed the manifest.
+   */
+  public Manifest withSeals(String text) {
+    return text.matches(serial + "( [0-9]{1,10}){" + runs.size() + "}+")
+        ? new Manifest(
+            key,
+            serial,
+            floor,
+            runs,
+            Arrays.stream(text.split(" ", -1)).skip(1).map(Long::parseLong).toList())
+        : this;
+  }
+
+  /** Returns the seals as a line of their own, because earlier releases read the other one. */
+  public String encodeSeals() {
+    return serial + seals.stream().map(seal -> " " + seal).collect(Collectors.joining());
+  }
+
+  /** Returns whether a file with this seal can be the run at a position. */
+  boolean accepts(int position, long seal) {
+    return seals.isEmpty() || seals.get(position) == seal;
+  }
+
+  /** Returns one line of text, without the seals. */
   public String encode() {
     String files = runs.stream().map(run -> " " + run).collect(Collectors.joining());
     return key.toHex() + " " + serial + " " + floor + files;

@@ -45,6 +45,7 @@ final class Run {
   private final int buckets;
   private final long size;
   private final long highest;
+  private final long seal;
   private final LongBuffer lines;
 
   /** Not a channel, which the interrupt of one reader would close for all. Guarded by itself. */
@@ -56,6 +57,7 @@ final class Run {
     this.buckets = (int) header.getLong(8);
     this.size = header.getLong(16);
     this.highest = header.getLong(24);
+    this.seal = header.getLong(32);
     this.lines = lines;
     this.file = new RandomAccessFile(path.toFile(), "rw");
   }
@@ -65,20 +67,32 @@ final class Run {
       throw new DamagedIndexException(path.toString());
     }
     try (FileChannel channel = FileChannel.open(path)) {
-      ByteBuffer header = buffer(LINE_BYTES);
+      ByteBuffer header = readHeader(path, channel, key);
+      ByteBuffer lines =
+          channel.map(
+              FileChannel.MapMode.READ_ONLY, LINE_BYTES, (header.getLong(8) + 1) * LINE_BYTES);
+      return new Run(path, id, header, lines.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer());
+    }
+  }
+
+  /** Returns the header, after verifying it, the length of the file and the lines. */
+  static ByteBuffer readHeader(Path path, FileChannel channel, Bytes key)
+      throws DamagedIndexException {
+    ByteBuffer header = buffer(LINE_BYTES);
+    try {
       channel.read(header, 0);
       int buckets = (int) header.getLong(8);
       long size = header.getLong(16);
       long ofLines = header.getLong(32);
-      if (!header.rewind().equals(header(buckets, size, header.getLong(24), ofLines))
-          || channel.size() != entriesAt(buckets) + size * Cursor.ENTRY_BYTES
-          || readLinesChecksum(channel, buckets, key) != ofLines) {
-        throw new DamagedIndexException(path.toString());
+      if (header.rewind().equals(header(buckets, size, header.getLong(24), ofLines))
+          && channel.size() == entriesAt(buckets) + size * Cursor.ENTRY_BYTES
+          && readLinesChecksum(channel, buckets, key) == ofLines) {
+        return header;
       }
-      ByteBuffer lines =
-          channel.map(FileChannel.MapMode.READ_ONLY, LINE_BYTES, (buckets + 1L) * LINE_BYTES);
-      return new Run(path, id, header, lines.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer());
+    } catch (IOException e) {
+      throw new DamagedIndexException(path.toString(), e);
     }
+    throw new DamagedIndexException(path.toString());
   }
 
   /** Not through the mapping, where an unreadable sector would crash the process. */
@@ -144,6 +158,11 @@ final class Run {
     return size;
   }
 
+  /** The checksum of the lines, which cover the entries. */
+  long seal() {
+    return seal;
+  }
+
   /** The highest height of any entry. */
   long highest() {
     return highest;
@@ -157,7 +176,9 @@ final class Run {
     for (int word = 0; word < FILTER_WORDS; word++) {
       unset |= filterBit(low, word) & ~lines.get(bucket * LINE_WORDS + 1 + word);
     }
-    return unset == 0 ? search(bucket, high, low) : Places.NONE;
+    // A line that was zeroed while the file is open would reject everything.
+    boolean isBlank = lines.get(bucket * LINE_WORDS) == 0;
+    return unset == 0 || isBlank ? search(bucket, high, low) : Places.NONE;
   }
 
   private long search(int bucket, long high, long low) throws IOException {
@@ -203,8 +224,12 @@ final class Run {
     }
     ByteBuffer entries = buffer(bytes(from, until));
     synchronized (file) {
-      file.seek(entriesAt(buckets) + start(from) * Cursor.ENTRY_BYTES);
-      file.readFully(entries.array());
+      try {
+        file.seek(entriesAt(buckets) + start(from) * Cursor.ENTRY_BYTES);
+        file.readFully(entries.array());
+      } catch (IOException e) {
+        throw new DamagedIndexException(path.toString(), e);
+      }
     }
     ByteBuffer filter = buffer(FILTER_WORDS * Long.BYTES);
     for (int bucket = from; bucket < until; bucket++) {

@@ -34,7 +34,8 @@ final class RunFiles {
   }
 
   /** Opens these runs, and deletes the others, which a crash has left behind. */
-  List<Run> open(List<Long> ids) throws IOException {
+  List<Run> open(Manifest manifest) throws IOException {
+    List<Long> ids = manifest.runs();
     List<Path> listed = ids.stream().map(this::path).toList();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, name + "-*.run")) {
       for (Path file : files) {
@@ -46,7 +47,11 @@ final class RunFiles {
     List<Run> runs = new ArrayList<>();
     try {
       for (long id : ids) {
-        runs.add(Run.open(path(id), id, key));
+        Run run = Run.open(path(id), id, key);
+        runs.add(run);
+        if (!manifest.accepts(runs.size() - 1, run.seal())) {
+          throw new DamagedIndexException(path(id).toString());
+        }
       }
       return runs;
     } catch (IOException e) {
@@ -56,6 +61,10 @@ final class RunFiles {
   }
 
   private Path path(long id) {
+    return path(directory, name, id);
+  }
+
+  static Path path(Path directory, String name, long id) {
     return directory.resolve(name + "-" + id + ".run");
   }
 

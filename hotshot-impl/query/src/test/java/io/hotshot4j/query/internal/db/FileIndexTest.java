@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.PayloadLog;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -90,6 +92,31 @@ class FileIndexTest {
     }
   }
 
+  private static void requireFindsWhatIsRetained(QueryDatabase database) {
+    Map<Hash, List<TransactionPlace>> places = new HashMap<>();
+    for (long height = database.oldest(); height <= database.height(); height++) {
+      List<Transaction> all =
+          database
+              .reader()
+              .blockAt(height)
+              .orElseThrow()
+              .payload()
+              .orElse(Payload.EMPTY)
+              .transactions();
+      for (int i = 0; i < all.size(); i++) {
+        places
+            .computeIfAbsent(all.get(i).hash(), key -> new ArrayList<>())
+            .add(new TransactionPlace(height, i));
+      }
+    }
+    for (Transaction each : ALL) {
+      List<TransactionPlace> retained = places.getOrDefault(each.hash(), List.of());
+      Optional<TransactionPlace> found = database.reader().transaction(each.hash());
+      assertTrue(
+          found.map(retained::contains).orElse(retained.isEmpty()), found + " of " + retained);
+    }
+  }
+
   private List<Path> files(String name) throws IOException {
     try (Stream<Path> files = Files.list(temporary.resolve(name))) {
       return files.toList();
@@ -129,6 +156,7 @@ class FileIndexTest {
         }
         if (step % 12 == 0) {
           requireSame(tables, files);
+          requireFindsWhatIsRetained(files);
           Path copy = Files.createDirectory(temporary.resolve("copy" + step));
           for (Path file : files("live")) {
             Files.copy(file, copy.resolve(file.getFileName()));
@@ -171,10 +199,19 @@ class FileIndexTest {
               + " INSERT INTO transactions SELECT CAST(printf('a%31d', i) AS BLOB), 5, i FROM n");
       Path file = Files.createDirectory(temporary.resolve("old")).resolve("chain.sqlite");
       execute(old, "VACUUM INTO '" + file + "'");
+      try (Connection copy = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+        // Earlier releases knew only the first place of a transaction.
+        Sql.update(copy, "DELETE FROM transactions WHERE length(hash) > 32");
+        Sql.update(copy, "DELETE FROM settings WHERE name = 'repeats_from'");
+      }
       log.clear();
       DecidedBlock next = decide(ALL.subList(190, 230));
       for (int start = 0; start < 2; start++) {
         try (QueryDatabase converted = open("old")) {
+          assertEquals(start == 0, converted.served().incompleteness().isPresent());
+          while (converted.served().incompleteness().isPresent()) {
+            Thread.yield();
+          }
           requireSame(old, converted);
           assertEquals(0, count(converted, "transactions"));
           apply(it -> it.add(next), old, converted);

@@ -6,16 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.PayloadLog;
+import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +82,60 @@ class SecondHashesTest {
       assertEquals(0, FileIndexTest.count(database, "transactions"));
       add(database, A);
       assertEquals(at(4, 0), find(database, second(A)));
+    }
+  }
+
+  @ParameterizedTest
+  @OnEachDatabase
+  void aRepeatedTransactionIsFoundUntilItsLastBlockIsPruned(Kind kind) {
+    try (QueryDatabase database = kind.open(directory)) {
+      database.bind(GENESIS);
+      add(database, A);
+      add(database, A);
+      add(database, B, A);
+      add(database);
+      for (int kept = 4; kept > 0; kept--) {
+        database.housekeeping().retain(Retention.ofBlocks(kept));
+        database.housekeeping().prune();
+        Optional<TransactionPlace> place =
+            Optional.of(kept == 4 ? new TransactionPlace(1, 0) : new TransactionPlace(3, 1))
+                .filter(it -> it.height() >= database.oldest());
+        assertEquals(place, database.reader().transaction(A.hash()));
+        assertEquals(
+            place
+                .<SecondHashes.Answer>map(SecondHashes.Found::new)
+                .orElseGet(SecondHashes.Unknown::new),
+            find(database, second(A)));
+      }
+      assertEquals(2, database.reader().totals(4).transactions());
+    }
+  }
+
+  @Test
+  void anUnreadablePayloadIsSkippedAndTriedAgain() {
+    Transaction large = transaction(1, "x".repeat(PayloadStore.MOST_COPIED_BYTES));
+    AtomicBoolean isReadable = new AtomicBoolean();
+    PayloadLog log =
+        (height, leaf) -> {
+          if (!isReadable.get()) {
+            throw new QueryException("it is damaged");
+          }
+          return Optional.of(Payload.of(List.of(large)).encoded());
+        };
+    try (QueryDatabase database = QueryDatabase.inDirectory(directory, log)) {
+      database.bind(GENESIS);
+      add(database, A);
+      add(database, large);
+      add(database, B);
+      assertEquals(at(3, 0), find(database, second(B)));
+    }
+    try (QueryDatabase database = QueryDatabase.inDirectory(directory, log)) {
+      SqlSecondHashes hashes = database.reader().bySecondHash(SecondHashesTest::second);
+      assertEquals(new SecondHashes.Indexing(2), hashes.find(second(large)));
+      isReadable.set(true);
+      hashes.retry();
+      assertEquals(at(2, 0), find(database, second(large)));
+      assertEquals(new SecondHashes.Unknown(), find(database, second(C)));
     }
   }
 

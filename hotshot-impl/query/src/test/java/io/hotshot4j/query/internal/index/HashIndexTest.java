@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -31,6 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HashIndexTest implements HashIndex.Owner {
   private static final List<Hash> HASHES =
       IntStream.range(0, 600).mapToObj(i -> Sha256.hash(Bytes.ofUtf8("" + i))).toList();
+
+  private static final Comparator<TransactionPlace> ORDER =
+      Comparator.comparingLong(TransactionPlace::height).thenComparingInt(TransactionPlace::index);
 
   @TempDir private Path directory = Path.of(".");
 
@@ -97,6 +102,10 @@ class HashIndexTest implements HashIndex.Owner {
     int here = 0;
     for (int i = 0; i < hashes.size(); i++) {
       TransactionPlace known = model.get(hashes.get(i));
+      if (known != null && known.height() != height) {
+        TransactionPlace higher = known.height() > height ? known : new TransactionPlace(height, i);
+        model.merge(repeated(hashes.get(i)), higher, (a, b) -> a.height() < b.height() ? b : a);
+      }
       if (known == null || known.height() > height) {
         model.put(hashes.get(i), new TransactionPlace(height, i));
         Optional.ofNullable(known).ifPresent(place -> expected.add(place.height()));
@@ -118,8 +127,15 @@ class HashIndexTest implements HashIndex.Owner {
 
   private void requireModel(HashIndex index) throws IOException {
     for (Hash hash : HASHES) {
-      assertEquals(Optional.ofNullable(last().model().get(hash)), index.find(hash));
+      Stream<Hash> keys = Stream.of(hash, repeated(hash));
+      assertEquals(
+          keys.map(last().model()::get).filter(Objects::nonNull).min(ORDER), index.find(hash));
     }
+  }
+
+  /** The key under which the model has the highest place of a repeated hash. */
+  private static Hash repeated(Hash hash) {
+    return Sha256.hash(Bytes.wrap(hash.toByteArray()));
   }
 
   private List<Path> files() throws IOException {

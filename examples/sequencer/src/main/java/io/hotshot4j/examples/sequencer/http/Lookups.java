@@ -1,0 +1,117 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.query.TransactionPlace;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+
+/**
+ * Decides whether "not found" is true of all that the node retains. If the query database cannot
+ * tell yet, the answer is status 503 instead. Only a look-up that finds nothing does extra work.
+ */
+public record Lookups(ChainReader chain, NodeGateway node) {
+  /** How long a request waits for what was decided a moment ago. */
+  private static final Duration PATIENCE = Duration.ofMillis(500);
+
+  private static final Duration POLL = Duration.ofMillis(20);
+
+  /** A payload further back is not just on its way. */
+  private static final int RECENT_BLOCKS = 16;
+
+  /** Looks something up in the headers. An empty result is certain. */
+  public <T> Optional<T> inBlocks(Supplier<Optional<T>> lookUp) {
+    return lookUp.get().or(() -> again(lookUp, lackOfBlocks(decided())));
+  }
+
+  /** Looks something up in the payloads. An empty result is certain. */
+  <T> Optional<T> inPayloads(Supplier<Optional<T>> lookUp) {
+    return lookUp
+        .get()
+        .or(
+            () -> {
+              long decided = decided();
+              return again(lookUp, lackOfBlocks(decided).or(() -> lackOfPayloads(decided)));
+            });
+  }
+
+  /** Returns the place of a transaction. An empty result is certain. */
+  Optional<TransactionPlace> transaction(Hash hash) {
+    return inPayloads(() -> chain.transaction(hash));
+  }
+
+  /** What is lacking must be known before the look-up, or it could arrive in between. */
+  private static <T> Optional<T> again(Supplier<Optional<T>> lookUp, Optional<String> lack) {
+    Optional<T> found = lookUp.get();
+    if (found.isEmpty()) {
+      refuse(lack);
+    }
+    return found;
+  }
+
+  /** Returns once the database has the block at a height, or that is certainly not decided here. */
+  void awaitBlock(long height) {
+    Optional<NodeStatus> status = node.status();
+    if (status.isEmpty()) {
+      requireComplete();
+    } else if (height <= status.get().decidedHeight().value()) {
+      refuse(lag(height));
+    }
+  }
+
+  /** Refuses while the database may lack older blocks that the node retains. */
+  void requireComplete() {
+    refuse(chain.incompleteness());
+  }
+
+  private long decided() {
+    return node.status().map(status -> status.decidedHeight().value()).orElse(0L);
+  }
+
+  private Optional<String> lackOfBlocks(long decided) {
+    return chain.incompleteness().or(() -> lag(decided));
+  }
+
+  private Optional<String> lag(long decided) {
+    try {
+      if (chain.height() < decided) {
+        Uninterruptibles.getUninterruptibly(chain.arrival(decided, PATIENCE));
+      }
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      return Optional.of("the query database lacks decided blocks");
+    }
+  }
+
+  /** A node without retrieval does not retain the payloads that it lacks. */
+  private Optional<String> lackOfPayloads(long decided) {
+    if (!node.retrieves()) {
+      return Optional.empty();
+    }
+    long until = Math.max(decided, chain.height()) + 1;
+    Optional<Long> missing = chain.firstMissing(0, until);
+    for (long polls = PATIENCE.dividedBy(POLL);
+        polls > 0 && missing.orElse(0L) >= Math.max(1, until - RECENT_BLOCKS);
+        polls--) {
+      Uninterruptibles.sleepUninterruptibly(POLL);
+      missing = chain.firstMissing(0, until);
+    }
+    return missing.map(height -> "the payload of block " + height + " has not been retrieved");
+  }
+
+  private static void refuse(Optional<String> lack) {
+    if (lack.isPresent()) {
+      throw cannotTell("database", lack.get());
+    }
+  }
+
+  static ApiError cannotTell(String code, String why) {
+    return ApiError.unavailable(
+        code, "this node cannot tell yet: " + why + "; try again later or ask another node");
+  }
+}

@@ -1,0 +1,137 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.query.QueryException;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Knows which answers a database may give. While it is damaged or being rebuilt it gives none.
+ * While it may lack something that the node retains, an empty answer proves nothing. Thread-safe.
+ */
+public final class Coverage implements SqlChainReader.Gate {
+  private static final long UNKNOWN = Long.MAX_VALUE;
+
+  private final QueryDatabase database;
+
+  /** The height at which a rebuild ends. */
+  private volatile long goal;
+
+  private volatile LongSupplier logged = () -> 0;
+  private volatile boolean backfills;
+
+  /** Counts the events after which blocks below the oldest one may have to be restored. */
+  private final AtomicLong openings = new AtomicLong(1);
+
+  private volatile long restored;
+
+  Coverage(QueryDatabase database) {
+    this.database = database;
+  }
+
+  /** Provides the height of the node's log, until the engine reports it. */
+  public void expect(LongSupplier height, boolean withBackfill) {
+    logged = height;
+    backfills |= withBackfill;
+  }
+
+  /** Takes the height of the log from an engine that starts. */
+  void expect(long lastDecided) {
+    logged = () -> lastDecided;
+    if (isRebuilding()) {
+      goal = lastDecided;
+    }
+  }
+
+  /** Stops answers until the database has a height. */
+  void rebuildTo(long height) {
+    goal = height;
+  }
+
+  /** Stops answers until the database has the height that the engine will report. */
+  void rebuild() {
+    rebuildTo(UNKNOWN);
+  }
+
+  boolean isRebuilding() {
+    return database.height() < goal;
+  }
+
+  /** Records that a backfill runs, which has yet to look at the database. */
+  void backfills() {
+    backfills = true;
+  }
+
+  /** Records that there may be blocks to restore. */
+  void reopen() {
+    openings.incrementAndGet();
+  }
+
+  /** Returns what {@link #restored} needs, before a backfill looks at the database. */
+  long openings() {
+    return openings.get();
+  }
+
+  void restored(long seen) {
+    restored = seen;
+  }
+
+  /** Returns why the database gives no answers. */
+  Optional<String> outage() {
+    Optional<String> damage = database.damage();
+    long until = goal;
+    long height = database.height();
+    if (damage.isPresent()) {
+      return Optional.of("the query database has to be rebuilt from the chain: " + damage.get());
+    }
+    return height >= until
+        ? Optional.empty()
+        : Optional.of(
+            "the query database is being rebuilt from the chain"
+                + (until == UNKNOWN ? "" : ": it has block %s of %s".formatted(height, until)));
+  }
+
+  /** Also looks afterwards, since the files may have been replaced during the read. */
+  @Override
+  public <T> T pass(Supplier<T> read) {
+    requireService();
+    try {
+      return read.get();
+    } finally {
+      requireService();
+    }
+  }
+
+  private void requireService() {
+    Optional<String> why = outage();
+    if (why.isPresent()) {
+      throw new QueryException(why.get(), new SQLException(why.get()), true);
+    }
+  }
+
+  @Override
+  public Optional<String> incompleteness() {
+    return pass(this::lack);
+  }
+
+  private Optional<String> lack() {
+    long height = logged.getAsLong();
+    if (database.height() < height && database.reader().height() < height) {
+      return Optional.of(
+          "the query database has block %s of %s".formatted(database.height(), height));
+    }
+    if (database.oldest() == 1) {
+      return Optional.empty();
+    }
+    if (backfills && restored != openings.get() && database.housekeeping().read(Backfill::isOpen)) {
+      return Optional.of(
+          "the blocks below %s are being restored to the query database"
+              .formatted(database.oldest()));
+    }
+    return database.repeats.wake()
+        ? Optional.of("the blocks of an earlier release are being indexed")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,77 @@
+package io.hotshot4j.query.internal.db;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * Remembers that the files of a directory are damaged, until they are replaced. A marker file keeps
+ * that over a restart. Thread-safe.
+ */
+final class Damage {
+  private static final Logger LOG = LoggerFactory.getLogger(Damage.class);
+  static final String MARKER = "chain.damaged";
+
+  private static final List<SQLiteErrorCode> CODES =
+      List.of(SQLiteErrorCode.SQLITE_CORRUPT, SQLiteErrorCode.SQLITE_NOTADB);
+
+  private static final List<SQLiteErrorCode> UNREADABLE =
+      List.of(
+          SQLiteErrorCode.SQLITE_IOERR_READ,
+          SQLiteErrorCode.SQLITE_IOERR_SHORT_READ,
+          SQLiteErrorCode.SQLITE_IOERR_CORRUPTFS);
+
+  final Path directory;
+  private volatile @Nullable String found;
+
+  Damage(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Returns what is damaged, if anything. */
+  Optional<String> found() {
+    return Optional.ofNullable(found);
+  }
+
+  /** Returns the description of a failure that proves damage; empty for any other. */
+  static Optional<String> shownBy(Path directory, SQLException failure) {
+    SQLException origin = failure.getCause() instanceof SQLiteException cause ? cause : failure;
+    boolean isDamage =
+        origin instanceof SQLiteException sqlite
+            ? UNREADABLE.contains(sqlite.getResultCode())
+                || CODES.stream()
+                    .anyMatch(code -> (sqlite.getResultCode().code & 0xff) == code.code)
+            : origin instanceof SQLDataException;
+    return isDamage
+        ? Optional.of(directory.resolve(PageSums.DATABASE) + " is damaged: " + origin.getMessage())
+        : Optional.empty();
+  }
+
+  /** Records and logs the first finding. */
+  synchronized void note(String what) {
+    if (found == null) {
+      found = what;
+      LOG.warn("rebuilding the query database in {} from the chain: {}", directory, what);
+      try {
+        Files.writeString(directory.resolve(MARKER), what + System.lineSeparator());
+      } catch (IOException e) {
+        LOG.debug("cannot record the damage for the next start: {}", e.toString());
+      }
+    }
+  }
+
+  /** Forgets the finding, because the files have been replaced. */
+  synchronized void clear() throws IOException {
+    Files.deleteIfExists(directory.resolve(MARKER));
+    found = null;
+  }
+}

@@ -1,0 +1,155 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.ArchiveWriter;
+import io.hotshot4j.query.DecidedLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes blocks to a database in files, and never lets that stop the engine. Normally the engine
+ * waits for each write. If one fails, or the database is damaged or far behind, a {@link Backlog}
+ * copies from the log instead, until it has caught up. Thread-safe.
+ */
+public final class LocalWriter implements ArchiveWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalWriter.class);
+
+  /** The start waits for at most this many blocks to be written. */
+  static final int MOST_REPLAYED = 100;
+
+  private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
+
+  private final QueryDatabase database;
+  private final Backlog backlog;
+  private volatile EmptyBlocks direct;
+
+  LocalWriter(QueryDatabase database, Backlog backlog) {
+    this.database = database;
+    this.backlog = backlog;
+    this.direct = new EmptyBlocks(database);
+    backlog.standBy(BlockTree.EMPTY);
+    database.watch(backlog::failure);
+  }
+
+  /** Starts a writer for one run of a node. See {@link Backlog#start}. */
+  public static LocalWriter start(QueryDatabase database, DecidedLog log, boolean retrieves) {
+    Backlog backlog = new Backlog(database, log, retrieves, System::nanoTime);
+    LocalWriter writer = new LocalWriter(database, backlog);
+    backlog.started();
+    return writer;
+  }
+
+  @Override
+  public long resumeFrom(long lastDecided) {
+    Optional<BlockTree> stored =
+        database
+            .ifAvailable(() -> database.treeBelow(database.resumeFrom(lastDecided)))
+            .filter(tree -> lastDecided - tree.size() <= MOST_REPLAYED);
+    if (stored.isPresent() && database.coverage().outage().isEmpty()) {
+      backlog.standBy(stored.get());
+      return stored.get().size();
+    }
+    if (database.coverage().outage().isEmpty()) {
+      LOG.info(
+          "filling the query database from block {} to {} in the background",
+          database.height(),
+          lastDecided);
+    }
+    database.coverage().rebuildTo(lastDecided);
+    long resumed = backlog.resumeFrom(lastDecided);
+    backlog.takeOver();
+    return resumed;
+  }
+
+  @Override
+  public CompletionStage<Void> begin(Block at, BlockTree below) {
+    backlog.begin(at, below);
+    return write(archive -> archive.begin(at, below));
+  }
+
+  @Override
+  public CompletionStage<Void> add(DecidedBlock block) {
+    backlog.add(block);
+    return write(archive -> archive.add(block));
+  }
+
+  @Override
+  public CompletionStage<Void> addHeader(Block block, CommitProof proof) {
+    backlog.addHeader(block, proof);
+    return write(archive -> archive.addHeader(block, proof));
+  }
+
+  /** The backlog does not stand by again while the database lacks this payload or its block. */
+  @Override
+  public CompletionStage<Void> addPayload(long height, Payload payload) {
+    return backlog.standsBy()
+        ? write(archive -> archive.addPayload(height, payload))
+        : backlog.addPayload(height, payload);
+  }
+
+  @Override
+  public CompletionStage<Void> flush() {
+    return write(EmptyBlocks::flush);
+  }
+
+  private CompletionStage<Void> write(Function<EmptyBlocks, CompletionStage<Void>> change) {
+    return backlog.standsBy() ? change.apply(direct).exceptionallyCompose(this::handOver) : DONE;
+  }
+
+  private synchronized CompletionStage<Void> handOver(Throwable failure) {
+    if (database.holdsOtherChain()) {
+      return CompletableFuture.failedStage(failure); // That is no damage, and may be a fork.
+    }
+    LOG.debug("continuing from the log, which reports a failure that lasts", failure);
+    direct = new EmptyBlocks(database);
+    backlog.takeOver();
+    return DONE;
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return database.trouble();
+  }
+
+  @Override
+  public long height() {
+    return backlog.height();
+  }
+
+  @Override
+  public void follow(EpochHistory epochs) {
+    database.follow(epochs);
+  }
+
+  @Override
+  public void expect(long lastDecided) {
+    database.expect(lastDecided);
+  }
+
+  @Override
+  public BlockTree treeBelow(long height) {
+    return backlog.treeBelow(height);
+  }
+
+  @Override
+  public List<Long> missingPayloads(int most) {
+    return backlog.missingPayloads(most);
+  }
+
+  @Override
+  public void close() {
+    backlog.close();
+    database.watch(Optional::empty);
+    direct.close();
+  }
+}
