@@ -77,7 +77,7 @@ final class ProposeProgram extends StateProgram {
     MembersStatus status = node.upToDateStatus(CATCH_UP);
     if (!status.node().upToDate()) {
       throw new ProgramException(
-          "the node at %s may not know the current members, because %s: see its /readyz, or use another --url"
+          "the node at %s may not know the current members, because %s: wait, or use another --url"
               .formatted(node, status.node().staleReason()));
     }
     Genesis genesis = node.genesis();

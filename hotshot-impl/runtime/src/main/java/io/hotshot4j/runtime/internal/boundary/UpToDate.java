@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class UpToDate {
   static final String UNCONFIRMED =
-      "it is waiting for a quorum of the members to confirm that it is up to date; members that are"
-          + " rejoining or run a release without epochs cannot";
+      "it is waiting for a quorum of the members to confirm that it is up to date (members that are"
+          + " rejoining, or whose release lacks epochs, cannot do so)";
 
   private static final long TICK_NANOS = 100_000_000L;
   private static final long FIRST_PAUSE_NANOS = 600_000_000L;
