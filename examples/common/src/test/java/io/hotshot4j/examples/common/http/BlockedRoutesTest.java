@@ -3,6 +3,7 @@ package io.hotshot4j.examples.common.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.examples.common.log.LogOutput;
 import io.javalin.Javalin;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -29,6 +32,7 @@ class BlockedRoutesTest {
   private final CompletableFuture<String> disk = new CompletableFuture<>();
   private final Semaphore admitted = new Semaphore(0);
   private final Semaphore blocked = new Semaphore(0);
+  private final Set<String> threads = ConcurrentHashMap.newKeySet();
   private final List<Socket> sockets = new ArrayList<>();
   private final List<Javalin> servers = new ArrayList<>();
 
@@ -89,6 +93,7 @@ class BlockedRoutesTest {
               @Override
               public boolean handle(Request request, Response response, Callback callback)
                   throws Exception {
+                threads.add(Thread.currentThread().getName());
                 admitted.release();
                 return super.handle(request, response, callback);
               }
@@ -105,6 +110,7 @@ class BlockedRoutesTest {
     for (Socket each : waiting) {
       assertStatus(200, each);
     }
+    threads.forEach(name -> assertTrue(name.startsWith(LogOutput.SERVER_THREADS), name));
   }
 
   @Test

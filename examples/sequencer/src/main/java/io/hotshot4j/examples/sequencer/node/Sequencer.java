@@ -73,6 +73,7 @@ public final class Sequencer implements AutoCloseable {
         Disk disk = disks.apply(home.path());
         node.disk(disk).with(new Reclaim(settings, home, database, disk));
       }
+      parts.add(gateway.submissions().startQueue()).startClock();
       api = parts.add(ApiServer.start(settings.api(), database.chain(), gateway, execution));
       api.bindTo(gateway.registry().registry());
       LogOutput.setNode(identity.key().publicKey().toString());

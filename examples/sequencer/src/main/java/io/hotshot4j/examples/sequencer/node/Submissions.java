@@ -98,21 +98,21 @@ final class Submissions {
         .register(registry);
   }
 
-  /** Opens the accepted log, before the first submission. The caller closes the result. */
-  AutoCloseable keepIn(Path file, QueryStore database) {
+  /** Opens the accepted log, before the first submission. The caller closes it. */
+  AcceptedLog keepIn(Path file, QueryStore database) {
     AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
     database.pruner().guardWith(log::letGo);
     keepIn(log, height -> stored(database, height));
-    SubmitQueue started = startQueue().ticking();
-    return () -> {
-      started.close();
-      log.close();
-    };
+    return log;
   }
 
-  /** From now on, submitters do not write the log themselves. The caller closes the queue. */
+  /**
+   * From now on {@link #submit} never waits. A node without a log needs that too, because the pools
+   * take locks whose holders may write to a file. The caller closes the queue.
+   */
   SubmitQueue startQueue() {
-    SubmitQueue started = new SubmitQueue(this::write, accepted.orElseThrow()::check);
+    SubmitQueue started =
+        new SubmitQueue(this::write, () -> accepted.ifPresent(AcceptedLog::check));
     queue = Optional.of(started);
     return started;
   }

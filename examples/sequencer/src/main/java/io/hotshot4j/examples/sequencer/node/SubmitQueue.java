@@ -79,9 +79,8 @@ final class SubmitQueue implements AutoCloseable {
   }
 
   /** Starts to tick every second. */
-  SubmitQueue ticking() {
+  void startClock() {
     var unused = clock.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
-    return this;
   }
 
   /** Never blocks. */

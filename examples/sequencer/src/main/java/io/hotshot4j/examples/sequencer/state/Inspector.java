@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.examples.sequencer.node.AcceptedDamage;
 import io.hotshot4j.examples.sequencer.node.AcceptedLog;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.light.Checkpoint;
@@ -268,13 +269,17 @@ public final class Inspector {
 
   private Inspection.Accepted accepted(Optional<StorageView> storage) {
     Set<Hash> waiting = new HashSet<>();
-    if (Files.exists(acceptedLog())) {
-      try {
-        AcceptedLog.read(
-            acceptedLog(), PoolLimits.defaults(), transaction -> waiting.add(transaction.hash()));
-      } catch (IOException e) {
-        problems.add("accepted.log cannot be read: " + e);
+    try {
+      AcceptedDamage damage =
+          AcceptedLog.read(
+              acceptedLog(), PoolLimits.defaults(), transaction -> waiting.add(transaction.hash()));
+      // A running node reports it itself, and its writes could look like damage.
+      if (damage.isFound() && !directory.isInUse()) {
+        problems.add(
+            "accepted.log is damaged, and the next start repairs it: " + damage.describe());
       }
+    } catch (IOException e) {
+      problems.add("accepted.log cannot be read: " + e);
     }
     long searched = storage.map(view -> forgetDecided(waiting, view)).orElse(0L);
     return new Inspection.Accepted(waiting.size(), searched);

@@ -131,6 +131,10 @@ class StateProgramsTest {
     Files.write(state.resolve("accepted.log"), Arrays.copyOf(log.array(), log.position()));
     String text = good("inspect", state);
     assertTrue(text.contains("2 transactions are not in the latest 20 blocks"), text);
+    assertFalse(text.contains("accepted.log is damaged"), text);
+    Files.write(state.resolve("accepted.log"), Arrays.copyOf(log.array(), log.position() - 1));
+    text = good("inspect", state);
+    assertTrue(text.contains("accepted.log is damaged"), text);
   }
 
   @Test

@@ -42,6 +42,17 @@ class SubmitTokensTest {
   }
 
   @Test
+  void aStalledTokenFileDelaysNoRequest() throws Exception {
+    try (ApiFixture api = start()) {
+      StalledFile stalled = new StalledFile(api, file);
+      try (stalled) {
+        assertEquals(
+            200, submit(api, "/v0/submit/submit", Optional.of("Bearer " + ALPHA)).statusCode());
+      }
+    }
+  }
+
+  @Test
   void onlyWhoHasATokenSubmitsAndEverybodyReads() throws Exception {
     try (ApiFixture api = start()) {
       for (String route :

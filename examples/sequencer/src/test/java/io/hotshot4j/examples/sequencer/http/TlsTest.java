@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
@@ -24,6 +25,7 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +70,17 @@ class TlsTest {
           assertEquals(sample.key(), pair.key(), text.lines().findFirst().orElseThrow());
           assertEquals(List.of(sample.certificate()), pair.chain());
         }
+      }
+    }
+  }
+
+  @Test
+  void aStalledCertificateFileDelaysNoHandshake() throws Exception {
+    try (ApiFixture api = start()) {
+      StalledFile stalled = new StalledFile(api, files.certificate());
+      try (stalled) {
+        assertTimeoutPreemptively(
+            Duration.ofSeconds(60), () -> assertEquals("EC", served(api, first)));
       }
     }
   }
