@@ -154,6 +154,18 @@ public final class PostgresServer implements AutoCloseable {
     }
   }
 
+  /** Offers TLS with a certificate and its key, from PEM files. */
+  public void offerTls(Path certificate, Path key) throws IOException {
+    Files.copy(certificate, directory.resolve("data/server.crt"));
+    // The server refuses a key that another user owns.
+    Path copy = Files.copy(key, directory.resolve("data/server.key"));
+    Files.setOwner(copy, Files.getOwner(directory));
+    execute("ALTER SYSTEM SET ssl = on");
+    while (number("SELECT current_setting('ssl')::boolean::int") == 0) {
+      execute("SELECT pg_reload_conf()");
+    }
+  }
+
   /** Makes a replica the primary. */
   public void promote() {
     execute("SELECT pg_promote()");

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.examples.sequencer.Guides;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.harness.GuideCommands;
-import io.hotshot4j.query.PostgresServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -38,6 +37,10 @@ class GuideCommandsTest {
   @Test
   void sequencerTakesItsOptions() throws Exception {
     for (List<String> call : GuideCommands.of("sequencer")) {
+      if (call.contains("--config")) {
+        // The recipes create these files, and are run with them.
+        continue;
+      }
       if (call.get(0).equals("members")) {
         parse(
             MembersProgram.commandLine(call.get(1), Map.of()).orElseThrow(),
@@ -73,15 +76,6 @@ class GuideCommandsTest {
   }
 
   @Test
-  void theSettingsAreRead() throws IOException {
-    Path file = Files.writeString(directory.resolve("conf"), Guides.block("operator.md", "ini"));
-    SequencerProgram program =
-        parse(SequencerProgram.commandLine(Map.of()), List.of("--config", file.toString()))
-            .getCommand();
-    assertEquals(20001, program.settings().port());
-  }
-
-  @Test
   void theGenesisIsRead() throws IOException {
     assertEquals(7, GenesisFile.parse(Guides.block("operator.md", "json")).chainId());
   }
@@ -92,19 +86,6 @@ class GuideCommandsTest {
     Files.copy(ROOT.resolve("examples/monitoring/alerts.yml"), directory.resolve("alerts.yml"));
     Files.writeString(directory.resolve("prometheus.yml"), Guides.block("maintenance.md", "yaml"));
     Guides.run(directory, "promtool", List.of("check", "config", "prometheus.yml"));
-  }
-
-  /** Under another name, because the server of the tests has a role of the guide's name. */
-  @Test
-  @Tag("slow")
-  void postgresqlMakesRoleAndDatabase() throws IOException {
-    PostgresServer server = PostgresServer.shared();
-    Guides.block("postgresql.md", "sql")
-        .replace("hotshot", "of_the_guide")
-        .lines()
-        .forEach(server::execute);
-    server.execute("DROP DATABASE of_the_guide");
-    server.execute("DROP ROLE of_the_guide");
   }
 
   /** In a temporary directory, to which absolute paths are moved. */

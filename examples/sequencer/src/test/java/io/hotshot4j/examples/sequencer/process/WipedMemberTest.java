@@ -1,11 +1,8 @@
 package io.hotshot4j.examples.sequencer.process;
 
 import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** C-11, C-12: a member of a running network loses what it has signed, and is needed later. */
+/**
+ * The only member loses its disk. {@link ProductionRecipesTest} wipes members of larger networks.
+ */
 @Timeout(180)
 @Tag("slow")
 class WipedMemberTest {
-  private static final int MEMBERS = 4;
-
   private final List<String> submitted = new ArrayList<>();
 
   private void submit(ProcessNetwork network, int node, int count) {
@@ -46,38 +43,6 @@ class WipedMemberTest {
   }
 
   @Test
-  void c12AWipedMemberComesBackUnderLoadAndCarriesTheNetwork(@TempDir Path directory) {
-    try (ProcessNetwork network =
-        new ProcessNetwork(directory, MEMBERS, "--start-delay=1s", "--next-view-timeout=5s")) {
-      network.start();
-      submit(network, 1, 5);
-      awaitAll(network, 1);
-      network.sequencer(2).kill();
-      submit(network, 3, 5);
-      ProcessNetwork.wipe(network.state(2).resolve("consensus"));
-      ProcessNetwork.wipe(network.state(2).resolve("query"));
-      network.start(2);
-      submit(network, 3, 5);
-      awaitMember(network, 2);
-      assertTrue(
-          network.sequencer(2).log().contains("signs again in views above"),
-          "the log says from where on");
-      submit(network, 3, 5);
-      awaitAll(network, 1, 2);
-      network.sequencer(3).kill();
-      network.start(3, "--rejoin");
-      submit(network, 2, 5);
-      awaitMember(network, 3);
-      submit(network, 2, 5);
-      awaitAll(network, 3);
-      network.sequencer(1).kill();
-      submit(network, 2, 5);
-      awaitAll(network, 2, 3, 4);
-      assertSameChain(network, 2, 3, 4);
-    }
-  }
-
-  @Test
   void theOnlyMemberContinuesFromItsBackup(@TempDir Path directory) {
     Path backup = directory.resolve("backup");
     try (ProcessNetwork network = new ProcessNetwork(directory, 1, "--start-delay=0s")) {
@@ -94,24 +59,5 @@ class WipedMemberTest {
       submit(network, 1, 5);
       awaitAll(network, 1);
     }
-  }
-
-  private static void assertSameChain(ProcessNetwork network, int... nodes) {
-    long height = Long.MAX_VALUE;
-    for (int node : nodes) {
-      height = Math.min(height, network.api(node).height().orElse(0));
-    }
-    for (long at = 1; at < height; at++) {
-      String path = "/v0/availability/leaf/" + at;
-      JsonNode first = leaf(network.api(nodes[0]), path);
-      for (int node : nodes) {
-        assertEquals(first, leaf(network.api(node), path), "node " + node + ", height " + at);
-      }
-    }
-  }
-
-  /** Without the proof, which may have other signers. */
-  private static JsonNode leaf(NodeApi node, String path) {
-    return node.get(path).orElseThrow().body().path("leaf");
   }
 }

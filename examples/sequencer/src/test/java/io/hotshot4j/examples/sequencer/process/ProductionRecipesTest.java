@@ -1,0 +1,314 @@
+package io.hotshot4j.examples.sequencer.process;
+
+import static io.hotshot4j.examples.sequencer.process.Operator.API;
+import static io.hotshot4j.examples.sequencer.process.Operator.assertDecides;
+import static io.hotshot4j.examples.sequencer.process.Operator.assertNoWarning;
+import static io.hotshot4j.examples.sequencer.process.Operator.bootstrap;
+import static io.hotshot4j.examples.sequencer.process.Operator.certify;
+import static io.hotshot4j.examples.sequencer.process.Operator.prepare;
+import static io.hotshot4j.examples.sequencer.process.Operator.prepareMembers;
+import static io.hotshot4j.examples.sequencer.process.Operator.startHealthy;
+import static io.hotshot4j.examples.sequencer.process.Operator.stop;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Machine;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.Recipe;
+import io.hotshot4j.harness.Site;
+import io.hotshot4j.query.PostgresServer;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The life of one production network, by the recipes of the operator's guides, word for word. Each
+ * step leaves a network that decides, with the nodes in {@link #members}.
+ */
+@Tag("slow")
+@Timeout(1800)
+class ProductionRecipesTest {
+  private final Recipe start = Recipe.of("operator.md", "sequencer.conf\n");
+  private final Recipe backup = Recipe.of("disaster-recovery.md", "sequencer backup");
+  private final Recipe clear = Recipe.of("disaster-recovery.md", "! -name key.pem");
+  private final Recipe restore = Recipe.of("disaster-recovery.md", "sequencer restore");
+  private final Recipe status = Recipe.of("members.md", "members status");
+
+  private final Site site;
+  private final List<Machine> members = new ArrayList<>();
+
+  /** The machine whose API the guides use. */
+  private final Machine first;
+
+  /** A transaction in one of the first blocks. */
+  private String oldest = "";
+
+  ProductionRecipesTest(@TempDir Path directory) {
+    site = new Site(directory);
+    first = site.machine("member1");
+  }
+
+  @Test
+  void aNetworkIsSetUpOperatedAndChanged() throws Exception {
+    try (site) {
+      setUp();
+      addAnObserver();
+      usePostgresql();
+      restartBehindNat();
+      loseADisk();
+      moveAMember();
+      replaceALostKey();
+      removeAMember();
+      forceARejoin();
+      addAMember();
+      raiseTheVersion();
+      changeAStake();
+      restrictTheApi();
+    }
+  }
+
+  private void setUp() {
+    members.addAll(prepareMembers(site));
+    Program cdn = prepare(site, "cdn").start(Recipe.of("operator.md", "-n 4 --genesis"));
+    cdn.awaitLog("listening");
+    bootstrap(members, Recipe.of("operator.md", "--first-start"));
+    assertNoWarning(cdn);
+    String answers = first.run(Recipe.of("operator.md", "/v0/submit/submit")).output();
+    oldest = answers.replaceFirst("(?s).*\"(0x\\w{64})\"\\s*$", "$1");
+    for (Machine member : members) {
+      member.api(API).awaitTransaction(oldest);
+      configure(member);
+    }
+  }
+
+  private static void configure(Machine member) {
+    member.write("sequencer.conf", member.localize(Recipe.file("operator.md", "ini")));
+  }
+
+  /** Its state directory has its key, which stays there while a backup is restored. */
+  private void addAnObserver() {
+    Machine observer = prepare(site, "api");
+    first.run(Recipe.of("operator.md", "sequencer export"));
+    startHealthy(observer, Recipe.of("operator.md", "--storage /var/lib/sequencer --existing"));
+    assertDecides(List.of(observer, first));
+    String key = observer.read("/var/lib/sequencer/key.pem");
+    observer.run(backup);
+    stop(observer);
+    observer.run(clear);
+    observer.run(restore);
+    observer.run(Recipe.of("disaster-recovery.md", "sequencer check"));
+    assertEquals(key, observer.read("/var/lib/sequencer/key.pem"));
+  }
+
+  /** With the role that needs a password, because the guide's is the test server's own. */
+  private void usePostgresql() throws Exception {
+    Machine observer = prepare(site, "queries");
+    certify(observer, "db-ca.pem", "db.key");
+    try (PostgresServer server = PostgresServer.own()) {
+      server.offerTls(observer.path("db-ca.pem"), observer.path("db.key"));
+      site.machine("db").serve(5432, URI.create("//" + server.host()).getPort());
+      Recipe.file("postgresql.md", "sql")
+          .with("(?<=ROLE |OWNER )hotshot", PostgresServer.GUARDED)
+          .text()
+          .lines()
+          .forEach(server::execute);
+      startHealthy(
+          observer,
+          Recipe.of("postgresql.md", "--query-db")
+              .with("(?<=user=)hotshot", PostgresServer.GUARDED));
+      observer.api(API).awaitTransaction(oldest);
+      assertFalse(Files.exists(observer.path("/var/lib/sequencer/query/chain.sqlite")));
+      stop(observer);
+    }
+  }
+
+  private void restartBehindNat() {
+    stop(first);
+    Program node = first.start(Recipe.of("networking.md", "--peer-address"));
+    first.run(Recipe.of("maintenance.md", "/readyz"));
+    assertNoWarning(node);
+    node.await("all paths are direct", () -> ready(first).at("/paths/direct").size() == 3);
+    assertDecides(members);
+  }
+
+  /** One member loses its disk, and then another one discards its safety record. */
+  private void loseADisk() {
+    Machine wiped = members.get(1);
+    wiped.kill();
+    wiped.run(clear);
+    assertRejoins(wiped, start);
+    Machine rolledBack = members.get(2);
+    rolledBack.kill();
+    assertRejoins(rolledBack, Recipe.of("disaster-recovery.md", " --rejoin"));
+  }
+
+  private void assertRejoins(Machine member, Recipe recipe) {
+    Program node = member.start(recipe);
+    assertTrue(awaitMember(node, member).log().contains("signs again in views above"), node::log);
+    member.api(API).awaitTransaction(oldest);
+    assertDecides(members);
+  }
+
+  /** Meanwhile the quorum needs both members that have rejoined. */
+  private void moveAMember() {
+    Machine old = members.remove(3);
+    stop(old);
+    assertDecides(members);
+    assertSameChain();
+    old.run(Recipe.of("disaster-recovery.md", "ssh new.example mkdir"));
+    Machine moved = site.machine("new").cd(Operator.HOME);
+    // The copy has the paths and ports that stand for those of the old machine.
+    configure(moved);
+    awaitMember(startHealthy(moved, start), moved);
+    members.add(moved);
+    assertDecides(members);
+  }
+
+  private void replaceALostKey() {
+    Machine lost = members.remove(3);
+    first.set("KEY", key(lost));
+    lost.kill();
+    join("member5", Recipe.of("members.md", "--remove $KEY --add"));
+  }
+
+  private void addAMember() {
+    join("member6", Recipe.of("members.md", ":20001 --add entry.json"));
+  }
+
+  private void join(String name, Recipe proposal) {
+    Machine newcomer = prepare(site, name);
+    newcomer.run(Recipe.of("members.md", "keygen --member"));
+    Program node = startHealthy(newcomer, Recipe.of("members.md", "--existing-network"));
+    first.write("entry.json", newcomer.read("entry.json"));
+    change(proposal);
+    awaitMember(node, newcomer);
+    configure(newcomer);
+    members.add(newcomer);
+    assertDecides(members);
+  }
+
+  private void removeAMember() {
+    Machine leaver = members.remove(2);
+    change(Recipe.of("members.md", "--remove $KEY >").with("\\p{XDigit}{64}", key(leaver)));
+    Recipe ofThatNode = status.with("member1", "member3");
+    Eventually.until(
+        "the node may leave",
+        () -> first.run(ofThatNode).output().matches("(?s).*may leave:? +yes.*"));
+    stop(leaver);
+    assertDecides(members);
+  }
+
+  /** Of three members, the other two are no quorum. */
+  private void forceARejoin() {
+    Machine member = members.get(1);
+    member.run(backup);
+    String later = assertDecides(members);
+    member.kill();
+    member.run(clear);
+    member.run(restore);
+    awaitMember(member.start(Recipe.of("disaster-recovery.md", "--force-rejoin")), member);
+    member.api(API).awaitTransaction(later);
+    assertDecides(members);
+  }
+
+  private void raiseTheVersion() {
+    for (Machine member : members) {
+      stop(member);
+      Program node = startHealthy(member, Recipe.of("fast-finality.md", "protocol-version"));
+      // Two of these members were observers of the first epoch.
+      assertFalse(node.log().contains("observer"), node::log);
+    }
+    Eventually.until(
+        "version 2 is in force",
+        () -> first.api(API).required("/v0/members/status").path("protocol_version").asInt() == 2);
+    assertDecides(members);
+  }
+
+  private void changeAStake() {
+    Recipe proposal = Recipe.of("members.md", "--stake $KEY");
+    first.set("KEY", key(first)).run(proposal);
+    first.run(Recipe.of("members.md", "members show"));
+    first.run(Recipe.of("members.md", "withdrawal.json"));
+    approveAndSubmit("withdrawal.json");
+    change(proposal);
+    String output = first.run(status).output();
+    assertTrue(output.contains(key(first) + "  stake 3"), output);
+  }
+
+  private void change(Recipe proposal) {
+    first.run(proposal);
+    approveAndSubmit("change.json");
+  }
+
+  /** Passes the file from one of three members to the next. */
+  private void approveAndSubmit(String file) {
+    for (Machine member : members.subList(0, 3)) {
+      member.write(file, first.read(file));
+      member.run(Recipe.of("members.md", "members approve").with("change.json", file));
+      first.write(file, member.read(file));
+    }
+    first.run(Recipe.of("members.md", "members submit").with("change.json", file));
+  }
+
+  private void restrictTheApi() throws Exception {
+    certify(first, "fullchain.pem", "privkey.pem");
+    first.write("ca.pem", first.read("fullchain.pem"));
+    stop(first);
+    Program node = first.start(Recipe.of("operator.md", "--submit-tokens"));
+    node.awaitLog("\"ready: ");
+    assertNoWarning(node);
+    first.run(Recipe.of("operator.md", "keytool"));
+    assertEquals("401", submitWith("wrong"));
+    assertEquals("200", submitWith(first.read("tokens").strip().split(" ")[1]));
+  }
+
+  /** Returns the HTTP status. */
+  private String submitWith(String token) {
+    String request =
+        """
+        curl --cacert ca.pem -o answer.json -w '%{http_code}' -H "Authorization: Bearer $TOKEN" \\
+          -d '{"namespace": 1, "payload": "dGxz"}' https://member1.example:20001/v0/submit/submit
+        """;
+    return first.set("TOKEN", token).run(new Recipe("operator.md", request)).output();
+  }
+
+  /** Without the proofs, which may have other signers. */
+  private void assertSameChain() {
+    long height = first.api(API).required("/v0/status/block-height").asLong();
+    for (long at = 1; at < height; at++) {
+      String path = "/v0/availability/leaf/" + at;
+      JsonNode leaf = first.api(API).required(path).required("leaf");
+      members.forEach(it -> assertEquals(leaf, it.api(API).required(path).path("leaf"), path));
+    }
+  }
+
+  /** Waits until a node is ready and signs. Meanwhile a client keeps the views advancing. */
+  private Program awaitMember(Program node, Machine machine) {
+    node.await(
+        "the node signs",
+        () -> {
+          first.api(API).submit(2, ("at " + System.nanoTime()).getBytes(UTF_8));
+          return machine.api(API).body("/readyz").toString().contains("\"member");
+        });
+    return node;
+  }
+
+  private static JsonNode ready(Machine machine) {
+    return machine.api(API).required("/readyz");
+  }
+
+  /** Returns a running node's public key. */
+  private static String key(Machine machine) {
+    return machine.api(API).required("/v0/members/status").at("/node/key").asText();
+  }
+}
