@@ -20,19 +20,28 @@ record ReadinessAnswer(Reason reason, String detail) implements NodeReadiness {
     if (status.rejoining().isPresent()) {
       return new ReadinessAnswer(
           Reason.REJOINING,
-          "joining: %s; members with intact state must be running and connected"
-              .formatted(status.rejoining().get()));
+          "joining: %s; %s"
+              .formatted(
+                  status.rejoining().get(),
+                  status.connected()
+                      ? "members with intact state must be running and connected"
+                      : withoutQuorum(status)));
     }
     if (!status.connected()) {
-      return new ReadinessAnswer(
-          Reason.NOT_CONNECTED,
-          "waiting for a quorum of members, peers present: "
-              + status.peersPresent()
-              + status.connectionProblem().map(problem -> ", " + problem).orElse("")
-              + "; start the other members, or check the network between them");
+      return new ReadinessAnswer(Reason.NOT_CONNECTED, withoutQuorum(status));
     }
     String role = status.role().name().toLowerCase(Locale.ROOT);
     return new ReadinessAnswer(Reason.READY, role + " in view " + status.view());
+  }
+
+  /** The general advice would mislead if the transport knows better, as after a refusal. */
+  private static String withoutQuorum(NodeStatus status) {
+    return "waiting for a quorum of members, peers present: "
+        + status.peersPresent()
+        + "; "
+        + status
+            .connectionProblem()
+            .orElse("start the other members, or check the network between them");
   }
 
   /** For a node that offers nothing but its status. */

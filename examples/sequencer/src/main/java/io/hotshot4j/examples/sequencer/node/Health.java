@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Timing;
@@ -23,18 +24,26 @@ final class Health {
   /** More for each member: faulty leaders may have their turns one after the other. */
   private static final Duration PATIENCE_PER_MEMBER = Duration.ofMillis(200);
 
+  /** How long the height of a node that is behind may stay the same. */
+  private static final Duration STANDSTILL = Duration.ofSeconds(10);
+
   /** Idle views in a row that may each take as long as a view can. */
   private static final int IDLE_VIEWS = 3;
 
   private final Timing timing;
   private final IntSupplier members;
 
+  /** The engine's latest warning since it last decided a block. */
+  private volatile Optional<String> trouble = Optional.empty();
+
   // Guarded by this.
   private final Since undecided = new Since();
   private final Since waiting = new Since();
   private final Since failing = new Since();
+  private final Since standing = new Since();
   private final CatchUp catchUp = new CatchUp();
   private long height = -1;
+  private long applied = -1;
   private View view = View.GENESIS;
 
   /** Of a node in a network that currently has so many members. */
@@ -53,28 +62,64 @@ final class Health {
     NodeReadiness engine = node.readiness();
     NodeStatus status = node.status();
     observe(status, now);
+    standing.observe(
+        engine.reason() == NodeReadiness.Reason.CATCHING_UP
+            && status.appliedHeight().value() == applied,
+        now);
+    applied = status.appliedHeight().value();
     if (engine.reason() == NodeReadiness.Reason.CATCHING_UP) {
       catchUp.observe(status.appliedHeight().value(), status.certifiedHeight().value(), now);
-      return new Readiness(
-          false,
-          "catching up: " + catchUp.text() + "; no action is needed while the height increases");
+      return new Readiness(false, behind(engine, status));
     }
     catchUp.end();
     if (!engine.isReady()) {
-      return new Readiness(false, engine.detail());
+      return new Readiness(false, engine.detail() + warning());
     }
     Duration patience = PATIENCE.plus(PATIENCE_PER_MEMBER.multipliedBy(members.getAsInt()));
     if (waiting.isLongerThan(patience.plus(prescribed(status)))
         || failing.isLongerThan(patience)
         || undecided.isLongerThan(timing.viewTimeout().multipliedBy(IDLE_VIEWS).plus(patience))) {
-      return new Readiness(false, stall(status));
+      return new Readiness(false, stall(status) + warning());
     }
     return new Readiness(true, engine.detail());
   }
 
   /** What to tell the log now and then of a node that is far behind. */
   synchronized Optional<String> progress() {
-    return catchUp.isDue() ? Optional.of(catchUp.text()) : Optional.empty();
+    return catchUp.isDue() && !standing.isLongerThan(STANDSTILL)
+        ? Optional.of(catchUp.text())
+        : Optional.empty();
+  }
+
+  /** Takes the engine's events, in their order. */
+  void onEvent(NodeEvent event) {
+    if (event instanceof NodeEvent.Trouble warning) {
+      trouble = Optional.of(warning.what());
+    } else if (event instanceof NodeEvent.BlockDecided) {
+      trouble = Optional.empty();
+    }
+  }
+
+  private String warning() {
+    return trouble.map(text -> "; latest warning: " + text).orElse("");
+  }
+
+  private String behind(NodeReadiness engine, NodeStatus status) {
+    if (!standing.isLongerThan(STANDSTILL)) {
+      boolean awaitsCheckpoint = engine.detail().contains("checkpoint");
+      return awaitsCheckpoint ? engine.detail() : "catching up: " + catchUp.text();
+    }
+    String cause =
+        status.decidedHeight().isAfter(status.appliedHeight())
+            ? "the blocks up to %s are decided but not applied; check the disk and the query database"
+                .formatted(status.decidedHeight())
+            : "no peer has supplied the next block; check /readyz and --retain on the members";
+    return "behind, with no progress for %s s: %s; %s%s"
+        .formatted(
+            standing.duration().toSeconds(),
+            engine.detail().replace("catching up: ", ""),
+            cause,
+            warning());
   }
 
   private String stall(NodeStatus status) {

@@ -4,7 +4,9 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.cdn.CdnAddress;
@@ -37,11 +39,15 @@ final class Links implements CdnStartup {
   private final RunState state;
   private final Optional<NatsOptions> nats;
   private final Consumer<Genesis> onStart;
+  private final Obstacles obstacles;
   private volatile Optional<MeshTransport> mesh = Optional.empty();
   private volatile Optional<FallbackTransport> fallback = Optional.empty();
 
   /** Whether the node's readiness no longer depends on the CDN server. Guarded by this. */
   private boolean isIndependent;
+
+  /** Whether the CDN server has admitted the node. Guarded by this. */
+  private boolean isRelayed;
 
   /** Creates the links; {@code onStart} receives the genesis once the node may start. */
   Links(
@@ -55,6 +61,7 @@ final class Links implements CdnStartup {
     this.state = state;
     this.nats = nats;
     this.onStart = onStart;
+    this.obstacles = new Obstacles(settings);
   }
 
   static NatsOptions natsOptions(NetworkSettings.Nats given, Identity identity) {
@@ -75,23 +82,34 @@ final class Links implements CdnStartup {
 
   /** Waits until the engine may start, and returns its transport. */
   Transport connect(Function<CdnAddress, CdnClientOptions> options) {
+    state.explainBy(obstacles);
     if (!run.wasDisplaced()) {
       state.waitingFor(settings.waiting());
     }
     if (settings.cdn().isPresent()) {
-      state.lacks(Optional.of(settings.waiting()));
+      obstacles.ofRelay(Optional.of("no answer yet"));
       return CdnClient.connect(
           run, options.apply(settings.cdn().get()).withMemberData(run.memberData()), this);
     }
-    Optional<NatsTransport> relay = nats.map(it -> run.own(NatsTransport.open(it)));
+    Optional<ReportingTransport> relay = nats.map(it -> watched(run.own(NatsTransport.open(it))));
     if (!hasMesh()) {
       await(relay.orElseThrow());
     }
     return open(run.genesis(), relay.map(Transport.class::cast));
   }
 
+  /** A transport has one listener, which the engine or the fallback replaces. */
+  private ReportingTransport watched(NatsTransport relay) {
+    return new ForwardingTransport(relay) {
+      @Override
+      public void reportTo(Consumer<Optional<String>> listener) {
+        super.reportTo(listener.andThen(obstacles::ofRelay));
+      }
+    };
+  }
+
   /** Otherwise the engine would block in its start, and nothing could say why. */
-  private void await(NatsTransport relay) {
+  private void await(ReportingTransport relay) {
     CountDownLatch connected = new CountDownLatch(1);
     relay.reportTo(
         problem ->
@@ -125,7 +143,7 @@ final class Links implements CdnStartup {
     if (hasMesh() || settings.cdn().isEmpty()) {
       synchronized (this) {
         isIndependent = true;
-        state.connected("starting");
+        state.connected("starting: recovering the stored state; see the log");
       }
     }
     mesh = settings.mesh().flatMap(this::listen);
@@ -158,6 +176,7 @@ final class Links implements CdnStartup {
       throw new SequencerException(e.getMessage() + "; check --peer-port and --peer-host", e);
     }
     LOG.info("the mesh listens on {}", opened.address());
+    obstacles.ofMesh(opened::failures);
     if (given.port() == 0
         && settings.cdn().isEmpty()
         && nats.isEmpty()
@@ -201,7 +220,8 @@ final class Links implements CdnStartup {
 
   @Override
   public synchronized void onConnected(CdnAddress server) {
-    state.lacks(Optional.empty());
+    isRelayed = true;
+    obstacles.ofRelay(Optional.empty());
     if (!isIndependent) {
       state.connected(
           "connected to the CDN server at " + server + ", waiting for the start signal");
@@ -210,7 +230,8 @@ final class Links implements CdnStartup {
 
   @Override
   public synchronized void onDisconnected(String reason) {
-    state.lacks(Optional.of(settings.waiting()));
+    isRelayed = false;
+    obstacles.ofRelay(Optional.of(reason));
     if (!isIndependent) {
       state.disconnected(settings.waiting() + ": " + reason);
     }
@@ -218,11 +239,16 @@ final class Links implements CdnStartup {
 
   @Override
   public void onProgress(int connected, int expected) {
-    state.waitingFor(connected + "/" + expected + " nodes connected");
+    String advice = "; start the other members with the same --cdn-url, or check the server's -n";
+    state.waitingFor(
+        connected + "/" + expected + " nodes connected" + (connected < expected ? advice : ""));
   }
 
   @Override
-  public void onNotice(String text) {
+  public synchronized void onNotice(String text) {
+    if (!isRelayed) {
+      obstacles.ofRelay(Optional.of(text));
+    }
     state.stillDisconnected(settings.waiting() + ": " + text);
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.examples.common.text.OperatorText;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +17,7 @@ final class RunState {
   private @Nullable HotShotNode node;
   private @Nullable Health health;
   private String waitingFor;
-  private Optional<String> lacking = Optional.empty();
+  private Optional<Obstacles> obstacles = Optional.empty();
   private boolean connected;
   private boolean suspended;
   private boolean ended;
@@ -72,9 +73,9 @@ final class RunState {
     }
   }
 
-  /** Records something that the node can be ready without, but that may explain why it is not. */
-  synchronized void lacks(Optional<String> what) {
-    lacking = what;
+  /** Records where to find what the node can be ready without, but may explain why it is not. */
+  synchronized void explainBy(Obstacles ofTransports) {
+    obstacles = Optional.of(ofTransports);
   }
 
   /** Records the engine. Returns false if the node was suspended while the engine started. */
@@ -112,7 +113,7 @@ final class RunState {
 
   /** Returns why the node accepts no transactions; empty if it does. */
   synchronized Optional<String> refusal() {
-    return ended || suspended ? Optional.of(waitingFor) : Optional.empty();
+    return ended || suspended ? Optional.of(OperatorText.of(waitingFor)) : Optional.empty();
   }
 
   synchronized Optional<HotShotNode> running() {
@@ -122,28 +123,31 @@ final class RunState {
   Readiness readiness() {
     Readiness engine = ofEngine();
     String rest = engine.ready() ? "; still running as " : "; also ";
-    return trouble
-        .get()
-        .filter(why -> engine.ready() || !engine.detail().contains(why))
-        .map(why -> new Readiness(false, why + rest + engine.detail()))
-        .orElse(engine);
+    Readiness all =
+        trouble
+            .get()
+            .filter(why -> engine.ready() || !engine.detail().contains(why))
+            .map(why -> new Readiness(false, why + rest + engine.detail()))
+            .orElse(engine);
+    return new Readiness(all.ready(), OperatorText.of(all.detail()));
   }
 
   /** Returns the engine's readiness, or what its start waits for. */
   synchronized Readiness ofEngine() {
-    return judged().orElseGet(() -> new Readiness(false, waitingFor));
+    Readiness engine = judged().orElseGet(() -> new Readiness(false, waitingFor));
+    if (engine.ready() || ended || suspended || obstacles.isEmpty()) {
+      return engine;
+    }
+    boolean lacksQuorum = node != null && !node.status().connected();
+    return new Readiness(false, obstacles.get().explain(engine.detail(), lacksQuorum));
   }
 
   /** Returns the engine's readiness; empty unless it runs and is {@link #connected}. */
-  synchronized Optional<Readiness> judged() {
+  private Optional<Readiness> judged() {
     if (ended || !connected || node == null || health == null) {
       return Optional.empty();
     }
-    Readiness engine = withLag(health.judge(node, nanoClock.getAsLong()));
-    return Optional.of(
-        engine.ready() || lacking.isEmpty()
-            ? engine
-            : new Readiness(false, engine.detail() + "; also " + lacking.get()));
+    return Optional.of(withLag(health.judge(node, nanoClock.getAsLong())));
   }
 
   private Readiness withLag(Readiness engine) {

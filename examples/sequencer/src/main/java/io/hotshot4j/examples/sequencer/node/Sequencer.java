@@ -157,8 +157,11 @@ public final class Sequencer implements AutoCloseable {
       Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
       String who =
           cause instanceof CdnRefusedException ? network.describe() + " refused this node: " : "";
+      String check =
+          cause instanceof CdnRefusedException ? "; check --cdn-url, --genesis and --chain-id" : "";
       String where = state.map(home -> " (state directory: " + home.path() + ")").orElse("");
-      ended.completeExceptionally(new SequencerException(who + cause.getMessage() + where, cause));
+      ended.completeExceptionally(
+          new SequencerException(who + cause.getMessage() + check + where, cause));
     } else if (!parts.isClosed()) {
       ended.complete(null);
     }

@@ -90,9 +90,12 @@ public final class SequencerGateway implements NodeGateway {
   /** Connects a started engine. Early transactions reach it before any later one. */
   void started(HotShotNode running, Timing timing) {
     IntSupplier size = () -> place.map(known -> committee(known).size()).orElse(1);
+    Health health = new Health(timing, size);
     // Not under the state's lock, because the hand-over may wait for the disk.
-    if (state.start(running, new Health(timing, size))) {
-      running.events().subscribe(new EventBursts(List.of(activity::onNext, meters::onEvent)));
+    if (state.start(running, health)) {
+      running
+          .events()
+          .subscribe(new EventBursts(List.of(activity::onNext, meters::onEvent, health::onEvent)));
       submissions.handOver(running);
     }
   }

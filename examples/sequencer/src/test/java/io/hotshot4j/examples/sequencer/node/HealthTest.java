@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import java.time.Duration;
 import java.util.List;
@@ -179,11 +183,39 @@ class HealthTest {
   }
 
   @Test
-  void withoutProgressNobodyKnowsHowLong() {
+  void aNodeThatIsBehindAndDoesNotAdvanceSaysWhy() {
     node.certified = 10_000;
     pass(30);
     Readiness now = look();
-    assertTrue(now.detail().contains("at height 5 of 10000, 0 blocks per second;"), now.detail());
+    assertTrue(now.detail().startsWith("behind, with no progress for"), now.detail());
+    assertFalse(now.detail().contains("no action"), now.detail());
+    waitsFor("at height 5 of 10000", "no peer has supplied the next block", "--retain");
+    assertEquals(Optional.empty(), health.progress());
+
+    node.decided = 50;
+    waitsFor("the blocks up to 50 are decided but not applied");
+    node.applied++;
+    waitsFor("catching up: at height 6");
+  }
+
+  @Test
+  void aStuckNodeGivesTheLatestWarningUntilItDecidesAgain() {
+    health.onEvent(new NodeEvent.Trouble(1, "no reachable member retains the blocks"));
+    ready();
+    node.certified = 10_000;
+    pass(30);
+    waitsFor("no reachable member retains the blocks");
+    health.onEvent(new NodeEvent.BlockDecided(2, new BlockHeight(6), new View(9), Hash.ZERO, 0));
+    assertFalse(look().detail().contains("retains the blocks"));
+  }
+
+  @Test
+  void aCheckpointThatTheChainHasNotReachedIsNamed() {
+    String detail = "catching up: at height 5, below the checkpoint at 900";
+    node.readiness = Optional.of(NodeReadiness.of(Reason.CATCHING_UP, detail));
+    waitsFor("below the checkpoint at 900");
+    pass(30);
+    waitsFor("no progress", "below the checkpoint at 900");
   }
 
   @Test

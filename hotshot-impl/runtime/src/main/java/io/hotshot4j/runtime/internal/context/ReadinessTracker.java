@@ -80,6 +80,11 @@ public final class ReadinessTracker {
           Reason.REJOINING,
           "joining: "
               + status.rejoining().orElseThrow()
+              + status
+                  .connectionProblem()
+                  .filter(any -> !status.connected())
+                  .map(why -> "; " + why)
+                  .orElse("")
               + (waitsForChain() ? start : "")
               + (needsForce() ? "; " + Reports.IF_NO_QUORUM : ""));
     }

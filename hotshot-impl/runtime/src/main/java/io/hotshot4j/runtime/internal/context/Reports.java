@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.context;
 
 import io.hotshot4j.api.ForkException;
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
@@ -221,7 +222,13 @@ public final class Reports {
   }
 
   public void failed(Throwable cause) {
-    LOG.error("{} is stopping: {}", node, cause, cause);
+    // A failure that the node has found by itself explains itself, and its stack adds nothing.
+    boolean isExplained = cause instanceof HotShotException && cause.getCause() == null;
+    if (isExplained) {
+      LOG.error("{} is stopping: {}", node, cause.getMessage());
+    } else {
+      LOG.error("{} is stopping: {}", node, cause, cause);
+    }
     if (cause instanceof ForkException fork) {
       events.publish(number -> new NodeEvent.ForkSeen(number, fork.evidence()));
     }

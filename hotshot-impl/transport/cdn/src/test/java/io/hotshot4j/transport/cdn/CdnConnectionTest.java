@@ -11,9 +11,14 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.Transport;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class CdnConnectionTest {
@@ -83,6 +88,32 @@ class CdnConnectionTest {
     Probe node = new Probe(keyInUse);
     return new CdnConnection(
         node, CdnClientOptions.of(SERVER, node.crypto().signer(), 0), node, System::nanoTime);
+  }
+
+  @Test
+  void anUnreachableServerIsAWarningOnlyAfterTheFirstMinute() {
+    Probe node = new Probe(false);
+    AtomicLong nanos = new AtomicLong();
+    var options = CdnClientOptions.of(new CdnAddress("late.invalid", 1), node.crypto().signer(), 0);
+    CdnConnection connection = new CdnConnection(node, options, node, nanos::get);
+    PrintStream before = System.err;
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    try {
+      for (int seconds : List.of(0, 59, 60)) {
+        nanos.set(TimeUnit.SECONDS.toNanos(seconds));
+        connection.onNotice(DOWN + " after " + seconds);
+      }
+    } finally {
+      System.setErr(before);
+    }
+    List<String> warnings =
+        log.toString(StandardCharsets.UTF_8)
+            .lines()
+            .filter(line -> line.contains("WARN") && line.contains("late.invalid"))
+            .map(line -> line.substring(line.indexOf(DOWN)))
+            .toList();
+    assertEquals(List.of(DOWN + " after 60"), warnings);
   }
 
   @Test
