@@ -18,8 +18,9 @@ import java.util.concurrent.Flow;
 public interface HotShotNode extends AutoCloseable {
   /**
    * Submits a transaction to the pool without blocking. The stage completes once the pool accepts
-   * or rejects it, before it is decided. The stage fails if the node is not running, or with a
-   * {@link TransactionRefusedException} if the application reports that it can never be valid.
+   * or rejects it, before it is decided. The stage fails if the node is not running, with a {@link
+   * NodeRemovedException} if its key has been removed from the committee, or with a {@link
+   * TransactionRefusedException} if the application reports that it can never be valid.
    *
    * <p>The pool drops bytes that it holds or remembers as decided. Its memory is bounded, is only
    * partly restored at a restart, and omits blocks skipped with a snapshot; a faulty leader can
@@ -27,6 +28,14 @@ public interface HotShotNode extends AutoCloseable {
    * application's job.
    */
   CompletionStage<SubmitResult> submit(Transaction transaction);
+
+  /**
+   * Like {@link #submit}, for a transaction that this node accepted before a restart and the host
+   * has stored. A removed member still takes it for 10 minutes after its epoch has ended.
+   */
+  default CompletionStage<SubmitResult> resubmit(Transaction transaction) {
+    return submit(transaction);
+  }
 
   /**
    * Submits a transaction without blocking and tracks it. The stage completes once the block that

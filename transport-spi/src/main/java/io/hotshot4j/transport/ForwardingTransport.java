@@ -58,6 +58,16 @@ public abstract class ForwardingTransport implements ReportingTransport {
   }
 
   @Override
+  public boolean maySubmit(PeerId observer) {
+    return transport.maySubmit(observer);
+  }
+
+  @Override
+  public void deny(Set<PeerId> peers) {
+    transport.deny(peers);
+  }
+
+  @Override
   public Duration discoveryTime() {
     return transport.discoveryTime();
   }

@@ -73,6 +73,23 @@ public interface Transport extends AutoCloseable {
   default void onMembersNamed(Set<PeerId> members) {}
 
   /**
+   * Returns whether the node may take transactions from a peer that is not and never was a member.
+   * A transport that lets some peers only follow the chain returns false for them, and for peers
+   * that it does not know. The default is true. Any thread may call this. A transport that wraps
+   * another must pass this call on.
+   */
+  default boolean maySubmit(PeerId observer) {
+    return true;
+  }
+
+  /**
+   * Provides the peers that the operator has denied, before {@link #start}. The node ignores them
+   * in any case; a transport that authenticates its peers should also refuse their connections. A
+   * transport that wraps another must pass this call on.
+   */
+  default void deny(Set<PeerId> peers) {}
+
+  /**
    * Returns how long after {@link #start} a running peer may still need to become reachable. A node
    * that could bootstrap a network by itself waits that long for peers that know an existing one,
    * but at most 90 seconds. The answer may change: it should be longer than that while a known peer

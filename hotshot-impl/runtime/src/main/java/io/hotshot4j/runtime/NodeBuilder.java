@@ -8,6 +8,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.NodeRuntime;
@@ -15,12 +16,17 @@ import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
+import io.hotshot4j.runtime.internal.net.DenyingTransport;
+import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +58,7 @@ public final class NodeBuilder {
   private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
   private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
+  private Set<PeerId> denied = Set.of();
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -206,6 +213,16 @@ public final class NodeBuilder {
   }
 
   /**
+   * Sets keys, such as stolen ones, whose messages this node ignores on every transport and whose
+   * connections the mesh refuses (default none). Set the same keys on all nodes. A member whose key
+   * is denied counts as offline, but its signatures in certificates stay valid until it is removed.
+   */
+  public NodeBuilder deny(Collection<PublicKey> keys) {
+    denied = keys.stream().map(PublicKey::toPeerId).collect(Collectors.toUnmodifiableSet());
+    return this;
+  }
+
+  /**
    * Starts the node. Returns once the node has recovered, the application has caught up with the
    * stored blocks and the transport is listening. If startup fails, the transport and storage are
    * closed and no thread remains.
@@ -234,7 +251,7 @@ public final class NodeBuilder {
         new NodeComponents(
             genesis,
             suite,
-            frames,
+            denied.isEmpty() ? frames : new DenyingTransport(frames, denied),
             memory,
             stateMachine,
             options,

@@ -1,7 +1,11 @@
 package io.hotshot4j.runtime;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Availability;
@@ -28,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -135,10 +140,18 @@ final class ChangingNetwork implements AutoCloseable {
 
   private void submit(HotShotNode node) {
     String text = "transaction " + submitted.size();
-    if (node.status().poolTransactions() < 4
-        && node.submit(Transaction.ofUtf8(text)).toCompletableFuture().join()
-            == SubmitResult.ACCEPTED) {
+    if (node.status().poolTransactions() < 4 && isAccepted(node, text)) {
       submitted.add(text);
+    }
+  }
+
+  private static boolean isAccepted(HotShotNode node, String text) {
+    try {
+      return node.submit(Transaction.ofUtf8(text)).toCompletableFuture().join()
+          == SubmitResult.ACCEPTED;
+    } catch (CompletionException e) {
+      assertInstanceOf(NodeRemovedException.class, e.getCause());
+      return false;
     }
   }
 
@@ -146,7 +159,7 @@ final class ChangingNetwork implements AutoCloseable {
   void awaitProgress() {
     String text = "marker " + submitted.size();
     submitted.add(text);
-    var unused = nodes.values().iterator().next().submit(Transaction.ofUtf8(text));
+    assertTrue(nodes.values().stream().anyMatch(node -> isAccepted(node, text)));
     Await.until(
         () -> text + " on every node" + this,
         () ->

@@ -84,6 +84,7 @@ final class Engine implements ReplicaLoop.Handler {
   @Override
   public void onStart() {
     consensus.epochSwitch.start();
+    base.handover.update();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.Networking;
 import io.hotshot4j.runtime.internal.context.PeerPositions;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
+import io.hotshot4j.runtime.internal.context.Submitters;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.net.ForwardAdmission;
 import io.hotshot4j.runtime.internal.net.Serving;
@@ -63,6 +64,7 @@ record Network(
   record Requests(
       Serving serving,
       ForwardAdmission admission,
+      Submitters submitters,
       TransactionPool pool,
       Runnable onPoolChanged,
       PeerPositions positions)
@@ -84,8 +86,10 @@ record Network(
 
     @Override
     public void onForward(PeerId from, Payload transactions) {
-      pool.addForwarded(from, transactions.transactions());
-      onPoolChanged.run();
+      if (submitters.admit(from, transactions.transactions().isEmpty())) {
+        pool.addForwarded(from, transactions.transactions());
+        onPoolChanged.run();
+      }
     }
   }
 }

@@ -100,7 +100,16 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public CompletionStage<SubmitResult> submit(Transaction transaction) {
-    return offer(transaction, each -> CompletableFuture.completedStage(base.pool.submit(each)));
+    return offer(transaction, false, this::intoPool);
+  }
+
+  @Override
+  public CompletionStage<SubmitResult> resubmit(Transaction transaction) {
+    return offer(transaction, true, this::intoPool);
+  }
+
+  private CompletionStage<SubmitResult> intoPool(Transaction transaction) {
+    return CompletableFuture.completedStage(base.pool.submit(transaction));
   }
 
   @Override
@@ -110,17 +119,25 @@ public final class NodeRuntime implements HotShotNode {
           new UnsupportedOperationException(
               "Receipts need every payload. Use submit, or NodeOptions.withRetrieval(true)"));
     }
-    return offer(transaction, each -> receipts.submit(base.pool, each));
+    return offer(transaction, false, each -> receipts.submit(base.pool, each));
   }
 
   private <T> CompletionStage<T> offer(
-      Transaction transaction, Function<Transaction, CompletionStage<T>> submit) {
+      Transaction transaction,
+      boolean isBacklog,
+      Function<Transaction, CompletionStage<T>> submit) {
     Objects.requireNonNull(transaction, "transaction");
     if (!lifecycle.isRunning()) {
       return CompletableFuture.failedStage(
           new IllegalStateException("The node is " + lifecycle.state() + ", not RUNNING"));
     }
-    CompletionStage<T> answer = Stages.called(() -> submit.apply(transaction));
+    CompletionStage<T> answer =
+        Stages.called(
+            () -> {
+              base.handover.accept(
+                  transaction, isBacklog, () -> applying.readiness.readiness(status()).isReady());
+              return submit.apply(transaction);
+            });
     base.onPoolChanged();
     return answer;
   }
@@ -180,7 +197,7 @@ public final class NodeRuntime implements HotShotNode {
       return NodeReadiness.of(
           NodeReadiness.Reason.NOT_CONNECTED, "this node cannot become a member: " + barred.get());
     }
-    return watchdog.readiness(applying.readiness.readiness(status()));
+    return base.handover.explain(watchdog.readiness(applying.readiness.readiness(status())));
   }
 
   private static Rejoining rejoining(Homecoming progress, Committee committee) {

@@ -15,6 +15,7 @@ import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.boundary.DueChange;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
+import io.hotshot4j.runtime.internal.boundary.Handover;
 import io.hotshot4j.runtime.internal.commit.DecidedBefore;
 import io.hotshot4j.runtime.internal.commit.Decisions;
 import io.hotshot4j.runtime.internal.commit.PeerRepair;
@@ -79,6 +80,7 @@ final class Parts {
     final PayloadMemory memory;
     final TransactionPool pool;
     final DecidedBefore decidedBefore;
+    final Handover handover;
     final Forwarder forwarder;
 
     /** Recovers. The pool calls the application of {@code forPool}. */
@@ -105,11 +107,12 @@ final class Parts {
       node.net().members().follow(pool::setMembers);
       decidedBefore = new DecidedBefore(pool, ApplicationLane.effective(application));
       decidedBefore.read(log, node.reports());
+      handover = new Handover(node, loop, pool);
       forwarder =
           new Forwarder(
               epoch.membership(),
               pool,
-              node.net().outbound()::send,
+              handover::forward,
               node.components().self().toPeerId(),
               node.components().options().timing().minTransactions(),
               node::nanoTime,
@@ -301,6 +304,7 @@ final class Parts {
     node.onClose(serving::close);
     var admission =
         new ForwardAdmission(strangers, () -> base.loop.progress().view(), node::nanoTime);
-    return new Network.Requests(serving, admission, base.pool, base::onPoolChanged, positions);
+    return new Network.Requests(
+        serving, admission, node.net().submitters(), base.pool, base::onPoolChanged, positions);
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Secret;
@@ -105,6 +106,14 @@ final class NetworkArguments {
               + " chain and submit transactions without a token. [default: 0]")
   private int peerObservers;
 
+  @Option(
+      names = "--deny-keys",
+      paramLabel = "KEY,...",
+      description =
+          "Public keys, such as stolen ones, that this node ignores on every transport. A member"
+              + " whose key is denied counts as offline. [default: none]")
+  private String deniedKeys = "";
+
   @Secret
   @Option(
       names = "--nats-url",
@@ -158,7 +167,17 @@ final class NetworkArguments {
         Optional.ofNullable(cdnUrl).map(url -> parse("--cdn-url", () -> CdnAddress.parse(url))),
         usesMesh ? Optional.of(mesh()) : Optional.empty(),
         nats,
-        timing());
+        timing(),
+        parse("--deny-keys", () -> split(deniedKeys).stream().map(NetworkArguments::key).toList()));
+  }
+
+  /** A shortened key, as in some log lines, would deny nobody. */
+  private static PublicKey key(String hex) {
+    if (!hex.matches("(0[xX])?\\p{XDigit}{64}")) {
+      throw new IllegalArgumentException(
+          "each key must be 64 hex digits, as 'members status' prints them");
+    }
+    return PublicKey.parse(hex.toLowerCase(Locale.ROOT));
   }
 
   private void refuseContradictions() {
@@ -229,9 +248,12 @@ final class NetworkArguments {
             natsSubjectPrefix));
   }
 
+  private static List<String> split(String list) {
+    return Stream.of(list.split("[,\\s]+")).filter(item -> !item.isEmpty()).distinct().toList();
+  }
+
   private List<String> items(String option, String list) {
-    List<String> items =
-        Stream.of(list.split("[,\\s]+")).filter(item -> !item.isEmpty()).distinct().toList();
+    List<String> items = split(list);
     if (items.isEmpty() && firstSet(List.of(option)).isPresent()) {
       throw wrong(option + " is empty: list at least one address, or remove the option");
     }

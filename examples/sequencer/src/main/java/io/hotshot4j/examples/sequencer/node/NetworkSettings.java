@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.tcp.PeerAddress;
 import java.nio.file.Path;
@@ -12,14 +13,25 @@ import java.util.Optional;
  * the mesh with a relay as its fallback.
  *
  * @param timing the timing of a node without a CDN server
+ * @param denied the keys that this node ignores
  */
 public record NetworkSettings(
-    Optional<CdnAddress> cdn, Optional<Mesh> mesh, Optional<Nats> nats, Timing timing) {
+    Optional<CdnAddress> cdn,
+    Optional<Mesh> mesh,
+    Optional<Nats> nats,
+    Timing timing,
+    List<PublicKey> denied) {
   /** Requires at least one transport, and at most one relay. */
   public NetworkSettings {
     if (cdn.isPresent() ? nats.isPresent() : mesh.isEmpty() && nats.isEmpty()) {
       throw new IllegalArgumentException("a node needs the mesh, one relay, or both");
     }
+  }
+
+  /** The settings of a node that denies no key. */
+  public NetworkSettings(
+      Optional<CdnAddress> cdn, Optional<Mesh> mesh, Optional<Nats> nats, Timing timing) {
+    this(cdn, mesh, nats, timing, List.of());
   }
 
   /**

@@ -77,6 +77,10 @@ final class Participation implements NodeExtension {
     this.payloads = payloads;
     this.gateway = gateway;
     this.execution = execution;
+    if (settings.network().denied().contains(identity.key().publicKey())) {
+      throw new SequencerException(
+          "--deny-keys contains this node's own key: correct the list, or give the node a new key");
+    }
     this.nats = settings.network().nats().map(given -> Links.natsOptions(given, identity));
     ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
     this.members = Members.create(format, this::copyOfBlock);
@@ -97,6 +101,7 @@ final class Participation implements NodeExtension {
         .engine(settings.epochs()::applyTo)
         .engine(it -> it.spinWait(settings.spinWait()).forceRejoin(settings.forceRejoin()))
         .engine(it -> it.voteBroadcastLimit(settings.voteBroadcastLimit()))
+        .engine(it -> it.deny(settings.network().denied()))
         .with(settlement)
         .with(this)
         .with(members);

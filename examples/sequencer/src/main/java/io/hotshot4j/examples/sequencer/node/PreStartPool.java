@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
@@ -85,7 +86,8 @@ final class PreStartPool {
 
   private void answered(
       Transaction transaction, @Nullable SubmitResult result, @Nullable Throwable failure) {
-    boolean isStopped = failure instanceof IllegalStateException;
+    boolean isStopped =
+        failure instanceof IllegalStateException && !(failure instanceof NodeRemovedException);
     if (isStopped || result == SubmitResult.POOL_FULL) {
       return;
     }

@@ -206,7 +206,10 @@ public final class SequencerGateway implements NodeGateway {
     List<String> obstacles = new ArrayList<>();
     int pending = submissions.pending();
     if (pending > 0) {
-      obstacles.add("transactions in its pool are not decided yet (" + pending + ")");
+      obstacles.add(
+          "transactions in its pool are not decided yet ("
+              + pending
+              + "); if the members do not take them, clients must resubmit them to a member");
     }
     settlement.flatMap(Settlement::reasonToStay).ifPresent(obstacles::add);
     return obstacles;

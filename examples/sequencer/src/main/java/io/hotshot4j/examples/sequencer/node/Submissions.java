@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -61,6 +63,9 @@ final class Submissions {
 
   /** Whether the last transaction found no room. Then the next are not hashed in advance. */
   private volatile boolean wasFull;
+
+  /** Whether the log has reported transactions that a removed member cannot resubmit. */
+  private volatile boolean isStranded;
 
   /** The height that the query database must reach before unfinished transactions are offered. */
   private volatile long awaited = NONE;
@@ -230,15 +235,17 @@ final class Submissions {
     if (early.size() > 0) {
       return early.contains(transaction.hash()) ? SubmitResult.DUPLICATE : SubmitResult.POOL_FULL;
     }
-    return offer(node, transaction);
+    return resultOf(node.submit(transaction));
   }
 
   /** The engine's pool answers on the calling thread, so this never waits. */
-  private static SubmitResult offer(HotShotNode node, Transaction transaction) {
+  private static SubmitResult resultOf(CompletionStage<SubmitResult> answer) {
     try {
-      return node.submit(transaction).toCompletableFuture().join();
+      return answer.toCompletableFuture().join();
     } catch (CompletionException e) {
-      throw new IllegalStateException("the engine did not take the transaction", e.getCause());
+      throw e.getCause() instanceof NodeRemovedException removed
+          ? removed
+          : new IllegalStateException("the engine did not take the transaction", e.getCause());
     }
   }
 
@@ -304,7 +311,15 @@ final class Submissions {
       return;
     }
     try {
-      log.resume(transaction -> offer(node, transaction));
+      log.resume(transaction -> resultOf(node.resubmit(transaction)));
+    } catch (NodeRemovedException e) {
+      if (!isStranded) {
+        LOG.warn(
+            "cannot resubmit {} transactions accepted before the last shutdown: {}",
+            log.unfinished(),
+            e.getMessage());
+      }
+      isStranded = true;
     } catch (IllegalStateException e) {
       LOG.debug("resubmission is postponed", e);
     }

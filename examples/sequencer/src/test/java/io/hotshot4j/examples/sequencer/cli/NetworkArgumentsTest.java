@@ -102,6 +102,7 @@ class NetworkArgumentsTest {
         "--peers localhost:2 --peer-host= | Invalid value for option '--peer-host'",
         "--peer-port 2 --peer-address a:1,a:2,a:3,a:4,a:5,a:6,a:7,a:8,a:9 | more than 8",
         "--peer-address localhost:2 | --peer-address needs --peer-port",
+        "--peers a:1 --deny-keys 0b97cf32 | each key must be 64 hex digits",
         "--peer-observers -1 | from 0 to 1024",
         "--peer-port 2 --min-propose-time 1m | longer than --max-propose-time",
       })

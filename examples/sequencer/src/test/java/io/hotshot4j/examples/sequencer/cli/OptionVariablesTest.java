@@ -43,6 +43,7 @@ class OptionVariablesTest {
           Map.entry("--protocol-version", List.of("2", "1")),
           Map.entry("--commit-votes", List.of("true", "false")),
           Map.entry("--da-committee", List.of("1", "2")),
+          Map.entry("--deny-keys", List.of("7".repeat(64), "8".repeat(64) + "," + "9".repeat(64))),
           Map.entry("--ends", List.of("a", "b")),
           Map.entry("--genesis", List.of("a", "b")),
           Map.entry("--height", List.of("7", "8")),

@@ -2,14 +2,17 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.common.cli.LogLevel;
+import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
@@ -182,6 +185,49 @@ class TransportsTest {
     Sequencer observer = node(3, "--peers=127.0.0.1:" + ports[0], quick);
     awaitPaths(reopened, "direct", "[1,2]");
     decide(second, observer);
+  }
+
+  @Test
+  void neitherARemovedKeyNorItsAddressLetsATransactionIn() throws IOException {
+    int[] ports = {FreePorts.next(), FreePorts.next()};
+    String peers = "--peers=127.0.0.1:%s,127.0.0.1:%s".formatted(ports[0], ports[1]);
+    String quick = "--min-propose-time=0s";
+    Sequencer member = node(0, peers, quick, "--peer-port=" + ports[0]);
+    Sequencer removed = node(1, peers, quick, "--peer-port=" + ports[1]);
+    awaitPaths(member, "direct", "[1]");
+    String url = "--url=" + client(member).base();
+    String change = directory.resolve("change.json").toString();
+    String key = genesis().committee().member(1).key().toString();
+    Files.writeString(Path.of(change), members("propose", url, "--remove=" + key));
+    members("approve", change, "--key=" + key(0));
+    members("approve", change, "--key=" + key(1));
+    members("submit", change, url, "--timeout=60s");
+    Eventually.until("it may leave", removed.gateway()::mayLeave);
+    String refusal =
+        assertThrows(DemoException.class, () -> client(removed).submit(1, "late")).toString();
+    assertTrue(refusal.contains("was removed from the committee"), refusal);
+    removed.close();
+
+    Sequencer other = node(2, peers, quick, "--peer-port=" + ports[1]);
+    decide(member, other);
+    String route = "/v0/availability/transaction/hash/" + client(other).submit(1, "no token");
+    String newKey = other.gateway().key().orElseThrow().toString();
+    Eventually.until(
+        "a rejection that names the key",
+        () ->
+            member
+                .gateway()
+                .status()
+                .flatMap(NodeStatus::lastRejection)
+                .orElse("")
+                .contains(newKey));
+    decide(member, other);
+    assertEquals(404, get(member, route).status());
+
+    member.close();
+    node(0, peers, quick, "--peer-port=" + ports[0], "--deny-keys=" + newKey);
+    Eventually.until(
+        "it is told", () -> other.gateway().readiness().detail().contains("has denied the key"));
   }
 
   private Genesis genesis() {

@@ -18,6 +18,7 @@ class VariablesTest {
         --checkpoint=ESPRESSO_SEQUENCER_CHECKPOINT
         --commit-votes=ESPRESSO_SEQUENCER_COMMIT_VOTES
         --config=ESPRESSO_SEQUENCER_CONFIG
+        --deny-keys=ESPRESSO_SEQUENCER_DENY_KEYS
         --existing-network=ESPRESSO_SEQUENCER_EXISTING_NETWORK
         --first-start=ESPRESSO_SEQUENCER_FIRST_START
         --force-rejoin=ESPRESSO_SEQUENCER_FORCE_REJOIN

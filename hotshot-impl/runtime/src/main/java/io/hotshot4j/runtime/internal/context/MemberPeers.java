@@ -7,7 +7,9 @@ import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,10 +21,23 @@ public final class MemberPeers {
   private final List<Consumer<List<PeerId>>> listeners = new ArrayList<>();
   private List<PeerId> peers;
   private Optional<Committee> named = Optional.empty();
+  private volatile Set<PeerId> peerSet;
+  private volatile Set<PeerId> namedSet = Set.of();
 
   MemberPeers(EpochTable epochs) {
     this.epochs = epochs;
     this.peers = epochs.current().peers();
+    this.peerSet = Set.copyOf(peers);
+  }
+
+  /** Any thread. */
+  boolean contains(PeerId peer) {
+    return peerSet.contains(peer);
+  }
+
+  /** Returns whether the change that is due names a peer. Any thread. */
+  boolean isNamed(PeerId peer) {
+    return namedSet.contains(peer);
   }
 
   /** Calls the listener now, and whenever the peers change. */
@@ -33,6 +48,11 @@ public final class MemberPeers {
 
   public void setNamed(Optional<Committee> committee) {
     named = committee;
+    namedSet =
+        committee.stream()
+            .flatMap(next -> next.members().stream())
+            .map(member -> member.key().toPeerId())
+            .collect(Collectors.toUnmodifiableSet());
     update();
   }
 
@@ -49,6 +69,7 @@ public final class MemberPeers {
             .toList();
     if (!now.equals(peers)) {
       peers = now;
+      peerSet = Set.copyOf(now);
       listeners.forEach(listener -> listener.accept(now));
     }
   }

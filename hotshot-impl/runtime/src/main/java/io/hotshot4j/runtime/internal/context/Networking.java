@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.context;
 
 import io.hotshot4j.runtime.internal.epoch.EndExchange;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.net.Strangers;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
@@ -20,10 +21,12 @@ public record Networking(
     WireCodec codec,
     PendingRequests pendingRequests,
     Outbound outbound,
-    EndExchange ends) {
+    EndExchange ends,
+    Submitters submitters) {
 
   static Networking of(
-      NodeComponents components, EpochTable epochs, Connection connection, LongSupplier nanoTime) {
+      NodeComponents components, EpochTable epochs, Connection connection, Scheduling clocks) {
+    LongSupplier nanoTime = clocks::nanoTime;
     var peers = new PeerTable(connection);
     var members = new MemberPeers(epochs);
     var strangers = new Strangers(epochs.current().peers(), nanoTime);
@@ -34,7 +37,17 @@ public record Networking(
     PeerId self = components.self().toPeerId();
     var outbound = new Outbound(components.transport(), codec, self, pending, strangers);
     var ends = new EndExchange(epochs, outbound::send, rejections::add, nanoTime);
+    var submitters = new Submitters(epochs, members, components.transport(), rejections, clocks);
     return new Networking(
-        peers, connection, members, strangers, rejections, codec, pending, outbound, ends);
+        peers,
+        connection,
+        members,
+        strangers,
+        rejections,
+        codec,
+        pending,
+        outbound,
+        ends,
+        submitters);
   }
 }

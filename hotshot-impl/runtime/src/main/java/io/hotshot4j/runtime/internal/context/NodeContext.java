@@ -52,7 +52,7 @@ public record NodeContext(
         new Reports(
             components.self().toPeerId().toString(), committee, events, scheduling::nanoTime);
     Connection connection = new Connection(committee, components.self(), events, reports);
-    Networking net = Networking.of(components, epochs, connection, scheduling::nanoTime);
+    Networking net = Networking.of(components, epochs, connection, scheduling);
     var node = new NodeContext(components, scheduling, lifecycle, events, reports, epochs, net);
     epochs.onEnd(node::onEnd);
     return node;

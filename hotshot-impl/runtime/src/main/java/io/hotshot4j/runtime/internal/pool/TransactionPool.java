@@ -135,7 +135,13 @@ public final class TransactionPool {
     return recent.contains(hash);
   }
 
-  private synchronized boolean isOwnOrDecided(Hash hash) {
+  /** Returns the transactions of this node's clients that are not decided yet. */
+  public synchronized List<Hash> ownHashes() {
+    return pending.keySet().stream().filter(this::isOwnOrDecided).toList();
+  }
+
+  /** Returns whether submitting this transaction again would add nothing. */
+  public synchronized boolean isOwnOrDecided(Hash hash) {
     Pending known = pending.get(hash);
     return known != null && known.quota == own || recent.contains(hash);
   }
@@ -161,10 +167,8 @@ public final class TransactionPool {
       known.quota = own;
       known.sender = sender;
       own.add(known);
-      forwards.onOwned(known);
-      return SubmitResult.ACCEPTED;
     }
-    forwards.onOwned(add(transaction, own, sender));
+    forwards.onOwned(known != null ? known : add(transaction, own, sender));
     return SubmitResult.ACCEPTED;
   }
 

@@ -17,6 +17,7 @@ public final class SharedTransport extends ForwardingTransport {
   static final Topic TOPIC = new Topic("sequencer-ends");
 
   private final Inbox inbox = new Inbox();
+  private volatile Set<PeerId> denied = Set.of();
 
   /** Wraps a transport. */
   public SharedTransport(Transport transport) {
@@ -48,7 +49,7 @@ public final class SharedTransport extends ForwardingTransport {
         new InboundHandler() {
           @Override
           public Admission onFrame(PeerId from, ByteBuffer frame) {
-            if (!Message.isMarked(frame)) {
+            if (!Message.isMarked(frame) || denied.contains(from)) {
               return engine.onFrame(from, frame);
             }
             // Any other answer could hold up the same peer's votes.
@@ -61,6 +62,13 @@ public final class SharedTransport extends ForwardingTransport {
             engine.onPeer(peer, present);
           }
         });
+  }
+
+  /** All frames of these peers go to the engine, which refuses them. */
+  @Override
+  public void deny(Set<PeerId> peers) {
+    denied = Set.copyOf(peers);
+    super.deny(peers);
   }
 
   @Override

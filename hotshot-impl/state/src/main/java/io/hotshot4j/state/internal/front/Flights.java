@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -101,9 +103,13 @@ final class Flights<R> {
     // A stopped engine and an expired request fail the stage. Both are reported in other ways.
     node.engine()
         .submit(request.encoded())
-        .thenAcceptAsync(
-            result -> {
-              if (result == SubmitResult.POOL_FULL) {
+        .whenCompleteAsync(
+            (result, failure) -> {
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
+              if (cause instanceof NodeRemovedException) {
+                fail(flight, Reason.UNAVAILABLE, isShared, String.valueOf(cause.getMessage()));
+              } else if (result == SubmitResult.POOL_FULL) {
                 fail(flight, Capacity.busy(isShared));
               } else if (result == SubmitResult.TOO_LARGE) {
                 fail(flight, Reason.INVALID, isShared, "the request exceeds the pool's size limit");

@@ -144,7 +144,8 @@ final class ChangeParts {
 
   private void caughtUp(int node, String how, long begin) {
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
-    network.awaitDecision(node);
+    boolean isRemoved = network.wasRemoved(node);
+    network.awaitDecision(isRemoved ? network.members().get(0) : node, node);
     report.line(
         "node %s %s, and was ready in epoch %s after %s"
             .formatted(node, how, network.epoch(node), Row.seconds(took)));

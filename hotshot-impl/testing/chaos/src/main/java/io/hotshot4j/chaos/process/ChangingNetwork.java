@@ -31,6 +31,7 @@ final class ChangingNetwork extends Trial {
   private final List<String> nodeOptions;
   private final Map<Integer, Program> entries = new HashMap<>();
   private final SortedSet<Integer> members = new TreeSet<>();
+  private final Set<Integer> former = new TreeSet<>();
 
   /**
    * Creates a network without starting it.
@@ -58,6 +59,11 @@ final class ChangingNetwork extends Trial {
   /** The members of the latest epoch. */
   List<Integer> members() {
     return List.copyOf(members);
+  }
+
+  /** Returns whether a node is a former member, which accepts no transactions. */
+  boolean wasRemoved(int node) {
+    return former.contains(node);
   }
 
   Path genesis() {
@@ -149,6 +155,8 @@ final class ChangingNetwork extends Trial {
   void complete(Change change, Program submit) {
     submit.awaitSuccess();
     members.removeAll(change.removed());
+    former.addAll(change.removed());
+    former.removeAll(change.added());
     members.addAll(change.added());
     Set<String> keys = members.stream().map(this::key).collect(Collectors.toSet());
     awaitStatus(

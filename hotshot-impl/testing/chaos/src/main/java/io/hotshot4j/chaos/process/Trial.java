@@ -169,9 +169,14 @@ class Trial implements AutoCloseable {
 
   /** Submits a transaction to a node and waits until that node has decided it. */
   void awaitDecision(int node) {
+    awaitDecision(node, node);
+  }
+
+  /** The same for a transaction that another node accepts. */
+  void awaitDecision(int at, int node) {
     Submission accepted =
-        Eventually.value("node " + node + " accepts a transaction", () -> load.submitOnce(node, 0));
-    awaitTransaction(node, accepted, node);
+        Eventually.value("node " + at + " accepts a transaction", () -> load.submitOnce(at, 0));
+    awaitTransaction(node, accepted, at);
   }
 
   /**

@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.Transaction;
@@ -57,6 +58,7 @@ public final class Incarnation
   private final FaultyStorage storage;
   private final SimApp application;
   private @Nullable HotShotNode node;
+  private BlockHeight startedAt = BlockHeight.GENESIS;
 
   /** The epoch that follows the ends which the transport has been given. */
   private Epoch transportEpoch = Epoch.FIRST;
@@ -119,6 +121,7 @@ public final class Incarnation
       HotShotNode started = NodeRuntime.start(parts, scheduling);
       if (!killed) {
         node = started;
+        startedAt = started.status().decidedHeight();
         var unused = started.termination().thenAccept(this::onTermination);
       }
     } catch (HotShotException e) {
@@ -269,6 +272,20 @@ public final class Incarnation
           "transport", "node " + host.index + " gave it the " + end + " out of order", null);
     }
     transportEpoch = end.epoch().next();
+    HotShotNode up = node;
+    if (up != null
+        && !killed
+        && up.status().decidedHeight().equals(startedAt)
+        && removes(up, end)) {
+      // It has not run as a member, so it reports its transactions and does not hand them over.
+      world.watch().delivery().onEnd(host.index);
+    }
+  }
+
+  private boolean removes(HotShotNode up, EpochEnd end) {
+    PublicKey self = world.signers().get(host.index).publicKey();
+    return up.epochs().membership(end.epoch()).orElseThrow().committee().indexOf(self).isPresent()
+        && end.next().committee().indexOf(self).isEmpty();
   }
 
   private static EpochEnd decode(Bytes end) {

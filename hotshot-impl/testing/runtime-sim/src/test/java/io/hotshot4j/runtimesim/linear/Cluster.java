@@ -79,6 +79,7 @@ final class Cluster {
   final Clients clients;
   final Attacks attacks = new Attacks();
   final Map<BlockHeight, Hash> chain = new HashMap<>();
+  private final int leaver;
   private final List<Server> servers = new ArrayList<>();
   private final Registers registers;
   private final Dice dice;
@@ -95,7 +96,8 @@ final class Cluster {
     genesis =
         Genesis.of(committeeWithout(NEWCOMER, keys)).withProtocolVersion(seed % 3 == 0 ? 2 : 1);
     laterVersion = seed % 3 == 1 ? 1 : 2;
-    registers = new Registers(committeeWithout(dice.below(LIGHT), keys));
+    leaver = dice.below(LIGHT);
+    registers = new Registers(committeeWithout(leaver, keys));
     byzantineKey = keys.get(BYZANTINE);
     keys.add(byzantineKey);
     net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
@@ -128,7 +130,12 @@ final class Cluster {
       await("recovery", () -> honest.stream().allMatch(Server::hasJoined));
       // No request can take effect after the audit.
       pass(Clients.LONGEST_LIFETIME_SECONDS * SECOND);
-      List<Map<Operation, Long>> audits = honest.stream().map(this::audit).toList();
+      // An audit is a request, which the removed member cannot submit.
+      List<Map<Operation, Long>> audits =
+          honest.stream()
+              .filter(server -> !server.equals(honest.get(leaver)))
+              .map(this::audit)
+              .toList();
       await("the last answer", () -> honest.stream().allMatch(Server::isIdle));
       pass(1);
       Linearizability.counterexample(clients.history).ifPresent(Cluster::reject);

@@ -171,6 +171,18 @@ public final class FallbackTransport implements ReportingTransport {
   }
 
   @Override
+  public boolean maySubmit(PeerId observer) {
+    Router running = router;
+    return running != null && running.maySubmit(observer);
+  }
+
+  @Override
+  public void deny(Set<PeerId> peers) {
+    first.deny(peers);
+    second.deny(peers);
+  }
+
+  @Override
   public void onEpochEnd(ByteBuffer end) {
     first.onEpochEnd(end.duplicate());
     second.onEpochEnd(end.duplicate());

@@ -107,7 +107,8 @@ public final class MeshOptions {
 
   /**
    * Sets addresses to connect to. One member that is running is enough, because peers tell each
-   * other where the members are. The list may include this node's own address.
+   * other where the members are. The list may include this node's own address. A non-member that
+   * answers at one of them may follow the chain, but needs {@link #withObservers} to submit.
    */
   public MeshOptions withPeers(List<PeerAddress> addresses) {
     return with(copy -> copy.peers = List.copyOf(addresses));
@@ -120,7 +121,10 @@ public final class MeshOptions {
     return with(copy -> copy.addressFile = Optional.of(file));
   }
 
-  /** Lets up to so many non-members connect, at most 1,024. They share 8 MiB/s of the uplink. */
+  /**
+   * Lets up to so many non-members connect, at most 1,024. They may submit transactions, and share
+   * 8 MiB/s of the uplink.
+   */
   public MeshOptions withObservers(int most) {
     require(
         most >= 0 && most <= MAX_OBSERVERS,

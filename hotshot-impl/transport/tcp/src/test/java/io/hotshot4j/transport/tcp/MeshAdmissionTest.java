@@ -2,6 +2,7 @@ package io.hotshot4j.transport.tcp;
 
 import static io.hotshot4j.transport.tcp.Networks.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Availability;
@@ -254,6 +255,49 @@ class MeshAdmissionTest {
         }
       }
     }
+  }
+
+  @Test
+  void anAddressAloneLetsAKeyFollowButNotSubmit() throws Exception {
+    MeshTransport listed = network.open(network.options(5));
+    MeshTransport mesh = network.open(network.options(0).withPeers(List.of(listed.address())));
+    Inbox.of(listed);
+    Inbox inbox = Inbox.of(mesh);
+    inbox.awaitPeers(5);
+    assertFalse(mesh.maySubmit(peer(5)));
+    assertFalse(mesh.maySubmit(peer(6)), "a frame may outlast its connection");
+    mesh.onMembersNamed(Set.of(peer(0), peer(5)));
+    inbox.await(() -> mesh.maySubmit(peer(5)));
+    mesh.onMembersNamed(Set.of());
+    inbox.await(() -> !mesh.maySubmit(peer(5)));
+  }
+
+  @Test
+  void anObserverMaySubmitAndAnAddressAddsNoPlace() throws Exception {
+    MeshTransport listed = network.open(network.options(5));
+    MeshTransport mesh =
+        network.open(network.options(0).withObservers(1).withPeers(List.of(listed.address())));
+    Inbox inbox = Inbox.of(mesh);
+    Inbox.of(network.open(network.options(6).withPeers(List.of(mesh.address()))));
+    inbox.awaitPeers(6);
+    Inbox.of(listed);
+    inbox.awaitPeers(5, 6);
+    assertTrue(mesh.maySubmit(peer(6)));
+    assertFalse(mesh.maySubmit(peer(5)));
+  }
+
+  @Test
+  void aDeniedKeyGetsNoConnectionAndNoVisit() throws Exception {
+    MeshTransport listed = network.open(network.options(1));
+    MeshTransport mesh =
+        network.open(network.options(0).withObservers(1).withPeers(List.of(listed.address())));
+    mesh.deny(Set.of(peer(1), peer(5)));
+    Inbox.of(listed);
+    Inbox.of(mesh).awaitProblem("the operator has denied the key " + peer(1));
+    for (Hello hello : List.of(hello(1), hello(5), hello(5).withEpoch(9))) {
+      assertEquals("the operator has denied the key " + hello.key(), refusal(mesh, hello));
+    }
+    assertEquals(Set.of(), mesh.status().connected());
   }
 
   private RawPeer answer(SSLServerSocket server, int number) throws IOException {

@@ -267,6 +267,14 @@ public final class Router {
     return one == SendResult.SENT || other == SendResult.UNREACHABLE ? one : other;
   }
 
+  /** A transport that has not admitted a peer gives it no rights over the other one. */
+  public boolean maySubmit(PeerId observer) {
+    Route route = routes.get(observer);
+    return route != null
+        && (route.hasFirst && first.maySubmit(observer)
+            || route.hasSecond && second.maySubmit(observer));
+  }
+
   public boolean usesFirst(PeerId peer) {
     return direct.containsKey(peer);
   }

@@ -257,9 +257,12 @@ final class Dialing {
     return key.equals(shared.identity().self) || peer != null && peer.isPresent;
   }
 
-  /** Returns whether this key was the last to answer at a configured address. */
-  boolean isConfigured(PeerId key) {
-    return configured.stream().anyMatch(target -> Objects.equals(key, target.key));
+  /** Returns the configured address at which this key was the last to answer, if any. */
+  Optional<Endpoint> configuredAddressOf(PeerId key) {
+    return configured.stream()
+        .filter(target -> Objects.equals(key, target.key))
+        .map(target -> target.endpoints.get(0))
+        .findFirst();
   }
 
   private void failed(Target target, Link.Purpose purpose, String why, Backoff wait) {

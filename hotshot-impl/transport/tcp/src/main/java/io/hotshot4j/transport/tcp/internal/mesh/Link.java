@@ -72,6 +72,9 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
       Owner owner) {}
 
   interface Owner {
+    /** Returns whether a key may not connect at all, not even for a visit. */
+    boolean isDenied(PeerId key);
+
     /** Returns why a peer that claims this key must not connect, before its claim is verified. */
     Optional<String> objectionTo(Link link, PeerId key);
 
@@ -271,6 +274,9 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
     Identity identity = shared.identity();
     if (!identity.isOfThisNetwork(hello)) {
       return Optional.of("the two nodes have different genesis files");
+    }
+    if (shared.owner().isDenied(hello.key())) {
+      return Optional.of("the operator has denied the key " + hello.key());
     }
     if (hello.expected().filter(key -> !key.equals(identity.self)).isPresent()
         || purpose.flatMap(Purpose::expected).filter(key -> !key.equals(hello.key())).isPresent()) {

@@ -249,6 +249,18 @@ public final class Mesh implements ReportingTransport, Directory {
     changeRoster(before -> before.naming(named));
   }
 
+  @Override
+  public void deny(Set<PeerId> peers) {
+    Set<PeerId> denied = Set.copyOf(peers);
+    changeRoster(before -> before.denying(denied));
+  }
+
+  @Override
+  public boolean maySubmit(PeerId observer) {
+    Peer peer = parts.peers().get(observer);
+    return peer != null && peer.maySubmit;
+  }
+
   private void changeRoster(UnaryOperator<Roster> change) {
     onLoop(
         () -> {

@@ -18,7 +18,11 @@ final class Peer {
   final Hash process;
   volatile boolean isMember;
   volatile boolean isPresent;
+  volatile boolean maySubmit;
   volatile @Nullable Set<Topic> topics;
+
+  /** Whether the log names this key as that of a non-member. */
+  boolean isLogged;
 
   final Gossip gossip = new Gossip(System.nanoTime());
 

@@ -17,25 +17,36 @@ import java.util.stream.Collectors;
  * @param named the members of a change that is due
  * @param previous the members of the epoch before, or before the last removal, which may still have
  *     things to hand over
+ * @param denied the keys that may not connect, whatever else they are
  */
 record Roster(
-    long epoch, Committee committee, Set<PeerId> current, Set<PeerId> named, Set<PeerId> previous) {
+    long epoch,
+    Committee committee,
+    Set<PeerId> current,
+    Set<PeerId> named,
+    Set<PeerId> previous,
+    Set<PeerId> denied) {
   static Roster of(Committee committee) {
-    return new Roster(Epoch.FIRST.value(), committee, peers(committee), Set.of(), Set.of());
+    return new Roster(
+        Epoch.FIRST.value(), committee, peers(committee), Set.of(), Set.of(), Set.of());
   }
 
   /** Handing over payloads may take longer than an epoch lasts while stakes keep moving. */
   Roster followedBy(Committee next, boolean handsOverPayloads) {
     boolean keeps = handsOverPayloads && peers(next).containsAll(current);
-    return new Roster(epoch + 1, next, peers(next), Set.of(), keeps ? previous : current);
+    return new Roster(epoch + 1, next, peers(next), Set.of(), keeps ? previous : current, denied);
   }
 
   Roster naming(Set<PeerId> next) {
-    return new Roster(epoch, committee, current, next, previous);
+    return new Roster(epoch, committee, current, next, previous, denied);
+  }
+
+  Roster denying(Set<PeerId> keys) {
+    return new Roster(epoch, committee, current, named, previous, keys);
   }
 
   boolean isMember(PeerId peer) {
-    return current.contains(peer) || named.contains(peer);
+    return (current.contains(peer) || named.contains(peer)) && !denied.contains(peer);
   }
 
   /** Returns whether a peer may connect to members that admit no observers. */

@@ -17,6 +17,7 @@ import io.hotshot4j.transport.tcp.internal.wire.Topics;
 import io.hotshot4j.transport.tcp.internal.wire.Wire;
 import io.netty.channel.EventLoop;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +174,7 @@ final class Switchboard implements Link.Owner {
     parts.addresses().forgetAllBut(roster);
     peers.values().forEach(this::assignRole);
     dropExcessObservers("it is no longer a member");
+    assignRights();
     parts.visits().onEpoch(roster.epoch());
     parts.outbox().update();
     report();
@@ -194,14 +196,46 @@ final class Switchboard implements Link.Owner {
   }
 
   /**
-   * A node at a configured address may be a member of an epoch that this node does not know yet.
+   * An address alone lets a key follow the chain. It may submit only while it could also connect as
+   * an observer.
+   */
+  private void assignRights() {
+    boolean hasFreePlace = observers() < parts.settings().observers();
+    for (Peer peer : peers.values()) {
+      boolean isObserver = isObserver(peer);
+      peer.maySubmit = peer.isMember || isObserver || hasFreePlace;
+      if (roster.isKnown(peer.id)) {
+        peer.isLogged = false;
+      } else if (!peer.isLogged && (!isObserver || logBudget.allowsLine())) {
+        peer.isLogged = true;
+        LOG.info(
+            "admitted key {} {}: it is not a member of epoch {}, and {} submit transactions",
+            HexFormat.of().formatHex(peer.id.toByteArray()),
+            dialing
+                .configuredAddressOf(peer.id)
+                .map(at -> "for its address " + at)
+                .orElse("as an observer"),
+            roster.epoch(),
+            peer.maySubmit ? "may" : "cannot");
+      }
+    }
+  }
+
+  /**
+   * Returns whether a peer takes an observer's place. A node at a configured address does not: it
+   * may be a member of an epoch that this node does not know yet.
    */
   private boolean isObserver(Peer peer) {
-    return !roster.isKnown(peer.id) && !dialing.isConfigured(peer.id);
+    return !roster.isKnown(peer.id) && dialing.configuredAddressOf(peer.id).isEmpty();
   }
 
   private long observers() {
     return peers.values().stream().filter(this::isObserver).count();
+  }
+
+  @Override
+  public boolean isDenied(PeerId key) {
+    return roster.denied().contains(key);
   }
 
   @Override
@@ -267,6 +301,7 @@ final class Switchboard implements Link.Owner {
       dialing.onIdentified(link);
       if (link.purpose.isPresent()) {
         link.close("the address is this node's own");
+        dropExcessObservers("there are too many observers");
       }
       return;
     }
@@ -283,6 +318,7 @@ final class Switchboard implements Link.Owner {
       // Whoever answered at a configured address before has become an observer.
       dropExcessObservers("there are too many observers");
     }
+    assignRights();
   }
 
   @Override
@@ -302,6 +338,7 @@ final class Switchboard implements Link.Owner {
       peer.remove(link);
       if (peer.links().isEmpty()) {
         peers.remove(peer.id);
+        assignRights();
       }
       updatePresence(peer, link.closeReason());
     }

@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.tcp.internal.fallback;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.transport.Admission;
@@ -38,6 +39,7 @@ class RouterTest implements InboundHandler {
 
   private static final class Fake implements Transport {
     final List<ByteBuffer> sent = new ArrayList<>();
+    boolean allowsSubmitting = true;
 
     @Override
     public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
@@ -53,6 +55,11 @@ class RouterTest implements InboundHandler {
     @Override
     public SendResult broadcast(Topic topic, ByteBuffer frame) {
       return send(PEER, frame);
+    }
+
+    @Override
+    public boolean maySubmit(PeerId observer) {
+      return allowsSubmitting;
     }
 
     @Override
@@ -105,6 +112,18 @@ class RouterTest implements InboundHandler {
       fromSecond.onFrame(PEER, ByteBuffer.allocate(4).putInt(0, i));
     }
     return delivered.size();
+  }
+
+  @Test
+  void onlyATransportThatReachesAnObserverLetsItSubmit() {
+    first.allowsSubmitting = false;
+    assertTrue(router.maySubmit(PEER));
+    fromSecond.onPeer(PEER, false);
+    assertFalse(router.maySubmit(PEER));
+    first.allowsSubmitting = true;
+    assertTrue(router.maySubmit(PEER));
+    fromFirst.onPeer(PEER, false);
+    assertFalse(router.maySubmit(PEER));
   }
 
   @Test

@@ -1,0 +1,166 @@
+package io.hotshot4j.runtime.internal.boundary;
+
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.NodeRemovedException;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.core.message.TransactionForward;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.Submitters.Removal;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.transport.PeerId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The transactions of a node whose key is removed. It accepts no more, forwards those that it has
+ * while the members still take them, and reports the rest. On the replica thread unless stated
+ * otherwise.
+ */
+public final class Handover {
+  private static final long TICK_NANOS = 1_000_000_000L;
+  private static final int HASHES_PER_LINE = 1_000;
+  private static final TransactionForward ANNOUNCEMENT =
+      new TransactionForward(Payload.of(List.of()).encoded());
+
+  private final NodeContext node;
+  private final ReplicaLoop loop;
+  private final TransactionPool pool;
+  private final PeerId self;
+  private final BlockHeight startedAt;
+
+  /**
+   * Whether the pool may hold what this node accepted as a member. One that was started from an
+   * outdated state only takes itself for a member: it decides nothing and is not ready.
+   */
+  private volatile boolean hasBacklog;
+
+  private volatile boolean isWatching;
+
+  /** Creates the part, before the node accepts transactions. */
+  public Handover(NodeContext node, ReplicaLoop loop, TransactionPool pool) {
+    this.node = node;
+    this.loop = loop;
+    this.pool = pool;
+    this.self = node.components().self().toPeerId();
+    this.startedAt = loop.status().decided().height();
+    node.epochs().onEnd(this::onEnd);
+  }
+
+  private void onEnd(EpochEnd end) {
+    if (removal().filter(removal -> removal.epoch().equals(end.epoch())).isPresent()) {
+      if (hasDecided()) {
+        hasBacklog = true;
+      }
+      loop.execute(this::update);
+    }
+  }
+
+  /** Adds the removal to the reason why this node is not connected. Any thread. */
+  public NodeReadiness explain(NodeReadiness readiness) {
+    return describeRemoval()
+        .filter(any -> readiness.reason() == NodeReadiness.Reason.NOT_CONNECTED)
+        .map(what -> what + ", so the members may no longer admit it; " + readiness.detail())
+        .map(detail -> NodeReadiness.of(readiness.reason(), detail))
+        .orElse(readiness);
+  }
+
+  private Optional<String> describeRemoval() {
+    return removal().map(removal -> "this node's key " + removal);
+  }
+
+  private Optional<Removal> removal() {
+    return node.net().submitters().removal(self);
+  }
+
+  /**
+   * Fails unless this node may accept a transaction. A retry of one that it holds or has seen
+   * decided is still answered. Any thread.
+   *
+   * @param isBacklog whether an earlier run accepted it
+   */
+  public void accept(Transaction transaction, boolean isBacklog, BooleanSupplier isReady) {
+    Removal removal = removal().orElse(null);
+    if (removal == null) {
+      if (!hasBacklog && (isBacklog || hasDecided() || isReady.getAsBoolean())) {
+        hasBacklog = true;
+      }
+    } else if (isBacklog && !removal.isOverAt(node.scheduling().wallMillis())) {
+      hasBacklog = true;
+      if (!isWatching) {
+        loop.execute(this::watch);
+      }
+    } else if (!pool.isOwnOrDecided(transaction.hash())) {
+      throw new NodeRemovedException(
+          "this node's key "
+              + removal
+              + ", so it accepts no transactions; submit them to a member");
+    }
+  }
+
+  private boolean hasDecided() {
+    return loop.status().decided().height().isAfter(startedAt);
+  }
+
+  /** Sends a forward, unless the members would refuse it. */
+  public void forward(PeerId to, TransactionForward transactions) {
+    Optional<Removal> removal = removal();
+    if (removal.isPresent()) {
+      if (!mayHandOver(removal.get())) {
+        return;
+      }
+      node.net().outbound().send(to, ANNOUNCEMENT);
+    }
+    node.net().outbound().send(to, transactions);
+  }
+
+  private boolean mayHandOver(Removal removal) {
+    return hasBacklog && !removal.isOverAt(node.scheduling().wallMillis());
+  }
+
+  /** The replica has started, or an end has removed this node. */
+  public void update() {
+    describeRemoval()
+        .ifPresent(
+            what -> {
+              node.reports().info(what + "; it accepts no more transactions");
+              watch();
+            });
+  }
+
+  private void watch() {
+    if (!isWatching) {
+      isWatching = true;
+      loop.after(TICK_NANOS, this::check);
+    }
+  }
+
+  private void check() {
+    isWatching = false;
+    Removal removal = removal().orElse(null);
+    if (removal == null) {
+      return; // The key has been named again.
+    }
+    if (mayHandOver(removal)) {
+      watch();
+      return;
+    }
+    List<Hash> left = pool.ownHashes();
+    if (!left.isEmpty()) {
+      node.reports()
+          .trouble(
+              ("cannot hand over %d accepted transactions, because this node's key %s. Clients must"
+                      + " resubmit them to a member")
+                  .formatted(left.size(), removal));
+    }
+    for (int from = 0; from < left.size(); from += HASHES_PER_LINE) {
+      int until = Math.min(left.size(), from + HASHES_PER_LINE);
+      node.reports().info("transactions that were not handed over: " + left.subList(from, until));
+    }
+  }
+}

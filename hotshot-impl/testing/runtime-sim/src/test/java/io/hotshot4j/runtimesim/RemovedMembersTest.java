@@ -1,0 +1,230 @@
+package io.hotshot4j.runtimesim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.NodeRemovedException;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.core.message.TransactionForward;
+import io.hotshot4j.runtime.internal.context.Submitters;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.runtimesim.net.SimTransport;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Flow;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A removed key hands over what it accepted as a member, and submits nothing else. */
+class RemovedMembersTest {
+  private static final long SEED = 3;
+  private static final int LEAVER = 3;
+  private static final Duration SOON = Duration.ofSeconds(20);
+  private static final String REMOVED = "was removed from the committee at the end of epoch 1";
+
+  private QuietNetwork network = new QuietNetwork(SEED, 5, 4, Availability.ALL, 1);
+
+  @AfterEach
+  void close() {
+    System.out.println("seed " + SEED);
+    network.close();
+  }
+
+  private void changeTo(int... members) {
+    long next = network.epoch(0) + 1;
+    network.name(network.committee(members));
+    network.require("the change", () -> network.epoch(0) == next);
+  }
+
+  private void removeWhileOffline() {
+    network.start(0, 1, 2, LEAVER);
+    network.decide(0);
+    network.kill(LEAVER);
+    changeTo(0, 1, 2);
+  }
+
+  private boolean isDecided(String text) {
+    return network.machine(0).ledger.transactions.contains(text);
+  }
+
+  private void assertRefuses() {
+    var answer = network.node(LEAVER).submit(Transaction.ofUtf8("new")).toCompletableFuture();
+    Throwable cause = assertThrows(CompletionException.class, answer::join).getCause();
+    String message = assertInstanceOf(NodeRemovedException.class, cause).toString();
+    assertTrue(message.contains(REMOVED), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void theBacklogOfARemovedMemberIsDecidedAndItAcceptsNoMore(int daCommittee) {
+    network = new QuietNetwork(SEED, 5, 4, new Availability(daCommittee), 1);
+    network.start(0, 1, 2, LEAVER);
+    network.decide(0);
+    network.name(network.committee(0, 1, 2));
+    List<String> backlog = new ArrayList<>();
+    HotShotNode leaver = network.node(LEAVER);
+    network.require(
+        "the end",
+        () -> {
+          boolean isOver = !leaver.epochs().latest().epoch().equals(Epoch.FIRST);
+          while (!isOver && leaver.status().waitingTransactions() < 12) {
+            // Only one of this length is forwarded in each view.
+            backlog.add(backlog.size() + "x".repeat(WireLimits.FORWARD_BYTES));
+            var unused = leaver.submit(Transaction.ofUtf8(backlog.get(backlog.size() - 1)));
+          }
+          return isOver;
+        });
+    network.require("the removal", () -> network.epoch(LEAVER) == 2);
+    assertRefuses();
+    assertTrue(network.runUntil(() -> leaver.status().poolTransactions() == 0, SOON));
+    network.run(Duration.ofSeconds(1));
+    assertTrue(backlog.stream().allMatch(this::isDecided));
+    assertTrue(network.runUntil(() -> network.node(LEAVER).epochStatus().mayLeave(), SOON));
+    assertEquals(0, network.node(0).status().framesRejected());
+  }
+
+  @Test
+  void aMemberThatMissedItsRemovalReportsWhatItCannotHandOver() {
+    removeWhileOffline();
+    network.start(LEAVER);
+    List<String> troubles = troublesOf(LEAVER);
+    String accepted = network.submit(LEAVER);
+    assertEquals(1, network.node(LEAVER).status().poolTransactions());
+    network.run(SOON);
+    assertFalse(isDecided(accepted));
+    assertEquals(1, troubles.size(), troubles::toString);
+    assertTrue(troubles.get(0).startsWith("cannot hand over 1 accepted"), troubles::toString);
+
+    network.kill(0, 1, 2, LEAVER);
+    network.start(LEAVER);
+    assertRefuses();
+    String detail = network.node(LEAVER).readiness().detail();
+    assertTrue(detail.contains(REMOVED), detail);
+  }
+
+  @Test
+  void aStoredBacklogIsHandedOverAfterARestartButOnlyInTime() {
+    removeWhileOffline();
+    network.start(LEAVER);
+    network.require("the removal", () -> network.epoch(LEAVER) == 2);
+    var unused = network.node(LEAVER).resubmit(Transaction.ofUtf8("stored"));
+    assertTrue(network.runUntil(() -> isDecided("stored"), SOON));
+    assertRefuses();
+    network.run(Submitters.HANDOVER);
+    var late = network.node(LEAVER).resubmit(Transaction.ofUtf8("late"));
+    assertTrue(late.toCompletableFuture().isCompletedExceptionally());
+  }
+
+  @Test
+  void membersTakeOnlyAnAnnouncedHandoverAndOnlyInTime() {
+    removeWhileOffline();
+    SimTransport former = bareTransport(LEAVER);
+    forward(former, "as an earlier release sends it");
+    forward(former);
+    forward(former, "handed over");
+    network.run(Submitters.HANDOVER);
+    network.kill(0, 1, 2);
+    network.start(0, 1, 2);
+    forward(former);
+    forward(former, "too late");
+    forward(bareTransport(4), "from an observer");
+    network.decide(0);
+    assertEquals(
+        Set.of("transaction 0", "handed over", "from an observer", "transaction 1"),
+        network.machine(0).ledger.transactions);
+    String rejection = network.node(0).status().lastRejection().orElseThrow();
+    assertTrue(rejection.contains(network.key(LEAVER) + ", which " + REMOVED), rejection);
+  }
+
+  @Test
+  void aKeyThatIsAddedAgainSubmitsAgain() {
+    removeWhileOffline();
+    network.start(LEAVER);
+    network.run(Submitters.HANDOVER);
+    changeTo(0, 1, 2, LEAVER);
+    network.require("the return", () -> network.epoch(LEAVER) == 3);
+    network.decide(LEAVER);
+    assertEquals(0, network.node(0).status().framesRejected());
+  }
+
+  private void forward(SimTransport from, String... texts) {
+    Payload payload = Payload.of(Stream.of(texts).map(Transaction::ofUtf8).toList());
+    WireCodec codec = new WireCodec(WireLimits.of(network.genesis, network.crypto));
+    ByteBuffer frame = codec.frame(new TransactionForward(payload.encoded()));
+    IntStream.range(0, 3).forEach(i -> from.send(network.key(i).toPeerId(), frame.duplicate()));
+    network.run(Duration.ofSeconds(1));
+  }
+
+  /** Returns a transport with a node's key, and no node behind it. */
+  private SimTransport bareTransport(int index) {
+    class Silent implements SimTransport.Outgoing, InboundHandler {
+      @Override
+      public boolean leaves(ByteBuffer frame) {
+        return true;
+      }
+
+      @Override
+      public void left() {}
+
+      @Override
+      public Admission onFrame(PeerId from, ByteBuffer frame) {
+        return Admission.ACCEPTED;
+      }
+
+      @Override
+      public void onPeer(PeerId peer, boolean present) {}
+    }
+    Silent silent = new Silent();
+    var transport = new SimTransport(network.universe, network.dice, network.net, index, silent);
+    network.require("the start", transport.start(Set.of(), silent).toCompletableFuture()::isDone);
+    return transport;
+  }
+
+  private List<String> troublesOf(int index) {
+    List<String> troubles = new ArrayList<>();
+    network
+        .node(index)
+        .events()
+        .subscribe(
+            new Flow.Subscriber<NodeEvent>() {
+              @Override
+              public void onSubscribe(Flow.Subscription subscription) {
+                subscription.request(Long.MAX_VALUE);
+              }
+
+              @Override
+              public void onNext(NodeEvent event) {
+                if (event instanceof NodeEvent.Trouble trouble) {
+                  troubles.add(trouble.what());
+                }
+              }
+
+              @Override
+              public void onError(Throwable failure) {}
+
+              @Override
+              public void onComplete() {}
+            });
+    return troubles;
+  }
+}
