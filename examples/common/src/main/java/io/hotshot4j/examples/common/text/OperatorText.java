@@ -37,6 +37,10 @@ public final class OperatorText {
           Rule.of("Do not force the next start", "Remove --force-rejoin before the next start"),
           Rule.of("below the checkpoint at", "below --checkpoint, which is at"),
           Rule.of(" or NodeOptions.withRetainedBlocks", ""),
+          Rule.of(
+              "uses only loopback",
+              "until it has a route to \\S+",
+              "$0; check the name, or set --peer-host"),
           Rule.of(", or gasPerDay", ""),
           Rule.of(", or maxGasPrice", ""),
           Rule.of(", which maxSnapshotBytes raises", ""),

@@ -81,7 +81,7 @@ final class Obstacles {
           "NATS is connected, so the missing members are down, cut off from this server, or have"
               + " another --genesis or --nats-subject-prefix");
     } else if (lacksQuorum && settings.cdn().isEmpty() && failures.isEmpty()) {
-      parts.add("no address of the missing members is known, so add them to --peers");
+      parts.add("if this lasts, no address of the missing members is known: add them to --peers");
     }
     return String.join("; ", parts);
   }

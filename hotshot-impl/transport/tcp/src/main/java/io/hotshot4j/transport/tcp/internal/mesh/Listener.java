@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.Admissions;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
@@ -45,6 +46,7 @@ final class Listener {
   private final Settings settings;
   private final EventLoop loop;
   private final Sockets sockets;
+  private final WaitLog waiting = new WaitLog(System::nanoTime, LOG::info, LOG::warn);
   private volatile InetSocketAddress bound;
   private volatile List<Endpoint> advertised;
 
@@ -90,11 +92,16 @@ final class Listener {
     this.bound =
         new InetSocketAddress(host, ((InetSocketAddress) channel.localAddress()).getPort());
     this.advertised = toAdvertise(routes, own);
-    this.isSettled = routes.unreached().isEmpty();
-    if (given.isEmpty() && host.isLoopbackAddress() && !isSettled) {
-      LOG.info(
-          "cannot find the route to {} yet; the mesh uses loopback until it can",
-          routes.unreached().get(0));
+    settle(routes);
+  }
+
+  private void settle(Routes routes) {
+    isSettled = routes.unreached().isEmpty();
+    if (!isSettled && settings.host().isEmpty() && bound.getAddress().isLoopbackAddress()) {
+      waiting.warn(
+          "the mesh uses only loopback until it has a route to " + routes.unreached().get(0));
+    } else {
+      waiting.end();
     }
   }
 
@@ -207,7 +214,7 @@ final class Listener {
             advertised = now;
             onNewAddresses.run();
           }
-          isSettled = routes.unreached().isEmpty();
+          settle(routes);
           follow(onNewAddresses);
         };
     routes
