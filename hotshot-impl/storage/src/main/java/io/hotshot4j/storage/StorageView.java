@@ -24,11 +24,13 @@ public final class StorageView implements AutoCloseable {
   /** What is being written can look torn; a moment later it does not. */
   private static final int ATTEMPTS = 20;
 
+  private final Path directory;
   private final ViewDisk disk;
   private final DiskStorage storage;
   private final RecoveredState state;
 
-  private StorageView(ViewDisk disk, DiskStorage storage, RecoveredState state) {
+  private StorageView(Path directory, ViewDisk disk, DiskStorage storage, RecoveredState state) {
+    this.directory = directory;
     this.disk = disk;
     this.storage = storage;
     this.state = state;
@@ -67,7 +69,7 @@ public final class StorageView implements AutoCloseable {
     if (inUse) {
       storage.discardSafetyRecord();
     }
-    return new StorageView(disk, storage, storage.recover());
+    return new StorageView(directory, disk, storage, storage.recover());
   }
 
   /** Returns the state that a node would recover. Its notes list the repairs it would make. */
@@ -119,13 +121,18 @@ public final class StorageView implements AutoCloseable {
   }
 
   /**
-   * Verifies the checksums of all parts of the log that were not read when it was opened.
+   * Verifies the checksums of all parts of the log that were not read when it was opened, and of
+   * its indexes.
    *
    * @param done called repeatedly with the number of bytes read since the previous call
    * @throws IOException if the log is damaged; the message gives the first file and offset affected
    */
   public void checkLog(LongConsumer done) throws IOException {
     new ClosedLog(disk).check(done);
+    // This view has its own copies of the indexes that it has rebuilt.
+    try (ViewDisk unchanged = new ViewDisk(directory)) {
+      new ClosedLog(unchanged).checkIndexes();
+    }
   }
 
   @Override

@@ -41,7 +41,24 @@ public final class ClosedLog {
       } catch (IOException e) {
         // A node that is running may have pruned it, and writes over the file.
         if (disk.list().contains(name)) {
-          throw e;
+          throw new IOException(e.getMessage() + LogRecovery.WAY_OUT, e);
+        }
+      }
+    }
+  }
+
+  /**
+   * Reads every page of their indexes. One that is missing is no damage: earlier releases had none.
+   */
+  public void checkIndexes() throws IOException {
+    for (String name : names) {
+      long number = Segment.number(name);
+      try {
+        IndexFile.open(disk, new IndexPages(disk), number).check();
+      } catch (IOException e) {
+        if (disk.list().contains(IndexFile.name(number))) {
+          throw new IOException(
+              e.getMessage() + "; delete that index, and the node rebuilds it", e);
         }
       }
     }

@@ -277,9 +277,14 @@ final class ClosedSegments {
 
   private void makeAgain(long segment, IOException why) throws IOException {
     long lastView = lastView(segment);
-    SegmentScan scan =
-        new SegmentScan(
-            disk, segment, (leaf, view) -> view <= lastView ? block(leaf, segment) : null);
+    SegmentScan scan;
+    try {
+      scan =
+          new SegmentScan(
+              disk, segment, (leaf, view) -> view <= lastView ? block(leaf, segment) : null);
+    } catch (IOException e) {
+      throw new IOException(e.getMessage() + LogRecovery.WAY_OUT, e);
+    }
     BlockEntry[] entries = scan.entries();
     IndexWriter.sort(entries);
     long[] leaves = IndexWriter.leaves(entries);

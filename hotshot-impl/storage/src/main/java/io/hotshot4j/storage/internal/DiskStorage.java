@@ -58,7 +58,8 @@ public final class DiskStorage implements ConsensusStorage {
     return storage;
   }
 
-  static DiskStorage open(Disk disk, long segmentBytes, IntSupplier salts) {
+  /** The same with segments of another size. */
+  public static DiskStorage open(Disk disk, long segmentBytes, IntSupplier salts) {
     return open(disk, segmentBytes, salts, WriterThread::new);
   }
 
@@ -313,7 +314,8 @@ public final class DiskStorage implements ConsensusStorage {
       if (location.equals(entry.block()) && !location.equals(now.block())) {
         return read(now, now.block()); // Superseded since, and the file gone with other blocks.
       }
-      throw e;
+      throw new IOException(
+          e.getMessage() + "; unless the node fetches that block again, " + LogRecovery.REMEDY, e);
     }
   }
 }

@@ -27,7 +27,7 @@ final class FormatFile {
       throw new IOException(
           disk.describe(NAME)
               + " is missing although other storage files exist; restore it from the same source as"
-              + " those files");
+              + " those files, or copy it from another node of the release that wrote them");
     } else {
       create(disk);
     }
@@ -45,7 +45,8 @@ final class FormatFile {
                 + text.replaceAll("[^ -~]", "")
                 + "', but this version reads only '"
                 + CONTENT.trim()
-                + "'; use the library version that wrote the directory");
+                + "'; use the release that wrote the directory or, if the file is damaged,"
+                + " replace it with a copy from another node of that release");
       }
     }
   }

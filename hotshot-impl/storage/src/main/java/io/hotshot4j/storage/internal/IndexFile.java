@@ -128,6 +128,13 @@ final class IndexFile {
     return new IndexFile(pages, head, page.getInt(IndexPages.ROOM));
   }
 
+  /** Reads every page. */
+  void check() throws IOException {
+    for (int page = 1; page < segments().end(); page++) {
+      pages.uncached(head.segment(), page, stamp);
+    }
+  }
+
   Head head() {
     return head;
   }

@@ -17,8 +17,9 @@ import org.slf4j.LoggerFactory;
  */
 final class LogRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
-  static final String WAY_OUT =
-      "; move the directory away and let the node rejoin with an empty one";
+  static final String REMEDY =
+      "restore a backup, or move the directory away and let the node rejoin with an empty one";
+  static final String WAY_OUT = "; " + REMEDY;
 
   private final Disk disk;
   private final BlockIndex index;
@@ -164,8 +165,12 @@ final class LogRecovery {
 
   private void requireNext(long number, String name) throws IOException {
     if (!segments.isEmpty() && number != segments.get(segments.size() - 1) + 1) {
-      throw damaged(
-          name, 0, "it does not follow the previous segment; a segment is missing or truncated");
+      throw new IOException(
+          disk.describe(Segment.name(segments.get(segments.size() - 1) + 1))
+              + " is missing, although "
+              + name
+              + " exists"
+              + WAY_OUT);
     }
   }
 
@@ -181,6 +186,7 @@ final class LogRecovery {
 
   private void check(long durable, List<String> names) throws IOException {
     if (sequence < durable) {
+      long newest = segments.isEmpty() ? 0 : segments.get(segments.size() - 1);
       throw new IOException(
           "the log in "
               + disk.describe("")
@@ -188,7 +194,10 @@ final class LogRecovery {
               + sequence
               + ", but batch "
               + durable
-              + " was durable: the end of the log is lost or damaged"
+              + " was durable: "
+              + (newest == 0 ? "" : Segment.name(newest) + " is damaged or truncated, or ")
+              + (newest == 0 ? "every segment" : Segment.name(newest + 1))
+              + " is lost"
               + WAY_OUT);
     }
     boolean beginningIsGone =
@@ -199,7 +208,9 @@ final class LogRecovery {
               + disk.describe("")
               + " begins with "
               + names.get(0)
-              + ", but blocks that were never pruned are missing: older files have been lost"
+              + ", but blocks that were never pruned are missing: "
+              + Segment.name(Math.max(1, Segment.number(names.get(0)) - 1))
+              + " is lost"
               + WAY_OUT);
     }
   }
@@ -225,7 +236,7 @@ final class LogRecovery {
           throw damaged(
               name,
               0,
-              "it does not follow the previous segment; a segment is missing or truncated");
+              "it does not follow " + Segment.name(header.number() - 1) + ", which is truncated");
         }
       }
       segments.add(header.number());

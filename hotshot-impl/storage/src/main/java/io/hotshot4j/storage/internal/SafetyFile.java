@@ -17,6 +17,10 @@ import org.slf4j.LoggerFactory;
  * The safety record, in two slots that are written in turn: a torn write spoils the slot in turn
  * and never the record before. All bytes are allocated when the file is created, so that a sync has
  * no metadata to write.
+ *
+ * <p>Once a record is durable, a seal behind the previous one says so. A sealed record is never
+ * used, so damage to the newest record is not mistaken for a torn write. The seal is synced with
+ * the next record, which goes to the same slot, or on closing.
  */
 final class SafetyFile implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(SafetyFile.class);
@@ -27,6 +31,7 @@ final class SafetyFile implements Closeable {
   private static final int HEADER_BYTES = 4096;
   private static final int FIRST_SLOT_BYTES = 16 * 1024;
   private static final int SLOT_HEAD_BYTES = 4 + 4 + 8 + 8;
+  private static final int SEAL_BYTES = 4 + 8;
   private static final int ABSENT = -1;
   private static final long MAGIC =
       ByteBuffer.wrap("HS4JSAF1".getBytes(StandardCharsets.US_ASCII)).getLong();
@@ -48,6 +53,16 @@ final class SafetyFile implements Closeable {
     Slot before() {
       return new Slot(sequence - 1, logSequence, record);
     }
+
+    private int bytes() {
+      return SLOT_HEAD_BYTES + record.map(Bytes::length).orElse(0);
+    }
+
+    /** Returns the bytes that follow this record once the next one is durable. */
+    private ByteBuffer seal() {
+      ByteBuffer seal = ByteBuffer.allocate(SEAL_BYTES).putLong(4, sequence + 1);
+      return seal.putInt(0, checksum(seal.array(), 4, Long.BYTES));
+    }
   }
 
   private final Disk disk;
@@ -57,6 +72,7 @@ final class SafetyFile implements Closeable {
 
   private ByteBuffer buffer;
   private Slot current;
+  private boolean isSealDurable = true;
 
   private SafetyFile(Disk disk, @Nullable StorageFile file, int slotBytes, Slot current) {
     this.disk = disk;
@@ -89,7 +105,7 @@ final class SafetyFile implements Closeable {
    * again in place, where the loss of power could take both slots.
    */
   void renew() throws IOException {
-    replace(buffer.capacity(), current);
+    replace(current);
   }
 
   /**
@@ -140,16 +156,25 @@ final class SafetyFile implements Closeable {
   /** Replaces the record, durably; all of the log up to a frame is durable already. */
   void write(Bytes record, long logSequence) throws IOException {
     Slot next = new Slot(current.sequence() + 1, logSequence, Optional.of(record));
-    int needed = SLOT_HEAD_BYTES + record.length();
     StorageFile present = file;
-    if (present == null || needed > buffer.capacity()) {
-      replace(needed, next);
+    if (present == null || next.bytes() + SEAL_BYTES > buffer.capacity()) {
+      replace(next);
     } else {
       encode(next, buffer);
       present.write(position(next.sequence(), buffer.capacity()), buffer);
       present.force();
+      present.write(sealPosition(current, buffer.capacity()), current.seal());
+      isSealDurable = false;
     }
     current = next;
+  }
+
+  /** Makes the last seal durable. */
+  void syncSeal() throws IOException {
+    if (file != null && !isSealDurable) {
+      file.force();
+      isSealDurable = true;
+    }
   }
 
   @Override
@@ -159,9 +184,9 @@ final class SafetyFile implements Closeable {
     }
   }
 
-  private void replace(int needed, Slot next) throws IOException {
+  private void replace(Slot next) throws IOException {
     int slotBytes = buffer.capacity();
-    while (slotBytes < needed) {
+    while (slotBytes < next.bytes() + SEAL_BYTES) {
       slotBytes = Math.multiplyExact(slotBytes, 2);
     }
     StorageFile replacement = create(disk, slotBytes, next);
@@ -177,6 +202,7 @@ final class SafetyFile implements Closeable {
     for (Slot each : List.of(slot.before(), slot)) {
       encode(each, whole.slice((int) position(each.sequence(), slotBytes), slotBytes));
     }
+    whole.put((int) sealPosition(slot.before(), slotBytes), slot.before().seal().array());
     StorageFile file = disk.create(NEW_NAME);
     try {
       file.write(0, whole.clear());
@@ -203,12 +229,13 @@ final class SafetyFile implements Closeable {
       }
       if (first == null || second == null) {
         requireWritten(disk, file, newest.sequence() + 1, slotBytes);
+        requireUnsealed(disk, file, newest, slotBytes);
         notes.add(
-            "dropped an unfinished write of the safety record in "
+            "ignored an unfinished write or an outdated record in "
                 + disk.describe(NAME)
-                + "; record "
+                + "; safety record "
                 + newest.sequence()
-                + " is current");
+                + " is intact and current");
       }
       return new SafetyFile(disk, null, slotBytes, newest);
     }
@@ -263,6 +290,20 @@ final class SafetyFile implements Closeable {
     }
   }
 
+  private static void requireUnsealed(Disk disk, StorageFile file, Slot slot, int slotBytes)
+      throws IOException {
+    ByteBuffer found = ByteBuffer.allocate(SEAL_BYTES);
+    file.read(sealPosition(slot, slotBytes), found);
+    if (found.flip().equals(slot.seal())) {
+      throw new IOException(
+          disk.describe(NAME)
+              + " is damaged: record "
+              + (slot.sequence() + 1)
+              + " was durable, but its checksum is wrong"
+              + WAY_OUT);
+    }
+  }
+
   private static @Nullable Slot newest(@Nullable Slot first, @Nullable Slot second) {
     if (first == null || second == null) {
       return first == null ? second : first;
@@ -297,6 +338,10 @@ final class SafetyFile implements Closeable {
     CRC32C crc = new CRC32C();
     crc.update(target.duplicate().flip().position(4));
     target.flip().putInt(0, (int) crc.getValue());
+  }
+
+  private static long sealPosition(Slot slot, int slotBytes) {
+    return position(slot.sequence(), slotBytes) + slot.bytes();
   }
 
   private static long position(long sequence, int slotBytes) {

@@ -108,6 +108,7 @@ final class StorageWriter {
     }
     if (last) {
       attempt(this::sync);
+      attempt(safety::syncSeal);
       attempt(log::trim);
       attempt(log::dropSpare);
       closeQuietly(safety);

@@ -241,7 +241,7 @@ class DiskStorageDamageTest {
   void missingSegmentsAreNoticed() throws IOException {
     SimulatedDisk whole = disk.copy();
     disk.remove(Segment.name(2));
-    assertRefused("simulated/" + Segment.name(3) + " is damaged at offset 0: it does not follow");
+    assertRefused("simulated/" + Segment.name(2) + " is missing, although ");
     disk = whole;
     disk.remove(Segment.name(1));
     assertRefused("the log in simulated/ begins with " + Segment.name(2) + ", but blocks that");
