@@ -6,8 +6,10 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.internal.Ownership;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.storage.StorageView;
@@ -246,7 +248,10 @@ public final class NodeHome implements AutoCloseable {
       KeyFiles.write(keyFile(), key, password);
       return key;
     } catch (IOException e) {
-      throw unusable(e);
+      boolean isRead = e instanceof KeyFileException && Files.exists(keyFile());
+      throw isRead
+          ? new NodeException(e.getMessage() + ". If it is damaged, " + Ownership.KEY_REMEDY, e)
+          : unusable(e);
     }
   }
 
@@ -269,7 +274,13 @@ public final class NodeHome implements AutoCloseable {
 
   /** Returns the stored genesis, if there is one. */
   public Optional<Genesis> genesis() {
-    return hasGenesis() ? Optional.of(readGenesis(genesisFile())) : Optional.empty();
+    try {
+      return hasGenesis() ? Optional.of(readGenesis(genesisFile())) : Optional.empty();
+    } catch (NodeException e) {
+      // Its hash is what reveals damage, so the advice to change that does not apply.
+      String problem = String.valueOf(e.getMessage()).replace(": correct or remove it", "");
+      throw new NodeException(problem + ". If it is damaged, " + Ownership.GENESIS_REMEDY, e);
+    }
   }
 
   static Genesis readGenesis(Path file) {

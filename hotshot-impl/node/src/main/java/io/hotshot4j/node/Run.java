@@ -14,9 +14,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.internal.TimingFile;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NodeBuilder;
-import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
@@ -170,7 +170,9 @@ final class Run implements NodeRun, AutoCloseable {
   private ConsensusStorage openStorage() {
     try {
       ConsensusStorage ofHome =
-          plan.home().isPresent() ? own(FileStorage.open(plan.home().get().consensus())) : null;
+          plan.home().isPresent()
+              ? own(new HomeStorage(plan.home().get(), genesis(), crypto().signer().publicKey()))
+              : null;
       return plan.storage().isPresent()
           ? own(plan.storage().get().get())
           : Objects.requireNonNull(ofHome);
@@ -275,14 +277,14 @@ final class Run implements NodeRun, AutoCloseable {
   @Override
   public synchronized void suggestTiming(Timing timing) {
     if (!isClosed() && !storedTiming().equals(Optional.of(timing))) {
-      file("timing.json").ifPresent(file -> TimingFile.write(file, timing));
+      file(TimingFile.NAME).ifPresent(file -> TimingFile.write(file, timing));
     }
     suggested = Optional.of(timing);
   }
 
   @Override
   public Optional<Timing> storedTiming() {
-    return file("timing.json").flatMap(TimingFile::read);
+    return file(TimingFile.NAME).flatMap(TimingFile::read);
   }
 
   @Override

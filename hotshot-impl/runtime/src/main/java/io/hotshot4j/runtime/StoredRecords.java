@@ -25,9 +25,6 @@ import java.util.Optional;
 public final class StoredRecords {
   private StoredRecords() {}
 
-  /** In the place of a key that is not known yet. */
-  private static final PublicKey NOBODY = new PublicKey(Bytes.wrap(new byte[1]));
-
   /**
    * A stored block.
    *
@@ -94,7 +91,7 @@ public final class StoredRecords {
     StoredSafety stored = StoredSafety.decode(encoded);
     return new Signed(
         stored.genesis(),
-        Optional.of(stored.key()).filter(key -> !key.equals(NOBODY)),
+        Optional.of(stored.key()).filter(key -> !key.equals(StoredSafety.NOBODY)),
         stored.record().map(StoredRecords::votes),
         stored.lost());
   }
@@ -141,6 +138,7 @@ public final class StoredRecords {
    */
   public static WriteBatch withoutMemory(Genesis genesis, Optional<PublicKey> key) {
     return WriteBatch.ofSafetyRecord(
-        new StoredSafety(genesis.hash(), key.orElse(NOBODY), Optional.empty(), true).encoded());
+        new StoredSafety(genesis.hash(), key.orElse(StoredSafety.NOBODY), Optional.empty(), true)
+            .encoded());
   }
 }

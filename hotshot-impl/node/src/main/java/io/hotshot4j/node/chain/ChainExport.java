@@ -89,8 +89,8 @@ final class ChainExport {
 
   /** A missing or unreadable tree costs only the proofs of the blocks below the snapshot. */
   private Optional<BlockTree> blockTree() {
-    try (var in = Files.newInputStream(state.home.path().resolve(ChainFile.BLOCK_TREE_FILE))) {
-      return Optional.of(BlockTree.decode(Bytes.wrap(in.readNBytes(1 << 12))));
+    try {
+      return HomeFiles.blockTree(state.home);
     } catch (IOException | DecodeException e) {
       return Optional.empty();
     }

@@ -3,6 +3,7 @@ package io.hotshot4j.node.chain;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -51,7 +52,25 @@ final class HomeCheck {
       throw state.fault(last, "it has no proof of finality");
     }
     state.readChunks(settings, (offset, chunk) -> {});
+    checkSnapshot(state, settings);
+    HomeFiles.check(
+        StoredState.signed(state.storage),
+        state.home,
+        height ->
+            Optional.of(height)
+                .filter(it -> first <= it && it <= last)
+                .map(it -> state.block(it).block()));
     return new BlockRange(first, last, bytes);
+  }
+
+  /** A complete chain needs no snapshot, but its node serves it to others. */
+  private static void checkSnapshot(StoredState state, Settings settings) throws IOException {
+    if (state.storage.snapshot().isEmpty() && state.first() > 1 && settings.needsSnapshot) {
+      throw new IOException(
+          state.home.consensus().resolve("snapshot")
+              + " is missing, although old blocks are pruned. Start the node, which takes a new"
+              + " snapshot; if it refuses to start, restore a backup");
+    }
   }
 
   /** Returns the block or its error as a supplier, so that the lowest error is the one reported. */

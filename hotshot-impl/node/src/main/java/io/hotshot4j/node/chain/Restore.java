@@ -5,11 +5,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.support.internal.file.NewFile;
-import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -81,31 +79,21 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
   /** An encrypted key can be compared only with its password, or with a copy in the backup. */
   private static void requireSameKey(NodeHome home, ChainFileReader backup) throws IOException {
     Optional<Bytes> copy = backup.extra(ChainFile.KEY);
-    String text = UserText.read(home.keyFile(), KeyFiles.MAX_FILE_BYTES);
-    if (copy.equals(Optional.of(Bytes.ofUtf8(text)))) {
+    if (copy.isPresent() && copy.get().equals(Bytes.wrap(Files.readAllBytes(home.keyFile())))) {
       return;
     }
-    PublicKey key;
-    try {
-      key = home.publicKey();
-    } catch (NodeException e) {
-      if (!text.contains("BEGIN ENCRYPTED PRIVATE KEY")) {
-        throw e;
-      }
-      if (copy.isPresent()) {
-        throw new NodeException(
-            "%s is encrypted and differs from the key file in %s: move it away to restore that one"
-                .formatted(home.keyFile(), backup.name),
-            e);
-      }
-      return;
+    Optional<PublicKey> key = HomeFiles.key(home);
+    if (key.isEmpty() && copy.isPresent()) {
+      throw new NodeException(
+          "%s is encrypted and differs from the key file in %s: move it away to restore that one"
+              .formatted(home.keyFile(), backup.name));
     }
-    if (backup.member().filter(owner -> !owner.equals(key)).isPresent()) {
+    if (key.isPresent() && backup.member().isPresent() && !key.equals(backup.member())) {
       throw new NodeException(
           ("%s is the key of node %s, but %s is a backup of node %s: use the matching backup or"
                   + " key. To give this node the other's blocks, move key.pem away, restore, and"
                   + " put it back")
-              .formatted(home.keyFile(), key, backup.name, backup.member().get()));
+              .formatted(home.keyFile(), key.get(), backup.name, backup.member().get()));
     }
   }
 

@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.StoredRecords;
@@ -48,11 +47,9 @@ final class StoredState implements Closeable {
     this.genesis = genesis;
     this.storage = storage;
     this.snapshot = snapshot;
-    Hash found = signed(storage).map(StoredRecords.Signed::genesis).orElse(genesis.hash());
-    if (!found.equals(genesis.hash())) {
-      throw new NodeException(
-          "%s belongs to the network with genesis %s, but genesis.json has hash %s"
-              .formatted(home.consensus(), found, genesis.hash()));
+    Optional<StoredRecords.Signed> signed = signed(storage);
+    if (signed.isPresent()) {
+      HomeFiles.ownership(home).requireGenesis(signed.get(), genesis);
     }
     this.epochs = StoredEnds.read(home, genesis, storage);
     Optional<Path> file =

@@ -9,7 +9,6 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
@@ -86,7 +85,6 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     boolean isNewKey =
         settings.key().isEmpty() && state.map(it -> Files.notExists(it.keyFile())).orElse(true);
     KeyPair key = key(settings, state, genesis.isPresent());
-    state.ifPresent(directory -> warnIfRestoredForAnother(directory, key.publicKey()));
     return new Identity(key, genesis, isNewKey);
   }
 
@@ -136,7 +134,14 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
       }
       return KeyFiles.read(file, settings.keyPassword());
     } catch (KeyFileException e) {
-      throw new SequencerException(String.valueOf(e.getMessage()), e);
+      boolean exists =
+          settings
+              .key()
+              .or(() -> state.map(NodeHome::keyFile))
+              .filter(Files::isRegularFile)
+              .isPresent();
+      String remedy = exists ? ". If it is damaged, restore it from your backup of the key" : "";
+      throw new SequencerException(e.getMessage() + remedy, e);
     }
   }
 
@@ -164,25 +169,6 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         ("%s is missing, but %s: copy the node's key there or pass it with --key; to run a new"
                 + " observer instead, %s")
             .formatted(state.keyFile(), why, otherwise));
-  }
-
-  /** At the first start after a restore, the engine accepts any key. */
-  private static void warnIfRestoredForAnother(NodeHome state, PublicKey key) {
-    if (Files.exists(state.path().resolve(ACCEPTED))) {
-      return;
-    }
-    try {
-      signed(state)
-          .filter(signed -> signed.votes().isEmpty())
-          .flatMap(StoredRecords.Signed::key)
-          .filter(owner -> !owner.equals(key))
-          .ifPresent(
-              owner ->
-                  LOG.warn(
-                      "this directory was restored for node {}, but the key is {}", owner, key));
-    } catch (SequencerException | NodeException e) {
-      // Damage is for the engine to repair or report.
-    }
   }
 
   /** The safety record, if there is one. */

@@ -5,10 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -29,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** A key is generated only for a node that cannot have had one. */
 class IdentityTest {
@@ -59,24 +54,6 @@ class IdentityTest {
     assertRefused(false, "the state of node " + MEMBER.publicKey());
     KeyFiles.write(directory.resolve("key.pem"), MEMBER, Optional.empty());
     assertEquals(MEMBER.publicKey(), start(false));
-  }
-
-  @Test
-  void anotherKeyOnARestoredDirectoryIsReported() throws IOException {
-    store(Optional.of(MEMBER.publicKey()));
-    KeyFiles.write(directory.resolve("key.pem"), Ed25519.insecureKeyPair(2), Optional.empty());
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    Logger log = (Logger) LoggerFactory.getLogger(Identity.class);
-    log.setLevel(Level.WARN);
-    log.addAppender(lines);
-    try {
-      start(false);
-    } finally {
-      log.detachAppender(lines);
-      log.setLevel(null);
-    }
-    assertTrue(lines.list.toString().contains("restored for node " + MEMBER.publicKey()));
   }
 
   @Test

@@ -22,6 +22,9 @@ import java.util.Optional;
  */
 public record StoredSafety(
     Hash genesis, PublicKey key, Optional<SafetyRecord> record, boolean lost) {
+  /** In the place of a key that is not known yet. */
+  public static final PublicKey NOBODY = new PublicKey(Bytes.wrap(new byte[1]));
+
   private static final int VERSION = 1;
   private static final int NONE = 0;
   private static final int PRESENT = 1;

@@ -223,7 +223,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /** The stored snapshot cannot be offered any more. */
-  final void onLost() {
+  public final void onLost() {
     lost = true;
   }
 

@@ -309,7 +309,10 @@ public final class Recovery {
       if (stored.record().isEmpty() && node.isMember()) {
         comesBack("has no safety record");
       }
-      return stored;
+      // Only without a record can the key differ. The storage names the key that uses it now.
+      boolean isNewKey =
+          !stored.key().equals(components.self()) && !stored.key().equals(StoredSafety.NOBODY);
+      return isNewKey ? store(stored.record(), stored.lost()) : stored;
     }
     boolean empty = state.lastDecided().isEmpty() && state.undecided().isEmpty();
     if (!empty && !discards) {

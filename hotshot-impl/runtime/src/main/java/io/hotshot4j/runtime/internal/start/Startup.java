@@ -280,8 +280,13 @@ public final class Startup {
 
   /** Returns the application's height, after restoring a snapshot if its next block is pruned. */
   public BlockHeight startApplication(BlockLog log) {
-    snapshots.load();
     BlockHeight lastDecided = log.lastDecided();
+    if (snapshots.load().isEmpty()
+        && components.supportsSnapshots()
+        && lastDecided.isAfter(BlockHeight.GENESIS)
+        && !log.keeps(BlockHeight.GENESIS.next())) {
+      snapshots.onLost(); // A pruned chain has had one.
+    }
     BlockHeight kept = kept(lastDecided);
     if (kept.isAfter(lastDecided)) {
       throw new HotShotException(

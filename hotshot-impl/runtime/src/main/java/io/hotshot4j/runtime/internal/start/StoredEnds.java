@@ -29,7 +29,9 @@ record StoredEnds(EpochTable epochs, BlockLog log) {
                   () ->
                       new HotShotException(
                           ("The storage has blocks of epoch %s but lacks the end of epoch %s. Restore"
-                                  + " the storage, or start the node with an empty one")
+                                  + " the storage, or start the node with an empty one. A storage in"
+                                  + " a directory needs only a copy of the file 'ends' from another"
+                                  + " node of this network")
                               .formatted(last.leaf().epoch(), latest.epoch()))));
     }
   }

@@ -1,4 +1,4 @@
-package io.hotshot4j.node;
+package io.hotshot4j.node.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -33,6 +33,14 @@ class TimingFileTest {
   }
 
   @Test
+  void earlierReleasesWroteNoChecksum(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("timing.json");
+    TimingFile.write(file, TIMING);
+    Files.writeString(file, Files.readString(file).replaceFirst(",\\s*\"checksum\": \\d+", ""));
+    assertEquals(Optional.of(TIMING), TimingFile.read(file));
+  }
+
+  @Test
   void aDamagedFileCountsAsMissing(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("timing.json");
     TimingFile.write(file, TIMING);
@@ -42,6 +50,7 @@ class TimingFileTest {
             "",
             "[]",
             whole.substring(0, 40),
+            whole.replace("PT7S", "PT6S"),
             whole.replace("PT7S", "soon"),
             whole.replace("PT7S", "PT7H"),
             whole + " ".repeat(5_000))) {

@@ -1,4 +1,4 @@
-package io.hotshot4j.node;
+package io.hotshot4j.node.internal;
 
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +20,10 @@ import org.slf4j.LoggerFactory;
  * Stores the timing that the CDN server last provided, for a start without the server. A node can
  * run without the file, so failures are only logged.
  */
-final class TimingFile {
+public final class TimingFile {
+  /** The name of the file in a home. */
+  public static final String NAME = "timing.json";
+
   private static final Logger LOG = LoggerFactory.getLogger(TimingFile.class);
   private static final int MAX_BYTES = 4096;
   private static final String FORMAT =
@@ -31,33 +35,46 @@ final class TimingFile {
         "minProposeTime": "%s",
         "maxProposeTime": "%s",
         "minTransactions": %s,
-        "roundStartDelay": "%s"
+        "roundStartDelay": "%s",
+        "checksum": %s
       }
       """;
 
   private TimingFile() {}
 
-  static Optional<Timing> read(Path file) {
+  /** Returns the stored timing, unless the file is missing or damaged. */
+  public static Optional<Timing> read(Path file) {
+    try {
+      return parse(file);
+    } catch (IOException e) {
+      LOG.warn("ignoring the stored timing in {}: {}", file, e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Like {@link #read}, but throws if the file is damaged. */
+  public static Optional<Timing> parse(Path file) throws IOException {
     if (Files.notExists(file)) {
       return Optional.empty();
     }
     try {
       String text = UserText.read(file, MAX_BYTES);
       Json root = Json.parse("the timing", text.getBytes(StandardCharsets.UTF_8));
-      return Optional.of(
+      Timing timing =
           new Timing(
               duration(root, "viewTimeout"),
               new Ratio(count(root, "timeoutNumerator"), count(root, "timeoutDenominator")),
               duration(root, "minProposeTime"),
               duration(root, "maxProposeTime"),
               count(root, "minTransactions"),
-              duration(root, "roundStartDelay")));
-    } catch (IOException
-        | IllegalArgumentException
-        | ArithmeticException
-        | DateTimeParseException e) {
-      LOG.warn("ignoring the stored timing in {}: {}", file, e.getMessage());
-      return Optional.empty();
+              duration(root, "roundStartDelay"));
+      // Earlier releases wrote no checksum.
+      if (text.contains("\"checksum\"") && root.field("checksum").integer() != checksum(timing)) {
+        throw new IOException("its checksum is wrong");
+      }
+      return Optional.of(timing);
+    } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 
@@ -69,20 +86,30 @@ final class TimingFile {
     return Math.toIntExact(root.field(field).integer());
   }
 
-  static void write(Path file, Timing timing) {
+  private static long checksum(Timing timing) {
+    CRC32C crc = new CRC32C();
+    crc.update(format(timing, 0));
+    return crc.getValue();
+  }
+
+  private static byte[] format(Timing timing, long checksum) {
+    return FORMAT
+        .formatted(
+            timing.viewTimeout(),
+            timing.timeoutRatio().numerator(),
+            timing.timeoutRatio().denominator(),
+            timing.minProposeTime(),
+            timing.maxProposeTime(),
+            timing.minTransactions(),
+            timing.roundStartDelay(),
+            checksum)
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Replaces the file durably. */
+  public static void write(Path file, Timing timing) {
     try {
-      DurableFiles.write(
-          file,
-          FORMAT
-              .formatted(
-                  timing.viewTimeout(),
-                  timing.timeoutRatio().numerator(),
-                  timing.timeoutRatio().denominator(),
-                  timing.minProposeTime(),
-                  timing.maxProposeTime(),
-                  timing.minTransactions(),
-                  timing.roundStartDelay())
-              .getBytes(StandardCharsets.UTF_8));
+      DurableFiles.write(file, format(timing, checksum(timing)));
     } catch (IOException e) {
       LOG.warn("the next start may need the CDN server: cannot write {}: {}", file, e + "");
     }
