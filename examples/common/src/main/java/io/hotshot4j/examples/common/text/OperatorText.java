@@ -31,6 +31,9 @@ public final class OperatorText {
           Rule.of(" (in NodeOptions, the option is StartMode.FOUNDING)", ""),
           Rule.of("StartMode.", "StartMode\\.\\w+, or (?=--)", ""),
           Rule.of("StartMode.REJOINING", "--rejoin"),
+          Rule.of(
+              "in rejoin mode",
+              "once with --rejoin (--force-rejoin if the others are not a quorum)"),
           Rule.of("with a declared first start", "with --first-start"),
           Rule.of("with a forced rejoin", "with --force-rejoin"),
           Rule.of("Rejoin without force", "Use --rejoin instead of --force-rejoin"),

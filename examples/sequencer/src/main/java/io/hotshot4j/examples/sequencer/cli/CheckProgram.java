@@ -1,8 +1,14 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.sequencer.node.AcceptedDamage;
+import io.hotshot4j.examples.sequencer.node.AcceptedLog;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +40,21 @@ final class CheckProgram extends StateProgram {
     }
   }
 
+  /** A running node checks the file itself, and its writes in progress would look like damage. */
+  private static void checkAcceptedLog(NodeHome home, String chain) {
+    Path file = home.path().resolve("accepted.log");
+    try {
+      AcceptedDamage damage = AcceptedLog.read(file, PoolLimits.defaults(), transaction -> {});
+      if (damage.isFound() && !home.isInUse()) {
+        throw new ProgramException(
+            "the chain is valid (%s), but %s is damaged: %s. The next start repairs the file"
+                .formatted(chain, file, damage.describe()));
+      }
+    } catch (IOException e) {
+      throw new ProgramException("cannot read " + file + ": " + e.getMessage(), e);
+    }
+  }
+
   @Override
   void run() {
     List<String> repairs = new ArrayList<>();
@@ -44,7 +65,12 @@ final class CheckProgram extends StateProgram {
           "the chain is valid (%s), but the query database is not: %s. A running sequencer rebuilds it by itself; deleting query/ while it is stopped does the same"
               .formatted(chain, String.join("; ", damaged)));
     }
+    NodeHome home = NodeHome.of(Objects.requireNonNull(directory));
+    checkAcceptedLog(home, chain);
     say("good: " + chain);
+    if (Files.notExists(home.keyFile())) {
+      say("there is no key.pem: unless the node is new or uses --key, restore it from your backup");
+    }
     repairs.forEach(repair -> say("the next start repairs this crash damage: " + repair));
   }
 }
