@@ -36,7 +36,7 @@ public final class Machine {
               "|",
               "ssh ([\\w-]+)\\.example (.*)",
               "([\\w-]+\\.example|localhost|0\\.0\\.0\\.0|\\[2001:db8:[\\w:]+]):(\\d+)",
-              "(?<=-p |port |port = |--listen |(?:port in )(?:\\d{5} ){0,9})(\\d{4,5})\\b",
+              "(?<=-p |sequencer-|port |port = |--listen |(?:port in )(?:\\d{5} ){0,9})(\\d{4,5})\\b",
               "(?<=[\\s=\"'])/(?!dev/null)(?=[a-z])",
               "0\\.0\\.0\\.0"));
 
