@@ -38,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(1800)
 class ProductionRecipesTest {
+  private static final String SAMPLE_KEY = "\\p{XDigit}{64}";
+
   private final Recipe start = Recipe.of("operator.md", "sequencer.conf\n");
   private final Recipe backup = Recipe.of("disaster-recovery.md", "sequencer backup");
   private final Recipe clear = Recipe.of("disaster-recovery.md", "! -name key.pem");
@@ -176,8 +178,11 @@ class ProductionRecipesTest {
 
   private void replaceALostKey() {
     Machine lost = members.remove(3);
-    first.set("KEY", key(lost));
+    String key = key(lost);
+    first.set("KEY", key);
     lost.kill();
+    stop(first);
+    startHealthy(first, Recipe.of("networking.md", "--deny-keys").with(SAMPLE_KEY, key));
     join("member5", Recipe.of("members.md", "--remove $KEY --add"));
   }
 
@@ -199,7 +204,7 @@ class ProductionRecipesTest {
 
   private void removeAMember() {
     Machine leaver = members.remove(2);
-    change(Recipe.of("members.md", "--remove $KEY >").with("\\p{XDigit}{64}", key(leaver)));
+    change(Recipe.of("members.md", "--remove $KEY >").with(SAMPLE_KEY, key(leaver)));
     Recipe ofThatNode = status.with("member1", "member3");
     Eventually.until(
         "the node may leave",
