@@ -232,9 +232,9 @@ public final class HotShotClient implements AutoCloseable {
 
   /**
    * Returns the status of a transaction. A status of decided is verified; pending and unknown are
-   * only the current node's claim.
+   * only the current node's claim. A node that cannot tell yet is skipped.
    *
-   * @throws ClientException if no node responds
+   * @throws ClientException if no node responds, or none can tell
    * @throws UpgradeRequiredException if a node names a block of an unknown protocol version
    */
   public TransactionStatus status(Hash transaction) {

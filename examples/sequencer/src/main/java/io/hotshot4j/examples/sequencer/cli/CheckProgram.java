@@ -62,7 +62,7 @@ final class CheckProgram extends StateProgram {
     List<String> damaged = damagedQueryFiles();
     if (!damaged.isEmpty()) {
       throw new ProgramException(
-          "the chain is valid (%s), but the query database is not: %s. A running sequencer rebuilds it by itself; deleting query/ while it is stopped does the same"
+          "the chain is valid (%s), but the query database is not: %s. The sequencer rebuilds it by itself, now or when it is started; or delete query/ while it is stopped"
               .formatted(chain, String.join("; ", damaged)));
     }
     NodeHome home = NodeHome.of(Objects.requireNonNull(directory));

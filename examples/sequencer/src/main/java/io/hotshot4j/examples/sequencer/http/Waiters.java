@@ -52,6 +52,7 @@ final class Waiters implements AutoCloseable {
 
   private final ChainReader chain;
   private final ClientBudget places;
+  private final Duplicates duplicates;
 
   /** Looks transactions up, which may take long if the database is on a server. */
   private final ThreadPoolExecutor lookups =
@@ -68,9 +69,10 @@ final class Waiters implements AutoCloseable {
   private boolean closed;
 
   /** Allows a number of requests to wait, of which one client may have half. */
-  Waiters(ChainReader chain, int most) {
+  Waiters(ChainReader chain, NodeGateway node, int most) {
     this.chain = chain;
     this.places = new ClientBudget(most);
+    this.duplicates = new Duplicates(chain, node, answers, lookups);
     answers.setRemoveOnCancelPolicy(true);
     chain.onTransactions(this::stored);
   }
@@ -148,8 +150,9 @@ final class Waiters implements AutoCloseable {
       Transaction transaction,
       Function<Transaction, CompletableFuture<SubmitResult>> submit,
       CompletableFuture<Decided> result) {
+    Hash hash = transaction.hash();
     try {
-      Optional<TransactionPlace> place = chain.transaction(transaction.hash());
+      Optional<TransactionPlace> place = chain.transaction(hash);
       if (place.isPresent()) {
         result.complete(
             new Decided(transaction.hash().toString(), place.get().height(), place.get().index()));
@@ -161,6 +164,8 @@ final class Waiters implements AutoCloseable {
                     (taken, failure) -> {
                       if (failure != null) {
                         result.completeExceptionally(failure);
+                      } else if (taken == SubmitResult.DUPLICATE) {
+                        duplicates.resolve(hash, result);
                       }
                     });
       }

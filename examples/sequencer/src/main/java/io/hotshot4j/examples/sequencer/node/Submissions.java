@@ -140,7 +140,7 @@ final class Submissions {
 
   private Stored stored(QueryStore database, long height) {
     try {
-      if (database.chain().height() < height) {
+      if (database.chain().height() < height || database.chain().incompleteness().isPresent()) {
         return Stored.NOT_YET;
       }
       return retrieves && database.chain().firstMissing(0, height + 1).isPresent()

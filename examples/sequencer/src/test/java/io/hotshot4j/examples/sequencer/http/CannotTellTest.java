@@ -4,6 +4,7 @@ import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
@@ -118,6 +119,23 @@ class CannotTellTest {
     requireCannotTell(ofFirstBlock(blocks.get(0)));
     backfill.run(2);
     requireFound(ofFirstBlock(blocks.get(0)));
+  }
+
+  @Test
+  void waitingForAPrunedDuplicateHasAFinalAnswer() throws Exception {
+    api.decide(api.chain.next(SOUGHT));
+    api.decide(api.chain.next());
+    api.database.housekeeping().retain(Retention.ofBlocks(1));
+    api.database.housekeeping().prune();
+    api.node.pool =
+        transaction -> {
+          api.node.submitted.clear(); // It is not pending.
+          return SubmitResult.DUPLICATE;
+        };
+    String body = "{\"namespace\":7,\"payload\":\"c291Z2h0\"}";
+    assertTrue(
+        api.error(410, "already_decided", api.post("/v0/submit/wait", body))
+            .contains(SOUGHT.hash() + " was decided below block 2"));
   }
 
   @Test

@@ -276,7 +276,7 @@ class SubmitRoutesTest {
 
   @Test
   void waitersAreLimitedAndAreToldOfAShutdown() throws Exception {
-    Waiters waiters = new Waiters(api.database.reader(), 4);
+    Waiters waiters = new Waiters(api.database.reader(), api.node, 4);
     CompletableFuture<?> first = await(waiters, 1, "first");
     CompletableFuture<?> second = await(waiters, 1, "second");
     assertEquals(429, assertThrows(ApiError.class, () -> await(waiters, 1, "a")).body().status());

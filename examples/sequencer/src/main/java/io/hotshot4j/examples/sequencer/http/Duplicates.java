@@ -1,0 +1,77 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.TransactionPlace;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Ends the wait for a transaction that the pool remembers as decided, but whose block is pruned. No
+ * later block will have it.
+ *
+ * @param timer runs nothing that blocks
+ * @param lookups may read the database
+ */
+record Duplicates(
+    ChainReader chain, NodeGateway node, ScheduledExecutorService timer, Executor lookups) {
+  /** The pool sees a block decided a moment before the node's status has its height. */
+  private static final long PAUSE_MILLIS = 250;
+
+  private static final long UNKNOWN = Long.MAX_VALUE;
+
+  /** Completes the wait for a duplicate, unless that is still pending. */
+  void resolve(Hash hash, CompletableFuture<Waiters.Decided> result) {
+    if (chain.oldest() > 1) {
+      later(hash, result, UNKNOWN);
+    }
+  }
+
+  private void later(Hash hash, CompletableFuture<Waiters.Decided> result, long decided) {
+    try {
+      var unused =
+          timer.schedule(
+              () -> lookups.execute(() -> check(hash, result, decided)),
+              PAUSE_MILLIS,
+              TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException e) {
+      // The server is stopping, and has refused the request.
+    }
+  }
+
+  /** The transaction is in a block up to the height {@code decided}. */
+  private void check(Hash hash, CompletableFuture<Waiters.Decided> result, long decided) {
+    if (result.isDone() || node.isPending(hash)) {
+      return;
+    }
+    long next = decided;
+    try {
+      boolean canTell = chain.height() >= decided && chain.incompleteness().isEmpty();
+      Optional<TransactionPlace> place = chain.transaction(hash);
+      if (place.isPresent()) {
+        result.complete(
+            new Waiters.Decided(hash.toString(), place.get().height(), place.get().index()));
+        return;
+      }
+      if (canTell) {
+        result.completeExceptionally(
+            ApiError.of(
+                410,
+                "already_decided",
+                "transaction %s was decided below block %s, and this node has pruned its block; do not repeat the request"
+                    .formatted(hash, chain.oldest())));
+        return;
+      }
+      next = Math.min(decided, node.status().map(it -> it.decidedHeight().value()).orElse(UNKNOWN));
+    } catch (QueryException e) {
+      // The database reports its trouble itself, and may be back before the timeout.
+    }
+    later(hash, result, next);
+  }
+}
