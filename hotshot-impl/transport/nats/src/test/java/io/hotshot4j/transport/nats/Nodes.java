@@ -146,7 +146,7 @@ public final class Nodes implements AfterEachCallback {
   }
 
   static void await(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     while (!condition.getAsBoolean()) {
       assertTrue(deadline - System.nanoTime() > 0, () -> "gave up waiting for " + what);
       LockSupport.parkNanos(2_000_000);

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  */
 final class Placement {
   /** Members that stay in a worse group for this long are taken to be unable to move. */
-  static final int WAIT_TICKS = 8;
+  static final int WAIT_TICKS = 5;
 
   /** What was concluded about who can move is forgotten after this time, as it may be wrong. */
   static final int MEMORY_TICKS = 120;

@@ -28,8 +28,8 @@ class PlacementTest {
   private static final int SERVERS = 3;
   private static final int SURVEY_TICKS = 3;
 
-  /** With these, 2 s of the 15 s are left for deciding. */
-  private static final int SLOWEST_TICKS = 26;
+  /** With these, 5 s of the 15 s are left for deciding. */
+  private static final int SLOWEST_TICKS = 20;
 
   private static final BiPredicate<Integer, Integer> LAST_IS_CUT_OFF =
       (a, b) -> a.equals(b) || (a != 2 && b != 2);
