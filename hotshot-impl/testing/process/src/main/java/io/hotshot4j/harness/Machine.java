@@ -30,6 +30,10 @@ import java.util.stream.Stream;
 public final class Machine {
   private static final String LOOPBACK = "127.0.0.1";
 
+  /** A shell that fails must not leave its background jobs running. */
+  private static final String END_JOBS =
+      "trap 'for job in $(jobs -pr); do kill -9 $job; done' EXIT";
+
   private static final Pattern PLACE =
       Pattern.compile(
           String.join(
@@ -180,9 +184,13 @@ public final class Machine {
   /** Starts a recipe and returns its shell at once. The shell waits for its background jobs. */
   public Program start(Recipe recipe) {
     String script =
-        "cd '%s/hotshot4j'\n%scd '%s'\n%swait\n"
+        "%s\ncd '%s/hotshot4j'\n%scd '%s'\n%swait\n"
             .formatted(
-                root, Recipe.of("operator.md", "export PATH=").text(), directory, localize(recipe));
+                END_JOBS,
+                root,
+                Recipe.of("operator.md", "export PATH=").text(),
+                directory,
+                localize(recipe));
     List<String> command = List.of("bash", "-euo", "pipefail", "-c", script);
     Path log = root.resolve(shells.size() + ".log");
     Program shell =
