@@ -299,6 +299,7 @@ class ProductionRecipesTest {
 
   /** Waits until a node is ready and signs. Meanwhile a client keeps the views advancing. */
   private Program awaitMember(Program node, Machine machine) {
+    node.awaitLog("node is running");
     node.await(
         "the node signs",
         () -> {
