@@ -3,6 +3,8 @@ package io.hotshot4j.examples.common.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.hotshot4j.examples.common.log.LogOutput;
 import io.javalin.Javalin;
 import java.io.BufferedReader;
@@ -25,7 +27,9 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Routes that block, as on a stalled disk, take neither all threads nor all requests. */
 class BlockedRoutesTest {
@@ -33,8 +37,15 @@ class BlockedRoutesTest {
   private final Semaphore admitted = new Semaphore(0);
   private final Semaphore blocked = new Semaphore(0);
   private final Set<String> threads = ConcurrentHashMap.newKeySet();
+  private final Logger jetty = (Logger) LoggerFactory.getLogger("org.eclipse.jetty");
   private final List<Socket> sockets = new ArrayList<>();
   private final List<Javalin> servers = new ArrayList<>();
+
+  /** This module has no log configuration, and Jetty's debug lines take longer than the test. */
+  @BeforeEach
+  void quietJetty() {
+    jetty.setLevel(Level.WARN);
+  }
 
   @AfterEach
   void close() throws IOException {
@@ -43,6 +54,7 @@ class BlockedRoutesTest {
       socket.close();
     }
     servers.forEach(Javalin::stop);
+    jetty.setLevel(null);
   }
 
   private int serve(Handler.Wrapper front) {
@@ -50,7 +62,7 @@ class BlockedRoutesTest {
         Javalin.create(
             config -> {
               HttpBounds.configure(config, TrustedProxies.NONE);
-              config.jetty.modifyServer(jetty -> jetty.insertHandler(front));
+              config.jetty.modifyServer(it -> it.insertHandler(front));
               config.routes.get("/healthz", context -> context.result("alive"));
               for (String path : List.of("/read", "/metrics")) {
                 config.routes.get(
