@@ -167,6 +167,33 @@ class RemovedMembersTest {
     assertEquals(0, network.node(0).status().framesRejected());
   }
 
+  @Test
+  void aRemovedKeyWhoseReturnIsWithdrawnReportsWhatItAcceptedMeanwhile() {
+    removeWhileOffline();
+    network.start(LEAVER);
+    network.run(Submitters.HANDOVER.plus(SOON));
+    network.name(network.committee(0, 1, 2, LEAVER, 4)); // The last one never starts.
+    network.require("the change", () -> network.node(LEAVER).epochStatus().change().isPresent());
+    network.decide(LEAVER);
+
+    List<String> troubles = troublesOf(LEAVER);
+    network.name(network.committee(0, 1, 2));
+    network.require(
+        "the withdrawal",
+        () -> {
+          boolean isNamed = network.node(LEAVER).epochStatus().change().isPresent();
+          if (isNamed) {
+            network.submit(LEAVER);
+          }
+          return !isNamed;
+        });
+    network.run(SOON);
+    int left = network.node(LEAVER).status().poolTransactions();
+    assertTrue(left > 0);
+    assertEquals(1, troubles.size(), troubles::toString);
+    assertTrue(troubles.get(0).startsWith("cannot hand over " + left), troubles::toString);
+  }
+
   private void forward(SimTransport from, String... texts) {
     Payload payload = Payload.of(Stream.of(texts).map(Transaction::ofUtf8).toList());
     WireCodec codec = new WireCodec(WireLimits.of(network.genesis, network.crypto));

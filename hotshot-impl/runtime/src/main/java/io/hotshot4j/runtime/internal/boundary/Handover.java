@@ -42,6 +42,9 @@ public final class Handover {
 
   private volatile boolean isWatching;
 
+  /** The removal that {@link #update} last saw. */
+  private volatile Optional<Removal> known = Optional.empty();
+
   /** Creates the part, before the node accepts transactions. */
   public Handover(NodeContext node, ReplicaLoop loop, TransactionPool pool) {
     this.node = node;
@@ -50,6 +53,14 @@ public final class Handover {
     this.self = node.components().self().toPeerId();
     this.startedAt = loop.status().decided().height();
     node.epochs().onEnd(this::onEnd);
+    node.net().members().follow(peers -> onMembers());
+  }
+
+  /** A change that names a removed key may be withdrawn, after the node has accepted more. */
+  private void onMembers() {
+    if (known.isPresent() || removal().isPresent()) {
+      loop.execute(this::update);
+    }
   }
 
   private void onEnd(EpochEnd end) {
@@ -123,8 +134,13 @@ public final class Handover {
     return hasBacklog && !removal.isOverAt(node.scheduling().wallMillis());
   }
 
-  /** The replica has started, or an end has removed this node. */
+  /** The replica has started, or this node may have been removed or named again. */
   public void update() {
+    Optional<Removal> now = removal();
+    if (now.equals(known)) {
+      return;
+    }
+    known = now;
     describeRemoval()
         .ifPresent(
             what -> {
