@@ -1,5 +1,6 @@
 package io.hotshot4j.engine.internal.relay;
 
+import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,9 @@ public final class Relay {
 
   /** Whether the node has had no capacity for a transaction since the pool was last listed. */
   private final AtomicBoolean missed = new AtomicBoolean();
+
+  /** Whether the log says that the node refuses transactions because its key is removed. */
+  private final AtomicBoolean refused = new AtomicBoolean();
 
   // On the thread.
   private boolean failing;
@@ -80,7 +85,7 @@ public final class Relay {
           @Override
           public void accept(Hash hash, Optional<Bytes> raw) {
             backlog.onInClient(hash);
-            raw.ifPresent(bytes -> node.apply(bytes).thenAccept(taken -> onSubmitted(hash, taken)));
+            raw.ifPresent(bytes -> submit(node.apply(bytes), hash));
           }
         };
     var unused =
@@ -88,8 +93,27 @@ public final class Relay {
             () -> call(() -> poll(receiver)), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  /** A transaction that a removed node refuses is offered again, because its key may return. */
+  private void submit(CompletionStage<Boolean> answer, Hash hash) {
+    var unused =
+        answer.whenComplete(
+            (taken, failure) -> {
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
+              if (failure == null) {
+                onSubmitted(hash, taken);
+              } else if (cause instanceof NodeRemovedException) {
+                if (!refused.getAndSet(true)) {
+                  LOG.warn("transactions stay in the execution client: {}", cause.getMessage());
+                }
+                onSubmitted(hash, false);
+              }
+            });
+  }
+
   private void onSubmitted(Hash hash, boolean taken) {
     if (taken) {
+      refused.set(false);
       relayed.incrementAndGet();
     } else {
       backlog.forget(hash);

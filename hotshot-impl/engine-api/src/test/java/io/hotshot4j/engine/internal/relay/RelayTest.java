@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.scripted.Answer;
@@ -43,6 +44,7 @@ class RelayTest {
   private final Relay relay = new Relay(rpc, thread, nanos::get, Duration.ofSeconds(1));
   private final List<Bytes> taken = new ArrayList<>();
   private boolean hasCapacity = true;
+  private boolean isRemoved;
 
   private static final class ManualThread extends ScheduledThreadPoolExecutor {
     final List<Runnable> tasks = new ArrayList<>();
@@ -72,7 +74,12 @@ class RelayTest {
   }
 
   RelayTest() {
-    relay.start(raw -> CompletableFuture.completedFuture(hasCapacity && taken.add(raw)));
+    relay.start(
+        raw ->
+            isRemoved
+                ? CompletableFuture.<Boolean>failedStage(new NodeRemovedException("removed"))
+                    .thenApply(answer -> answer)
+                : CompletableFuture.completedFuture(hasCapacity && taken.add(raw)));
   }
 
   @AfterEach
@@ -117,6 +124,17 @@ class RelayTest {
     assertEquals(2, relay.relayed());
     assertTrue(client.pool().contains(C));
     assertEquals(hasFilters ? 1 : 3, client.log("txpool_content").size());
+  }
+
+  @Test
+  void whatARemovedNodeRefusesIsRelayedOnceItsKeyIsNamedAgain() {
+    isRemoved = true;
+    client.send(A);
+    poll(10);
+    isRemoved = false;
+    poll(10);
+
+    assertEquals(List.of(A), taken);
   }
 
   @Test
