@@ -64,7 +64,7 @@ final class ChangeProgress {
           change.isWithdrawal()
               ? new Step(
                   true,
-                  "the earlier changes are withdrawn: epoch %s keeps its members, and their files are refused from now on"
+                  "the change is withdrawn: epoch %s keeps its members, and all earlier change files are refused from now on"
                       .formatted(change.epoch()))
               : unlessStale(status, waiting(due(status.due()))));
     }
