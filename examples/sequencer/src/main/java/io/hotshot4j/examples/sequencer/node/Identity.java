@@ -1,9 +1,12 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
@@ -64,6 +67,9 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
               + " holds consensus state but no genesis.json: pass the network's genesis file with"
               + " --genesis, or copy genesis.json from another node");
     }
+    if (hasRun && stored.isPresent()) {
+      requireUnchanged(state.get(), stored.get());
+    }
     if (genesis.isEmpty() && executes) {
       throw new SequencerException(
           "a new node of an EVM chain needs the chain's genesis file: pass it with --genesis");
@@ -86,6 +92,26 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         settings.key().isEmpty() && state.map(it -> Files.notExists(it.keyFile())).orElse(true);
     KeyPair key = key(settings, state, genesis.isPresent());
     return new Identity(key, genesis, isNewKey);
+  }
+
+  /** A genesis file without a hash can be damaged and still parse. The database would be blamed. */
+  private static void requireUnchanged(NodeHome state, Genesis stored) {
+    Optional<Hash> other;
+    try {
+      if (Files.readString(state.genesisFile(), ISO_8859_1).contains("\"hash\"")) {
+        return;
+      }
+      other =
+          signed(state).map(StoredRecords.Signed::genesis).filter(it -> !it.equals(stored.hash()));
+    } catch (IOException | SequencerException e) {
+      return; // Damage to the storage is for the engine to repair or report.
+    }
+    if (other.isPresent()) {
+      throw new SequencerException(
+          ("%s has genesis %s, but this node has run with %s: replace it with a copy from another"
+                  + " node of this network")
+              .formatted(state.genesisFile(), stored.hash(), other.get()));
+    }
   }
 
   /** The only member need not ask its peers whether a key that it has just generated has signed. */

@@ -57,6 +57,18 @@ class IdentityTest {
   }
 
   @Test
+  void aGenesisWithoutAHashMustBeTheOneThatTheNodeRanWith() throws IOException {
+    store(Optional.empty());
+    Path file = directory.resolve("genesis.json");
+    String text = "{\"members\": [{\"key\": \"" + MEMBER.publicKey() + "\", \"stake\": %d}]}";
+    Files.writeString(file, text.formatted(1));
+    start(false);
+    Files.writeString(file, text.formatted(3));
+    String message = "" + assertThrows(SequencerException.class, () -> start(false)).getMessage();
+    assertTrue(message.startsWith(file + " has genesis"), message);
+  }
+
+  @Test
   void aNodeThatHasRunNeedsItsKey() throws IOException {
     Files.createFile(directory.resolve("accepted.log"));
     assertRefused(false, "has already run");
