@@ -91,7 +91,7 @@ final class SafetyFile implements Closeable {
       disk.delete(NEW_NAME);
     }
     if (names.contains(NAME)) {
-      return readExisting(disk, notes);
+      return readExisting(disk, notes, false);
     }
     if (names.stream().anyMatch(Segment::isName)) {
       throw new IOException(disk.describe(NAME) + " is missing although a log exists" + WAY_OUT);
@@ -126,7 +126,7 @@ final class SafetyFile implements Closeable {
 
   private static Slot intactOrEmpty(Disk disk) {
     try {
-      return readExisting(disk, new ArrayList<>()).current();
+      return readExisting(disk, new ArrayList<>(), true).current();
     } catch (IOException e) {
       LOG.info(
           "cannot read the safety record, which is being discarded anyway: {}", e.getMessage());
@@ -216,7 +216,9 @@ final class SafetyFile implements Closeable {
     return file;
   }
 
-  private static SafetyFile readExisting(Disk disk, List<String> notes) throws IOException {
+  /** A record that is being discarded may be that of a running node, which seals it meanwhile. */
+  private static SafetyFile readExisting(Disk disk, List<String> notes, boolean isDiscarded)
+      throws IOException {
     try (StorageFile file = disk.open(NAME)) {
       int slotBytes = slotBytes(disk, file);
       Slot first = readSlot(file, 0, slotBytes);
@@ -236,6 +238,9 @@ final class SafetyFile implements Closeable {
                 + "; safety record "
                 + newest.sequence()
                 + " is intact and current");
+      } else if (!isDiscarded) {
+        // After a lost write, the other slot still has an older record.
+        requireUnsealed(disk, file, newest, slotBytes);
       }
       return new SafetyFile(disk, null, slotBytes, newest);
     }
@@ -299,7 +304,7 @@ final class SafetyFile implements Closeable {
           disk.describe(NAME)
               + " is damaged: record "
               + (slot.sequence() + 1)
-              + " was durable, but its checksum is wrong"
+              + " was durable, but its checksum is wrong or an older record is in its place"
               + WAY_OUT);
     }
   }

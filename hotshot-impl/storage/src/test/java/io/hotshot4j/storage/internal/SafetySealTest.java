@@ -39,9 +39,34 @@ class SafetySealTest {
     }
   }
 
+  /** The disk returns the old content of a slot, which is an intact record. */
+  @Test
+  void aLostWriteIsNoticed() throws IOException {
+    for (int records = 1; records <= 4; records++) {
+      SimulatedDisk disk = new SimulatedDisk();
+      byte[] before = {};
+      try (DiskStorage storage = DiskStorage.open(disk)) {
+        storage.recover();
+        for (int i = 1; i <= records; i++) {
+          before = disk.copy().content(SafetyFile.NAME);
+          WriteBatch timeout = WriteBatch.ofSafetyRecord(Batches.safety(i));
+          storage.append(timeout, Durability.SYNCED).toCompletableFuture().join();
+        }
+      }
+      byte[] content = disk.content(SafetyFile.NAME);
+      int slot = SLOTS_AT + records % 2 * SLOT_BYTES;
+      System.arraycopy(before, slot, content, slot, SLOT_BYTES);
+      assertRefused(disk, content);
+    }
+  }
+
   private static void assertRefused(SimulatedDisk disk, int offset) {
     byte[] content = disk.content(SafetyFile.NAME);
     content[offset] ^= 1;
+    assertRefused(disk, content);
+  }
+
+  private static void assertRefused(SimulatedDisk disk, byte[] content) {
     disk.overwrite(SafetyFile.NAME, content);
     try (DiskStorage storage = DiskStorage.open(disk)) {
       String message = assertThrows(IOException.class, storage::recover).getMessage();
