@@ -6,6 +6,7 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,8 +77,7 @@ final class Run {
   }
 
   /** Returns the header, after verifying it, the length of the file and the lines. */
-  static ByteBuffer readHeader(Path path, FileChannel channel, Bytes key)
-      throws DamagedIndexException {
+  static ByteBuffer readHeader(Path path, FileChannel channel, Bytes key) throws IOException {
     ByteBuffer header = buffer(LINE_BYTES);
     try {
       channel.read(header, 0);
@@ -89,6 +89,8 @@ final class Run {
           && readLinesChecksum(channel, buckets, key) == ofLines) {
         return header;
       }
+    } catch (ClosedChannelException e) {
+      throw e; // An interrupt is no damage.
     } catch (IOException e) {
       throw new DamagedIndexException(path.toString(), e);
     }

@@ -3,6 +3,7 @@ package io.hotshot4j.query.internal.index;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public final class RunCheck {
   }
 
   private static void verify(Path path, FileChannel channel, int buckets, int from)
-      throws DamagedIndexException {
+      throws IOException {
     int count = Math.min(BUCKETS_PER_STEP, buckets - from);
     ByteBuffer lines =
         read(path, channel, (from + 1L) * Run.LINE_BYTES, (count + 1L) * Run.LINE_BYTES);
@@ -68,7 +69,7 @@ public final class RunCheck {
   }
 
   private static ByteBuffer read(Path path, FileChannel channel, long at, long length)
-      throws DamagedIndexException {
+      throws IOException {
     if (length < 0
         || length > (long) BUCKETS_PER_STEP * Run.MOST_BUCKET_ENTRIES * Cursor.ENTRY_BYTES) {
       throw new DamagedIndexException(path.toString());
@@ -81,6 +82,8 @@ public final class RunCheck {
         }
       }
       return bytes;
+    } catch (ClosedChannelException e) {
+      throw e; // An interrupt is no damage.
     } catch (IOException e) {
       throw new DamagedIndexException(path.toString(), e);
     }

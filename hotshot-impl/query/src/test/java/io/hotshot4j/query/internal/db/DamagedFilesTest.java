@@ -18,8 +18,12 @@ import io.hotshot4j.query.LatestReader;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.query.internal.index.HashIndex;
+import io.hotshot4j.query.internal.index.Manifest;
+import io.hotshot4j.query.internal.index.RunCheck;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -34,6 +38,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -361,6 +366,29 @@ class DamagedFilesTest {
               .isTransient());
       node.settle();
       log.requireAllIn(node.database);
+    }
+  }
+
+  /** A program that is told to stop interrupts the thread that opens the database. */
+  @Test
+  void anInterruptIsNoDamage() throws IOException, SQLException {
+    prepare();
+    Path directory = temporary.resolve("closed");
+    try (DatabaseFile file = DatabaseFile.inDirectory(directory);
+        Connection connection = file.getConnection()) {
+      String name = FileIndex.NAMES.get(0);
+      Manifest manifest = FileIndex.manifest(connection, name).orElseThrow();
+      for (Executable read :
+          List.<Executable>of(
+              () -> new HashIndex(directory, name, manifest, 20, Runnable::run).close(),
+              () -> RunCheck.verify(directory, name, manifest, 0, () -> {}))) {
+        Thread.currentThread().interrupt();
+        try {
+          assertThrows(ClosedByInterruptException.class, read);
+        } finally {
+          Thread.interrupted();
+        }
+      }
     }
   }
 
