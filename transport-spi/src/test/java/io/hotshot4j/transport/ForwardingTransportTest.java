@@ -12,7 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ForwardingTransportTest {
-  private static final Map<Class<?>, Object> NUMBERS = Map.of(int.class, 7, long.class, 8L);
+  private static final Map<Class<?>, Object> RESULTS =
+      Map.of(int.class, 7, long.class, 8L, boolean.class, false);
 
   private final List<Method> called = new ArrayList<>();
 
@@ -24,7 +25,7 @@ class ForwardingTransportTest {
       called.clear();
       Object result = method.invoke(transport, new Object[method.getParameterCount()]);
       assertEquals(List.of(method), called);
-      assertEquals(NUMBERS.get(method.getReturnType()), result, method.toString());
+      assertEquals(RESULTS.get(method.getReturnType()), result, method.toString());
     }
   }
 
@@ -39,7 +40,7 @@ class ForwardingTransportTest {
     InvocationHandler recorder =
         (proxy, method, arguments) -> {
           called.add(method);
-          return NUMBERS.get(method.getReturnType());
+          return RESULTS.get(method.getReturnType());
         };
     Object wrapped = Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, recorder);
     return new ForwardingTransport(type.cast(wrapped)) {};

@@ -12,17 +12,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.Progress;
 import io.hotshot4j.query.SampleChain;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,8 +74,8 @@ class CheckpointImportTest {
   }
 
   @Test
-  void aFailedImportLeavesANewDirectoryAsItWas() throws IOException {
-    Files.writeString(directory.resolve("key.pem"), "the operator's");
+  void aFailedImportLeavesANewDirectoryAsItWas() throws Exception {
+    KeyFiles.write(directory.resolve("key.pem"), Ed25519.insecureKeyPair(1), Optional.empty());
     assertRefused("block 2 of the file", () -> load(forged(), directory, 2, QUIET));
     try (Stream<Path> files = Files.list(directory)) {
       assertEquals(
