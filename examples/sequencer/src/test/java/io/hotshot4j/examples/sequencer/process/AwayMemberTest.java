@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -20,12 +21,16 @@ class AwayMemberTest {
   /** The others keep the thousand blocks below it. */
   private static final long HEIGHT = 1_300;
 
+  /** After a snapshot, a node cannot tell until it has looked for older blocks in its log. */
   private static int status(ProcessNetwork network, int node, long height) {
-    return network
-        .api(node)
-        .get("/v0/availability/header/" + height)
-        .map(answer -> answer.status())
-        .orElse(0);
+    return Eventually.value(
+        "node " + node + " can tell whether it has block " + height,
+        () ->
+            network
+                .api(node)
+                .get("/v0/availability/header/" + height)
+                .map(answer -> answer.status())
+                .filter(status -> status != 503));
   }
 
   @Test
