@@ -52,7 +52,7 @@ class SetupRecipesTest {
       assertTrue(output.contains("sequencer-5"), output);
       for (int node = 1; node <= 5; node++) {
         String log = laptop.read(".state/demo/sequencer-" + node + ".log");
-        assertFalse(log.split(" ready: ", 2)[0].contains(" WARN "), log);
+        assertFalse(log.split("(?<!not) ready: ", 2)[0].contains(" WARN "), log);
       }
     } finally {
       laptop.run(demo.with("(?s).*(examples/demo down)", "$1"));
