@@ -11,6 +11,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
@@ -22,8 +23,15 @@ import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.transport.ForwardingTransport;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +61,10 @@ final class ChangingNetwork implements AutoCloseable {
   NodeOptions options = TestNetwork.OPTIONS;
   EpochSettings settings = EpochSettings.defaults();
   boolean forcesRejoin;
+
+  /** Whether former members' requests for receipts are lost, so that nobody takes over payloads. */
+  volatile boolean losesReceipts;
+
   private final MemoryNetwork network = MemoryNetwork.create();
   private volatile Hash wanted = Hash.ZERO;
 
@@ -81,7 +93,7 @@ final class ChangingNetwork implements AutoCloseable {
           new NodeComponents(
               genesis,
               Ed25519.suite(keys.get(index)),
-              network.endpoint(key(index).toPeerId()),
+              endpoint(index),
               storages.computeIfAbsent(index, each -> MemoryStorage.create(1)),
               rosters.computeIfAbsent(
                   index,
@@ -100,6 +112,27 @@ final class ChangingNetwork implements AutoCloseable {
               task -> new Thread(task).start()));
     }
     starting.forEach((index, node) -> nodes.put(index, node.join()));
+  }
+
+  private Transport endpoint(int index) {
+    return new ForwardingTransport(network.endpoint(key(index).toPeerId())) {
+      @Override
+      public SendResult send(PeerId to, ByteBuffer frame) {
+        return losesReceipts && isReceipt(frame) ? SendResult.SENT : super.send(to, frame);
+      }
+    };
+  }
+
+  /** Receipts and requests for them are ready frames for epoch 0. */
+  private static boolean isReceipt(ByteBuffer frame) {
+    byte[] bytes = new byte[frame.remaining()];
+    frame.duplicate().get(bytes);
+    try {
+      return EpochFrames.decode(Bytes.wrap(bytes)) instanceof EpochMessage.Ready ready
+          && ready.next().value() == 0;
+    } catch (DecodeException e) {
+      return false;
+    }
   }
 
   void stop(int... indices) {

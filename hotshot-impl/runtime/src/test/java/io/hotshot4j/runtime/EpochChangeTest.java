@@ -81,6 +81,7 @@ class EpochChangeTest {
   @Test
   void lostPayloadsDoNotHoldUpLaterOnes() {
     try (var network = new ChangingNetwork(new Availability(2))) {
+      network.losesReceipts = true;
       Set<String> early = replaceFoundersByLateNodes(network, false);
       network.options = network.options.withRetrieval(true);
       network.start(8);
