@@ -54,8 +54,8 @@ final class StateNode<R> implements ReplicatedState<R> {
   public <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query) {
     Objects.requireNonNull(query, "query");
     return consistency.needsBarrier
-        ? frontend().readLinearizable(query)
-        : frontend().readAtLeast(consistency.height, query);
+        ? frontend().reads().linearizable(query)
+        : frontend().reads().atLeast(consistency.height, query);
   }
 
   @Override

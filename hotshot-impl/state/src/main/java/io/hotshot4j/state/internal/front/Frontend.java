@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.wire.Envelope;
-import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
@@ -19,8 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Admits calls and reads from any thread, and batches them so that one signature covers many. */
@@ -40,7 +37,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private final Scheduler scheduler;
   private final Capacity capacity = new Capacity();
   private final Flights<R> flights;
-  private final HeightWaits waits;
+  private final Reads reads;
 
   // Guarded by this.
   private final List<Call<R>> calls = new ArrayList<>();
@@ -53,7 +50,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     this.node = node;
     this.scheduler = node.scheduler();
     this.flights = new Flights<>(node, capacity);
-    this.waits = new HeightWaits(node);
+    this.reads = new Reads(node, capacity, this);
   }
 
   /** Starts to serve callers, until the engine stops. */
@@ -97,47 +94,13 @@ public final class Frontend<R> implements StateApplication.Host<R> {
         signed.transaction(), true, call -> scheduler.execute(() -> flights.follow(call, request)));
   }
 
-  /** Runs a query once a barrier that is signed after this call has been applied. */
-  public <T> CompletableFuture<T> readLinearizable(Function<StateView, T> query) {
-    return read(
-        () -> admit(Transaction.of(Bytes.EMPTY), false, call -> enqueue(barriers, call)), query);
+  public Reads reads() {
+    return reads;
   }
 
-  /** Runs a query once this node has applied a height. */
-  public <T> CompletableFuture<T> readAtLeast(BlockHeight height, Function<StateView, T> query) {
-    return read(() -> reach(height), query);
-  }
-
-  private synchronized CompletableFuture<Void> reach(BlockHeight height) {
-    Optional<String> unavailable = unavailable();
-    if (unavailable.isPresent()) {
-      return failed(Reason.UNAVAILABLE, false, unavailable.get());
-    }
-    CompletableFuture<Void> reached = new CompletableFuture<>();
-    if (height.isAfter(node.application().decided().height())) {
-      scheduler.execute(() -> waits.add(height, reached));
-    } else {
-      reached.complete(null);
-    }
-    return reached;
-  }
-
-  private <T> CompletableFuture<T> read(
-      Supplier<CompletableFuture<?>> ready, Function<StateView, T> query) {
-    if (!capacity.tryAcquire(0)) {
-      return CompletableFuture.failedFuture(Capacity.busy(false));
-    }
-    CompletableFuture<?> awaited = ready.get();
-    // The copy keeps a cancellation from skipping the release.
-    return awaited
-        .handleAsync(
-            (any, failed) -> {
-              capacity.release(0);
-              awaited.join();
-              return node.application().decided().read(query);
-            },
-            scheduler::callBack)
-        .copy();
+  /** Completes once a barrier that is signed after this call has been applied. */
+  CompletableFuture<?> barrier() {
+    return admit(Transaction.of(Bytes.EMPTY), false, call -> enqueue(barriers, call));
   }
 
   private synchronized CompletableFuture<Applied<R>> admit(
@@ -166,7 +129,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
         : Optional.empty();
   }
 
-  private Optional<String> unavailable() {
+  synchronized Optional<String> unavailable() {
     return stopped != null ? Optional.of(stopped) : node.application().doubt();
   }
 
@@ -180,11 +143,11 @@ public final class Frontend<R> implements StateApplication.Host<R> {
 
   private void flush() {
     List<Call<R>> writes;
-    List<Call<R>> reads;
+    List<Call<R>> waiting;
     synchronized (this) {
       writes = drain(calls);
-      reads = drain(barriers);
-      isFlushing = !writes.isEmpty() || !reads.isEmpty();
+      waiting = drain(barriers);
+      isFlushing = !writes.isEmpty() || !waiting.isEmpty();
       if (isFlushing) {
         scheduler.schedule(LINGER_MILLIS, this::flush);
       }
@@ -193,8 +156,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
       until = endOfBatch(writes, from);
       flights.send(List.copyOf(writes.subList(from, until)), false);
     }
-    if (!reads.isEmpty()) {
-      flights.send(reads, true);
+    if (!waiting.isEmpty()) {
+      flights.send(waiting, true);
     }
   }
 
@@ -222,7 +185,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     }
     scheduler.schedule(TICK_MILLIS, this::tick);
     flights.tick();
-    waits.tick();
+    reads.waits.tick();
   }
 
   /** Fails everything that is pending or comes later. */
@@ -237,7 +200,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
           () -> {
             flights.fail(unsent, new RequestException(Reason.UNAVAILABLE, false, why));
             flights.onStopped(why);
-            waits.onStopped(why);
+            reads.waits.onStopped(why);
           });
     }
   }
@@ -275,7 +238,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     scheduler.execute(
         () -> {
           report.run();
-          waits.onProgress();
+          reads.waits.onProgress();
         });
   }
 }

@@ -151,7 +151,7 @@ class FrontendTest {
     node.next();
     node.application.onStart(BlockHeight.GENESIS);
     requireFailed(
-        front.readAtLeast(BlockHeight.GENESIS, StateView::height),
+        front.reads().atLeast(BlockHeight.GENESIS, StateView::height),
         Reason.UNAVAILABLE,
         false,
         "ahead");
@@ -225,7 +225,7 @@ class FrontendTest {
   void aRetrySettlesARequestThatHasTimedOut() {
     Request request = front.prepare(Transaction.ofUtf8("add a 1"));
     var first = front.execute(request);
-    var read = front.readLinearizable(StateView::height);
+    var read = front.reads().linearizable(StateView::height);
     engine.advance(300_000);
     requireFailed(first, Reason.UNAVAILABLE, true);
     requireFailed(read, Reason.UNAVAILABLE, false);
@@ -237,7 +237,7 @@ class FrontendTest {
   @Test
   void nothingWaitsForEverWithoutAQuorum() {
     var call = execute("add a 1");
-    var read = front.readAtLeast(new BlockHeight(5), StateView::height);
+    var read = front.reads().atLeast(new BlockHeight(5), StateView::height);
     engine.advance(EXPIRY + 10_000);
     requireFailed(call, Reason.UNAVAILABLE, true, "no quorum");
     requireFailed(read, Reason.UNAVAILABLE, false, "has not reached 5");
@@ -245,12 +245,12 @@ class FrontendTest {
 
   @Test
   void aReadSharesOnlyABarrierThatIsSignedAfterItBegan() {
-    var first = front.readLinearizable(StateView::height);
-    var concurrent = front.readLinearizable(StateView::height);
+    var first = front.reads().linearizable(StateView::height);
+    var concurrent = front.reads().linearizable(StateView::height);
     Transaction[] barrier = engine.sent();
     assertEquals(1, barrier.length);
-    var later = front.readLinearizable(StateView::height);
-    var atTwo = front.readAtLeast(new BlockHeight(2), StateView::height);
+    var later = front.reads().linearizable(StateView::height);
+    var atTwo = front.reads().atLeast(new BlockHeight(2), StateView::height);
     other.decide(node.next(barrier));
     assertEquals(List.of(1L, 1L), List.of(answer(first).value(), answer(concurrent).value()));
     assertFalse(later.isDone() || atTwo.isDone());
@@ -290,7 +290,7 @@ class FrontendTest {
   @Test
   void aStoppedNodeFailsEverythingWithTheCause() {
     var sent = execute("add a 1");
-    var read = front.readAtLeast(new BlockHeight(5), StateView::height);
+    var read = front.reads().atLeast(new BlockHeight(5), StateView::height);
     engine.sent();
     var unsent = execute("add a 1");
     engine.termination.complete(
@@ -301,7 +301,7 @@ class FrontendTest {
             unsent,
             read,
             execute("add a 1"),
-            front.readAtLeast(BlockHeight.GENESIS, StateView::height))) {
+            front.reads().atLeast(BlockHeight.GENESIS, StateView::height))) {
       requireFailed(each, Reason.UNAVAILABLE, false, "disk full");
     }
   }

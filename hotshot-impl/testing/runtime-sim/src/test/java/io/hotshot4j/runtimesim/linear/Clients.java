@@ -133,8 +133,8 @@ final class Clients {
         read,
         node ->
             variant == Variant.LOCAL_READS
-                ? node.readAtLeast(BlockHeight.GENESIS, query)
-                : node.readLinearizable(query),
+                ? node.reads().atLeast(BlockHeight.GENESIS, query)
+                : node.reads().linearizable(query),
         value -> answer(read, Status.DONE, OptionalLong.of(value)));
   }
 
@@ -305,6 +305,6 @@ final class Clients {
               .forEach(each -> runs.put(each, Registers.runs(state, each)));
           return runs;
         };
-    return server.call(node -> node.readLinearizable(query));
+    return server.call(node -> node.reads().linearizable(query));
   }
 }
