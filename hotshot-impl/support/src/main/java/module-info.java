@@ -21,6 +21,9 @@ module io.hotshot4j.support {
       io.hotshot4j.state,
       io.hotshot4j.storage,
       io.hotshot4j.transport.tcp;
+  exports io.hotshot4j.support.internal.genesis to
+      io.hotshot4j.state,
+      io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.http to
       io.hotshot4j.client,
       io.hotshot4j.engine,

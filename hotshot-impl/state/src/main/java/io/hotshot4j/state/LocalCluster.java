@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * A network in this JVM, for tests and experiments. Its members have new keys and equal stakes, and
- * keep everything in memory. Thread-safe.
+ * keep everything in memory. It has the {@linkplain StateRules second rules} and the machine's
+ * latest version. Thread-safe.
  *
  * @param <R> the type of the state machine's results
  */
@@ -47,7 +48,9 @@ public final class LocalCluster<R> implements AutoCloseable {
           "a cluster must have 1 to " + Committee.MAX_MEMBERS + " members, not " + size);
     }
     List<KeyPair> keys = Stream.generate(Ed25519::generate).limit(size).toList();
-    Genesis genesis = Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));
+    Genesis genesis =
+        StateRules.second(
+            Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))), machine.machineVersion());
     MemoryNetwork network = MemoryNetwork.create();
     List<ReplicatedState<R>> nodes = new ArrayList<>();
     try {

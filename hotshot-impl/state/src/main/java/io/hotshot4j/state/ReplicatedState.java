@@ -67,6 +67,19 @@ public interface ReplicatedState<R> extends AutoCloseable {
    */
   <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query);
 
+  /**
+   * Consents, for this member, to the next switch: to the {@linkplain StateRules second rules}, or
+   * under those to the next version of the machine without waiting for all members. The network
+   * switches once members with more than two thirds of the stake consent, and nodes without the new
+   * code then stop. The consent lasts until a minute after this node stops. {@link #summary} shows
+   * the switch.
+   *
+   * @throws IllegalStateException if this node is not a member, or has no later version
+   */
+  default void approveUpgrade() {
+    throw new UnsupportedOperationException("approveUpgrade");
+  }
+
   /** Returns whether the node is fit to serve clients and, if not, why. */
   NodeReadiness readiness();
 

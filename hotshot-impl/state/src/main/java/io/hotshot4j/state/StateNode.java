@@ -7,6 +7,8 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.state.internal.exec.OutdatedMachine;
+import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.machine.StateView;
@@ -24,7 +26,14 @@ final class StateNode<R> implements ReplicatedState<R> {
   private final StateRuns<R> runs;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  private record Summary(BlockHeight height, Hash commitment, long bytes) implements StateSummary {}
+  private record Summary(
+      BlockHeight height,
+      Hash commitment,
+      long bytes,
+      int rules,
+      int machineVersion,
+      boolean isMigrating)
+      implements StateSummary {}
 
   StateNode(Node node, StateRuns<R> runs) {
     this.node = node;
@@ -65,7 +74,9 @@ final class StateNode<R> implements ReplicatedState<R> {
       return NodeReadiness.of(
           failure.get() instanceof DivergenceException
               ? NodeReadiness.Reason.DIVERGED
-              : NodeReadiness.Reason.NOT_RUNNING,
+              : failure.get() instanceof OutdatedMachine
+                  ? NodeReadiness.Reason.VERSION_UNKNOWN
+                  : NodeReadiness.Reason.NOT_RUNNING,
           String.valueOf(failure.get().getMessage()));
     }
     return runs.latest()
@@ -78,8 +89,20 @@ final class StateNode<R> implements ReplicatedState<R> {
 
   @Override
   public StateSummary summary() {
+    Regime regime = runs.latest().application().regime();
     Version version = runs.latest().application().decided().version();
-    return new Summary(version.height(), version.trie().commitment(), version.trie().size());
+    return new Summary(
+        version.height(),
+        version.trie().commitment(),
+        version.trie().size(),
+        regime.rules(),
+        regime.machineVersion(),
+        regime.isMigrating());
+  }
+
+  @Override
+  public void approveUpgrade() {
+    frontend().approveUpgrade();
   }
 
   @Override

@@ -13,4 +13,19 @@ public interface StateSummary {
 
   /** Returns the total length of all keys and values, including those of the library. */
   long bytes();
+
+  /** Returns the {@linkplain StateRules rules} of the next block: 1 or 2. */
+  default int rules() {
+    return 1;
+  }
+
+  /** Returns the version of the state machine that executes the next block. */
+  default int machineVersion() {
+    return 1;
+  }
+
+  /** Returns whether the state is still being migrated to that version. */
+  default boolean isMigrating() {
+    return false;
+  }
 }

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonObject;
 import io.hotshot4j.support.internal.text.UserText;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *   "maxBlockBytes": 4194304,
  *   "daCommittee": 4,
  *   "application": "<hex digits>",
+ *   "stateRules": 2,
+ *   "machineVersion": 1,
  *   "initialState": "0x...",
  *   "hash": "0x..."
  * }
@@ -44,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  *
  * Only the members' keys are required. The default stake is 1, and the other defaults are those of
  * {@link Genesis#of}. If {@code hash} is present, it must be the hash of the genesis. Unknown and
- * duplicate fields are errors.
+ * duplicate fields are errors. {@code stateRules} and {@code machineVersion} are for state
+ * machines, and are 1 by default.
  */
 public final class GenesisFile {
   private static final int MAX_BYTES = 4 << 20;
@@ -58,6 +62,8 @@ public final class GenesisFile {
           "maxBlockBytes",
           "daCommittee",
           "application",
+          "stateRules",
+          "machineVersion",
           "initialState",
           "hash");
 
@@ -147,7 +153,14 @@ public final class GenesisFile {
     if (genesis.availability().isDispersed()) {
       fields.add("\"daCommittee\" : " + genesis.availability().committeeSize());
     }
-    fields.add("\"application\" : \"" + genesis.application().toHex() + '"');
+    GenesisRules rules = GenesisRules.of(genesis);
+    boolean hasRules = rules.isSupported() && rules.rules() > 1;
+    Bytes application = hasRules ? GenesisRules.otherData(genesis) : genesis.application();
+    fields.add("\"application\" : \"" + application.toHex() + '"');
+    if (hasRules) {
+      fields.add("\"stateRules\" : " + rules.rules());
+      fields.add("\"machineVersion\" : " + rules.machineVersion());
+    }
     if (!genesis.initialState().equals(Hash.ZERO)) {
       fields.add("\"initialState\" : \"" + genesis.initialState() + '"');
     }
@@ -175,6 +188,11 @@ public final class GenesisFile {
     Genesis genesis =
         plain.withApplication(
             extension.application(plain, entries.stream().map(Entry::additions).toList()));
+    if (root.has("stateRules") || root.has("machineVersion")) {
+      int rules = (int) root.number("stateRules", 1, 1, GenesisRules.LATEST);
+      int version = (int) root.number("machineVersion", 1, 1, Integer.MAX_VALUE);
+      genesis = new GenesisRules(rules, version).applyTo(genesis);
+    }
     String hash = root.text("hash");
     if (!hash.isEmpty() && !hash.equalsIgnoreCase(genesis.hash().toString())) {
       throw new IllegalArgumentException(

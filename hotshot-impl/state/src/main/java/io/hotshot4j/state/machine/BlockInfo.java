@@ -23,6 +23,8 @@ public interface BlockInfo {
   /**
    * Returns the key that has signed the request with this transaction. Unless a client has signed
    * it itself, this is the key of the node that it was submitted to.
+   *
+   * @throws IllegalStateException in a hook or a migration
    */
   PublicKey client();
 }

@@ -1,13 +1,14 @@
 package io.hotshot4j.state.machine;
 
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 
 /**
  * The rules of a replicated application. All state must be in the {@link Store}.
  *
- * <p>Both methods must be deterministic: no clock, randomness, I/O or mutable fields. They must
- * have no other effects either, because a transaction is executed before its block is decided, and
- * again if that block is abandoned.
+ * <p>Only {@link #execute} is required. All methods must be deterministic: no clock, randomness,
+ * I/O or mutable fields. They must have no other effects either, because a transaction is executed
+ * before its block is decided, and again if that block is abandoned.
  *
  * @param <R> the type of results, which should be small and immutable
  */
@@ -24,4 +25,57 @@ public interface StateMachine<R> {
    *     exception, and the node continues
    */
   Outcome<R> execute(Store state, Transaction transaction, BlockInfo block) throws Exception;
+
+  /**
+   * Decides whether a transaction may wait in this node's pool, and how urgent it is. The default
+   * accepts all. It is called on the decided state, by several threads, and again while the
+   * transaction waits. It should be cheap, and has the work limit of a call. {@link #execute} must
+   * still check everything, because the state changes and a faulty leader may ignore the answer.
+   *
+   * @throws Exception to refuse the transaction
+   */
+  default Admission check(StateView state, Transaction transaction, PublicKey client)
+      throws Exception {
+    return Admission.accept();
+  }
+
+  /**
+   * Runs before the transactions of every block, including an empty one. An idle network makes a
+   * block only every 30 s by default.
+   *
+   * @throws Exception to discard the writes. The node logs it, and the block continues
+   */
+  default void beginBlock(Store state, BlockInfo block) throws Exception {}
+
+  /** Like {@link #beginBlock}, after the transactions. */
+  default void endBlock(Store state, BlockInfo block) throws Exception {}
+
+  /** Returns the limits on work for a version of this machine. The first rules have none. */
+  default WorkLimits workLimits(int machineVersion) {
+    return WorkLimits.DEFAULT;
+  }
+
+  /**
+   * Returns the highest version that this code implements, counting from 1. Under the second rules,
+   * the network switches to the next version once all members have it. The code must keep the
+   * behavior of earlier versions while {@link StateView#machineVersion} names them, for as long as
+   * their blocks may be replayed.
+   */
+  default int machineVersion() {
+    return 1;
+  }
+
+  /**
+   * Converts the state to {@link StateView#machineVersion} from the version before it. It runs once
+   * in each block after a switch, in place of transactions and hooks, until it returns true. Keep
+   * the position in the store, and return false before the work limit of a block or {@link
+   * Store#MAX_WRITTEN_BYTES} is reached.
+   *
+   * @return whether the migration is complete
+   * @throws Exception if it has a fault. The network then decides nothing until the members run
+   *     corrected code
+   */
+  default boolean migrate(Store state, BlockInfo block) throws Exception {
+    return true;
+  }
 }

@@ -44,4 +44,29 @@ public interface StateView {
   default Stream<Map.Entry<Bytes, Bytes>> scan(String prefix) {
     return scan(Bytes.ofUtf8(prefix));
   }
+
+  /**
+   * Returns the entries whose keys start with a prefix and are less than {@code before}, in
+   * descending order. Otherwise like {@link #scan(Bytes, Bytes)}.
+   */
+  default Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix, Bytes before) {
+    return scanBackward(prefix).dropWhile(entry -> entry.getKey().compareTo(before) >= 0);
+  }
+
+  /** Returns the entries whose keys start with a prefix, in descending order. */
+  default Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix) {
+    return scan(prefix).sorted(Map.Entry.<Bytes, Bytes>comparingByKey().reversed());
+  }
+
+  /** Returns the entries whose keys start with a prefix, in descending order. */
+  default Stream<Map.Entry<Bytes, Bytes>> scanBackward(String prefix) {
+    return scanBackward(Bytes.ofUtf8(prefix));
+  }
+
+  /**
+   * Returns the {@linkplain StateMachine#machineVersion version of the machine} that is in force.
+   */
+  default int machineVersion() {
+    return 1;
+  }
 }

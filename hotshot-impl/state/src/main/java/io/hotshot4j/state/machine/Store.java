@@ -74,4 +74,34 @@ public interface Store extends StateView {
    * @throws IllegalArgumentException if the client is not a member, or a key is not valid
    */
   boolean approveCommittee(Committee next);
+
+  /**
+   * Charges for computation, before it is done. Like any operation on the store, this throws an
+   * {@link Error} if the {@linkplain WorkLimits limit} is exceeded, and the call then fails even if
+   * it catches that.
+   *
+   * @throws IllegalArgumentException if the amount is negative
+   */
+  default void charge(long units) {}
+
+  /** Returns the work that this call has used so far. */
+  default long workUsed() {
+    return 0;
+  }
+
+  /**
+   * Keeps the writes and events so far, such as a fee, even if the call is then refused, throws or
+   * runs out of work. {@link Outcome#later} still discards them, because the call runs again.
+   */
+  default void keep() {}
+
+  /**
+   * Emits an event for subscribers, which is discarded together with the writes. Events are not
+   * part of the state.
+   *
+   * @throws IllegalArgumentException if the type is too long
+   * @throws IllegalStateException if the call's events exceed 1 MiB, each counting 64 bytes more
+   *     than its data
+   */
+  default void emit(String type, Bytes data) {}
 }

@@ -32,6 +32,7 @@ import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Committees;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.Versions;
@@ -85,6 +86,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   final Speculation<R> speculation;
+  private final StateMachine<R> machine;
   private final Versions versions;
   private final Signatures signatures;
   private final DecidedState<R> decided;
@@ -93,6 +95,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
   private volatile boolean isAhead;
+  private volatile Regime regime;
 
   /**
    * Opens the state in a backend, or creates it.
@@ -110,10 +113,13 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.signatures = new Signatures(genesis, crypto.verifier());
     this.speculation = new Speculation<>(machine, versions, signatures);
     this.decided = new DecidedState<>(versions);
+    this.machine = machine;
     this.nanoTime = nanoTime;
     if (decided.height().equals(BlockHeight.GENESIS)) {
       versions.replace(genesis.block(), initialState(machine, genesis));
     }
+    regime = Regime.of(versions.current().trie());
+    regime.requireImplementedBy(machine, decided.height());
   }
 
   private Trie initialState(StateMachine<R> machine, Genesis genesis) {
@@ -138,6 +144,16 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   public DecidedState<R> decided() {
     return decided;
+  }
+
+  /** Returns the rules and the version that are in force after the applied block. Any thread. */
+  public Regime regime() {
+    return regime;
+  }
+
+  /** Returns whether this node has the code for the next switch. Any thread. */
+  public boolean implementsNext(Regime current) {
+    return current.next().machineVersion() <= machine.machineVersion();
   }
 
   public Signatures signatures() {
@@ -329,7 +345,16 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     decided.remember(layer.executed());
     versions.commit(block, layer.trie(), layer.replaced());
     speculation.prune();
+    enter(layer.regime());
     onProgress(node -> node.onApplied(block, layer.executed()));
+    regime.requireImplementedBy(machine, block.height());
+  }
+
+  private void enter(Regime next) {
+    if (!next.equals(regime)) {
+      regime = next;
+      LOG.info("in force after height {}: {}", decided.height(), next);
+    }
   }
 
   private static DivergenceException diverged(Block block, String how, Optional<Hash> computed) {
@@ -368,6 +393,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     try {
       if (at.height().isAfter(decided.height())) {
         versions.restore(at, chunks);
+        enter(Regime.of(versions.current().trie()));
         speculation.clear();
         isAhead = false;
         onProgress(node -> node.onRestored(at));

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.exec;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
@@ -13,18 +14,25 @@ import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
-import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.machine.WorkLimits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Executes the requests of one block. The caller has verified their signatures. */
 public final class BlockRun<R> {
+  private static final Logger LOG = LoggerFactory.getLogger(BlockRun.class);
+
   /** A block prunes this many expired requests, and 2 more for each that it adds. */
   private static final int PRUNED_AT_LEAST = 64;
 
@@ -34,27 +42,72 @@ public final class BlockRun<R> {
   private final StateMachine<R> machine;
   private final Slot slot;
   private final Overlay state;
-  private final Committees committees;
+  private final Regime regime;
+  private final WorkLimits limits;
+  private final Meter meter;
+  private final Writing store;
   private final List<Executed<R>> executed = new ArrayList<>();
   private int callsLeft;
+  private long work;
+
+  /** Null until the first hook has run. */
+  private @Nullable List<Event> beginEvents;
+
+  private Regime nextRegime;
 
   private record Info(
-      BlockHeight height, Instant time, Proposer proposer, Committee committee, PublicKey client)
-      implements BlockInfo {}
+      BlockHeight height,
+      Instant time,
+      Proposer proposer,
+      Committee committee,
+      Optional<PublicKey> sender)
+      implements BlockInfo {
+    @Override
+    public PublicKey client() {
+      return sender.orElseThrow(() -> new IllegalStateException("only a call has a client"));
+    }
+  }
+
+  /** A method of the state machine. */
+  private interface Step<T> {
+    Outcome<T> run(BlockInfo block) throws Exception;
+  }
 
   public BlockRun(StateMachine<R> machine, Verifier keys, Trie parent, Slot slot) {
+    this(machine, keys, parent, slot, () -> false);
+  }
+
+  /**
+   * Prepares a block, without executing anything yet.
+   *
+   * @param isAbandoned asked every few store operations; if true, the run ends with {@link
+   *     Abandoned}
+   * @throws OutdatedMachine if the block needs a later version of the machine
+   */
+  public BlockRun(
+      StateMachine<R> machine, Verifier keys, Trie parent, Slot slot, BooleanSupplier isAbandoned) {
     this.machine = machine;
     this.slot = slot;
+    this.regime = Regime.of(parent);
+    regime.requireImplementedBy(machine, new BlockHeight(slot.height().value() - 1));
+    this.nextRegime = regime;
+    this.limits = regime.limits(machine);
     this.state = new Overlay(parent);
-    this.committees = new Committees(state, slot.epoch(), keys);
-    this.callsLeft = slot.epoch().genesis().maxTransactions();
+    this.meter = new Meter(isAbandoned);
+    this.store =
+        new Writing(state, slot.height(), meter, new Committees(state, slot.epoch(), keys), regime);
+    this.callsLeft = regime.isMigrating() ? 0 : slot.epoch().genesis().maxTransactions();
   }
 
   /** Returns the state before the first block. */
   public static Trie genesis(StateMachine<?> machine, Verifier keys, Genesis genesis, Nodes nodes) {
+    Regime regime = Regime.of(genesis);
+    regime.requireImplementedBy(machine, BlockHeight.GENESIS);
     Overlay state = new Overlay(new Trie(nodes, null));
+    regime.writeTo(state);
     Committees committees = new Committees(state, Membership.of(genesis), keys);
-    machine.genesis(new Writing(state, BlockHeight.GENESIS, committees, Optional.empty()));
+    machine.genesis(
+        new Writing(state, BlockHeight.GENESIS, new Meter(() -> false), committees, regime));
     return state.finish(none -> {});
   }
 
@@ -65,31 +118,34 @@ public final class BlockRun<R> {
    * @throws JvmFailure if the JVM fails to execute it. After any exception, this run is unusable
    */
   public Optional<String> add(Envelope request, IntPredicate skips) {
+    begin();
     Optional<String> objection = objection(request);
     if (objection.isPresent()) {
       return objection;
     }
-    Store store = new Writing(state, slot.height(), committees, Optional.of(request.client()));
-    Instant time = Instant.ofEpochMilli(slot.millis());
-    BlockInfo info =
-        new Info(slot.height(), time, slot.proposer(), slot.epoch().committee(), request.client());
+    Info info = info(Optional.of(request.client()));
+    long workBefore = work;
     List<CallResult<R>> results = new ArrayList<>(request.calls().size());
     boolean isSettled = request.calls().isEmpty();
     for (Transaction call : request.calls()) {
       CallResult<R> result =
           isFull() || skips.test(results.size())
               ? CallResult.of(CallResult.Status.LATER)
-              : execute(request, call, store, info);
+              : execute(request, call, info);
       results.add(result);
       isSettled |= result.status() != CallResult.Status.LATER;
     }
     if (!isSettled) {
+      work = workBefore;
       return Optional.of("is postponed by the state machine");
     }
     callsLeft -= results.size();
     Executed<R> done = new Executed<>(request.id(), slot.height(), results);
     executed.add(done);
-    RequestTable.add(state, request, done);
+    RequestTable.add(state, request, done, regime);
+    if (Declaration.completesSwitch(request, state, regime, slot.epoch().committee())) {
+      nextRegime = regime.next();
+    }
     return Optional.empty();
   }
 
@@ -106,23 +162,83 @@ public final class BlockRun<R> {
     return state.get(RequestTable.key(request)).map(known -> "has been executed before");
   }
 
-  private CallResult<R> execute(Envelope request, Transaction call, Store store, BlockInfo info) {
-    state.begin();
-    CallResult<R> result;
+  private Info info(Optional<PublicKey> client) {
+    Instant time = Instant.ofEpochMilli(slot.millis());
+    return new Info(slot.height(), time, slot.proposer(), slot.epoch().committee(), client);
+  }
+
+  private CallResult<R> execute(Envelope request, Transaction call, Info info) {
+    CallResult<R> result =
+        run(request, info, limits.perCall(), block -> machine.execute(store, call, block));
+    work = Meter.sum(work, meter.used());
+    return result;
+  }
+
+  private <T> CallResult<T> run(Object what, Info info, long workLimit, Step<T> step) {
+    store.begin(info.sender(), workLimit);
+    CallResult<T> result;
     try {
-      Outcome<R> outcome = machine.execute(store, call, info);
-      state.requireHealthy();
+      meter.charge(Meter.CALL);
+      Outcome<T> outcome = step.run(info);
+      meter.requireNotStopped();
       result = CallResult.of(Objects.requireNonNull(outcome, "execute returned null"));
     } catch (Throwable e) {
       // Failure policy: what the machine's own code throws is an outcome, the same on every node.
-      JvmFailure.throwIfCauseOf(e, request, slot.height());
-      state.requireHealthy();
-      result = new CallResult<>(CallResult.Status.THREW, null, e.toString(), e);
+      JvmFailure.throwIfCauseOf(e, what, slot.height());
+      result = CallResult.threw(e);
     }
-    if (result.status() != CallResult.Status.DONE) {
-      state.rollBack();
+    state.requireHealthy();
+    if (meter.hasAbandoned()) {
+      throw new Abandoned("%s at height %s has taken too long".formatted(what, slot.height()));
     }
-    return result;
+    return result.with(store.end(result.status()));
+  }
+
+  /** Runs the first hook or a step of the migration, once, and returns its events. */
+  private List<Event> begin() {
+    if (beginEvents == null) {
+      beginEvents =
+          regime.isMigrating()
+              ? migrate()
+              : hook(
+                  "beginBlock",
+                  block -> {
+                    machine.beginBlock(store, block);
+                    return Outcome.done(true);
+                  });
+    }
+    return beginEvents;
+  }
+
+  private List<Event> hook(String name, Step<Boolean> hook) {
+    CallResult<Boolean> result = run(name, info(Optional.empty()), limits.perBlock(), hook);
+    if (result.thrown() != null) {
+      LOG.warn(
+          "the state machine's {} has failed at height {}, and its writes are discarded: {}",
+          name,
+          slot.height(),
+          result.reason());
+    }
+    return result.events();
+  }
+
+  /** A failed step must not be decided: corrected code could not replay it. */
+  private List<Event> migrate() {
+    CallResult<Boolean> result =
+        run(
+            "migrate",
+            info(Optional.empty()),
+            limits.perBlock(),
+            block -> Outcome.done(machine.migrate(store, block)));
+    if (result.thrown() != null) {
+      throw new HotShotException(
+          "the migration to version %s has failed at height %s: %s; correct migrate and restart the members"
+              .formatted(regime.machineVersion(), slot.height(), result.reason()),
+          result.thrown());
+    }
+    nextRegime =
+        new Regime(regime.rules(), regime.machineVersion(), !Objects.equals(result.result(), true));
+    return result.events();
   }
 
   public BlockHeight height() {
@@ -138,12 +254,35 @@ public final class BlockRun<R> {
     return state.bytesWritten() >= FULL_BYTES;
   }
 
-  /** Ends the block. One without requests leaves the state unchanged. */
+  /**
+   * Returns whether the calls have used up the block's work. Members do not vote for a block that
+   * begins another then. It has no effect on the state, so versions that count differently still
+   * agree on decided blocks.
+   */
+  public boolean isOverLimit() {
+    return regime.rules() > 1 && work >= limits.perBlock();
+  }
+
+  /** Ends the block. */
   public Layer<R> finish() {
+    List<Event> first = begin();
+    List<Event> last =
+        regime.isMigrating()
+            ? List.of()
+            : hook(
+                "endBlock",
+                block -> {
+                  machine.endBlock(store, block);
+                  return Outcome.done(true);
+                });
     if (!executed.isEmpty()) {
       RequestTable.prune(state, slot.millis(), PRUNED_AT_LEAST + 2 * executed.size());
     }
+    if (!nextRegime.equals(regime)) {
+      nextRegime.writeTo(state);
+    }
     List<Ref> replaced = new ArrayList<>();
-    return new Layer<>(slot, state.finish(replaced::add), replaced, executed);
+    return new Layer<>(
+        slot, state.finish(replaced::add), replaced, executed, first, last, nextRegime);
   }
 }

@@ -1,6 +1,8 @@
 package io.hotshot4j.state.internal.exec;
 
+import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Outcome;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * executed the call lacks the rest.
  */
 public record CallResult<R>(
-    Status status, @Nullable R result, @Nullable String reason, @Nullable Throwable thrown) {
+    Status status,
+    @Nullable R result,
+    @Nullable String reason,
+    @Nullable Throwable thrown,
+    List<Event> events) {
   /** The state stores the ordinal. */
   public enum Status {
     DONE,
@@ -19,15 +25,23 @@ public record CallResult<R>(
 
   /** Returns a result without details. */
   public static <R> CallResult<R> of(Status status) {
-    return new CallResult<>(status, null, null, null);
+    return new CallResult<>(status, null, null, null, List.of());
   }
 
   static <R> CallResult<R> of(Outcome<R> outcome) {
     if (outcome instanceof Outcome.Done<R> done) {
-      return new CallResult<>(Status.DONE, done.result(), null, null);
+      return new CallResult<>(Status.DONE, done.result(), null, null, List.of());
     }
     return outcome instanceof Outcome.Never<R> never
-        ? new CallResult<>(Status.REFUSED, null, never.reason(), null)
+        ? new CallResult<>(Status.REFUSED, null, never.reason(), null, List.of())
         : of(Status.LATER);
+  }
+
+  static <R> CallResult<R> threw(Throwable thrown) {
+    return new CallResult<>(Status.THREW, null, thrown.toString(), thrown, List.of());
+  }
+
+  CallResult<R> with(List<Event> emitted) {
+    return emitted.isEmpty() ? this : new CallResult<>(status, result, reason, thrown, emitted);
   }
 }

@@ -2,7 +2,6 @@ package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.state.internal.wire.Envelope;
 
 /** Signals that a request has failed for a reason that other nodes may not share. */
 public final class JvmFailure extends HotShotException {
@@ -14,7 +13,7 @@ public final class JvmFailure extends HotShotException {
   }
 
   /** Throws if the JVM has run out of memory or stack, cannot link a class, or is interrupted. */
-  static void throwIfCauseOf(Throwable thrown, Envelope request, BlockHeight height) {
+  static void throwIfCauseOf(Throwable thrown, Object what, BlockHeight height) {
     Throwable cause = thrown;
     for (int i = 0; cause != null && i < MAX_CAUSES; i++, cause = cause.getCause()) {
       if (cause instanceof VirtualMachineError
@@ -22,7 +21,7 @@ public final class JvmFailure extends HotShotException {
           || cause instanceof InterruptedException) {
         throw new JvmFailure(
             "the JVM failed to execute %s at height %s: %s; check -Xss, -Xmx and the class path"
-                .formatted(request, height, cause),
+                .formatted(what, height, cause),
             thrown);
       }
     }

@@ -2,11 +2,21 @@ package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.machine.Event;
 import java.util.List;
 
 /**
  * The state after a block that is not applied yet.
  *
  * @param replaced the nodes of the parent's trie that are not in this one
+ * @param beginEvents those of the first hook, or of a migration
+ * @param regime that of the next block
  */
-public record Layer<R>(Slot slot, Trie trie, List<Ref> replaced, List<Executed<R>> executed) {}
+public record Layer<R>(
+    Slot slot,
+    Trie trie,
+    List<Ref> replaced,
+    List<Executed<R>> executed,
+    List<Event> beginEvents,
+    List<Event> endEvents,
+    Regime regime) {}

@@ -25,8 +25,11 @@ final class Overlay {
   private final Trie base;
   private final TreeMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
   private final List<Undo> undo = new ArrayList<>();
+  private final Gaps gaps = new Gaps();
   private long bytesWritten;
   private long bytesAtBegin;
+  private long bytesAtKeep;
+  private int keptWrites;
   private @Nullable Throwable fault;
   private volatile @Nullable Thread user = Thread.currentThread();
 
@@ -46,25 +49,57 @@ final class Overlay {
   void set(Bytes key, Optional<Bytes> value) {
     requireOpen();
     undo.add(new Undo(key, writes.put(key, value)));
+    if (value.isPresent()) {
+      gaps.remove(key);
+    }
     bytesWritten += WRITE_OVERHEAD + key.length() + value.orElse(Bytes.EMPTY).length();
   }
 
   Stream<Map.Entry<Bytes, Bytes>> scan(Bytes prefix, Bytes from) {
     requireOpen();
     return StreamSupport.stream(
-        new Scan(prefix, from.compareTo(prefix) < 0 ? prefix : from), false);
+        new Scan(prefix, from.compareTo(prefix) < 0 ? prefix : from, false), false);
+  }
+
+  Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix, Optional<Bytes> before) {
+    requireOpen();
+    Bytes end = endOf(prefix);
+    Bytes bound = before.filter(key -> key.compareTo(end) < 0).orElse(end);
+    return StreamSupport.stream(new Scan(prefix, bound, true), false);
+  }
+
+  /**
+   * Returns the least key above all with a prefix. Its first byte names a space, so there is one.
+   */
+  private static Bytes endOf(Bytes prefix) {
+    int length = prefix.length();
+    while (prefix.get(length - 1) == -1) {
+      length--;
+    }
+    byte[] end = prefix.slice(0, length).toByteArray();
+    end[length - 1]++;
+    return Bytes.wrap(end);
   }
 
   /** Sets the point to roll back to. */
   void begin() {
     undo.clear();
     bytesAtBegin = bytesWritten;
+    keep();
   }
 
-  void rollBack() {
-    bytesWritten = bytesAtBegin;
-    while (!undo.isEmpty()) {
+  /** Marks the writes so far as kept. */
+  void keep() {
+    requireOpen();
+    keptWrites = undo.size();
+    bytesAtKeep = bytesWritten;
+  }
+
+  void rollBack(boolean includingKept) {
+    bytesWritten = includingKept ? bytesAtBegin : bytesAtKeep;
+    while (undo.size() > (includingKept ? 0 : keptWrites)) {
       Undo last = undo.remove(undo.size() - 1);
+      gaps.remove(last.key());
       Optional<Bytes> before = last.before();
       if (before == null) {
         writes.remove(last.key());
@@ -102,7 +137,7 @@ final class Overlay {
     return base.with(writes, replaced);
   }
 
-  private void requireOpen() {
+  void requireOpen() {
     if (!Thread.currentThread().equals(user)) {
       throw new IllegalStateException(
           "the state can be used only during the call that it was given to, and on that thread;"
@@ -123,44 +158,68 @@ final class Overlay {
   /** Merges the trie's entries with the writes as they are at each step. */
   private final class Scan extends Spliterators.AbstractSpliterator<Map.Entry<Bytes, Bytes>> {
     private final Bytes prefix;
-    private final Cursor cursor;
-    private Optional<Map.Entry<Bytes, Bytes>> stored = Optional.empty();
-    private Bytes position;
-    private boolean hasBegun;
+    private final boolean isBackward;
 
-    Scan(Bytes prefix, Bytes from) {
+    /** The remaining keys are at or above this one, or below it in a backward scan. */
+    private Bytes position;
+
+    private @Nullable Cursor cursor;
+
+    /** The entry that the cursor has returned, until the scan passes it. */
+    private Map.@Nullable Entry<Bytes, Bytes> stored;
+
+    Scan(Bytes prefix, Bytes position, boolean isBackward) {
       super(Long.MAX_VALUE, Spliterator.ORDERED);
       this.prefix = prefix;
-      this.position = from;
-      this.cursor = fromBase(() -> base.from(from));
+      this.position = position;
+      this.isBackward = isBackward;
     }
 
     @Override
     public boolean tryAdvance(Consumer<? super Map.Entry<Bytes, Bytes>> action) {
       requireOpen();
-      for (var next = step(); next != null && hasPrefix(next.getKey()); next = step()) {
+      Bytes start = position;
+      for (var next = peek(); next != null && hasPrefix(next.getKey()); next = peek()) {
+        position = isBackward ? next.getKey() : Gaps.after(next.getKey());
+        if (stored != null && stored.getKey().equals(next.getKey())) {
+          stored = null;
+        }
         if (next.getValue().isPresent()) {
           action.accept(Map.entry(next.getKey(), next.getValue().get()));
           return true;
         }
+        gaps.add(isBackward ? position : start, isBackward ? start : position);
       }
       return false;
     }
 
-    private Map.@Nullable Entry<Bytes, Optional<Bytes>> step() {
-      stored = stored.or(() -> fromBase(() -> Optional.ofNullable(cursor.next())));
-      Map.Entry<Bytes, Optional<Bytes>> next =
-          hasBegun ? writes.higherEntry(position) : writes.ceilingEntry(position);
-      if (stored.isPresent()
-          && (next == null || stored.get().getKey().compareTo(next.getKey()) < 0)) {
-        next = Map.entry(stored.get().getKey(), Optional.of(stored.get().getValue()));
+    /** Returns the next key that is stored or written, outside the gaps. */
+    private Map.@Nullable Entry<Bytes, Optional<Bytes>> peek() {
+      Bytes beyond = isBackward ? gaps.skipBackward(position) : gaps.skipForward(position);
+      if (!beyond.equals(position)) {
+        position = beyond;
+        cursor = null;
+        stored = null;
       }
-      if (next != null) {
-        hasBegun = true;
-        position = next.getKey();
-        stored = stored.filter(entry -> !entry.getKey().equals(position));
+      if (stored == null) {
+        stored = fromBase(() -> Optional.ofNullable(cursor().next())).orElse(null);
       }
-      return next;
+      Map.Entry<Bytes, Optional<Bytes>> written =
+          isBackward ? writes.lowerEntry(position) : writes.ceilingEntry(position);
+      return stored != null && (written == null || isBefore(stored.getKey(), written.getKey()))
+          ? Map.entry(stored.getKey(), Optional.of(stored.getValue()))
+          : written;
+    }
+
+    private Cursor cursor() {
+      if (cursor == null) {
+        cursor = isBackward ? Cursor.before(base, position) : base.from(position);
+      }
+      return cursor;
+    }
+
+    private boolean isBefore(Bytes one, Bytes other) {
+      return isBackward ? one.compareTo(other) > 0 : one.compareTo(other) < 0;
     }
 
     private boolean hasPrefix(Bytes key) {

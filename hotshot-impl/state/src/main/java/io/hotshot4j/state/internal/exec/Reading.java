@@ -2,9 +2,14 @@ package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.machine.Admission;
+import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,23 +17,55 @@ import java.util.stream.Stream;
 /** The application's key space, read-only. */
 public class Reading implements StateView {
   final Overlay overlay;
+  final Meter meter;
   private final BlockHeight height;
 
-  Reading(Overlay overlay, BlockHeight height) {
+  Reading(Overlay overlay, BlockHeight height, Meter meter) {
     this.overlay = overlay;
     this.height = height;
+    this.meter = meter;
   }
 
   /** Runs a query on a trie. */
   public static <T> T run(Trie trie, BlockHeight height, Function<StateView, T> query) {
+    return open(trie, height, query::apply);
+  }
+
+  private static <T> T open(Trie trie, BlockHeight height, Function<Reading, T> query) {
     Overlay overlay = new Overlay(trie);
     try {
-      T result = query.apply(new Reading(overlay, height));
+      T result = query.apply(new Reading(overlay, height, new Meter(() -> false)));
       overlay.requireHealthy();
       return result;
     } finally {
       overlay.close();
     }
+  }
+
+  /**
+   * Asks a machine whether to admit a transaction, with the work limit of a call. What the machine
+   * throws is a refusal, but a failure of the backend is thrown.
+   */
+  public static Admission check(
+      StateMachine<?> machine,
+      Trie trie,
+      BlockHeight height,
+      Transaction transaction,
+      PublicKey client) {
+    return open(
+        trie,
+        height,
+        state -> {
+          try {
+            state.meter.begin(machine.workLimits(state.machineVersion()).perCall());
+            Admission answer = machine.check(state, transaction, client);
+            state.meter.requireNotStopped();
+            return Objects.requireNonNull(answer, "check returned null");
+          } catch (Throwable e) {
+            // Failure policy: the answer is this node's alone, so any failure may be a refusal.
+            return Admission.refuse(e.toString());
+          }
+        });
   }
 
   @Override
@@ -37,15 +74,43 @@ public class Reading implements StateView {
   }
 
   @Override
+  public int machineVersion() {
+    return Regime.decode(overlay.get(Space.REGIME.prefix())).machineVersion();
+  }
+
+  @Override
   public Optional<Bytes> get(Bytes key) {
-    return overlay.get(Space.APPLICATION.key(key));
+    Optional<Bytes> value = overlay.get(Space.APPLICATION.key(key));
+    meter.read(key.length() + (long) value.orElse(Bytes.EMPTY).length());
+    return value;
   }
 
   @Override
   public Stream<Map.Entry<Bytes, Bytes>> scan(Bytes prefix, Bytes from) {
-    return overlay
-        .scan(Space.APPLICATION.key(prefix), Space.APPLICATION.key(from))
-        .map(
-            each -> Map.entry(each.getKey().slice(1, each.getKey().length() - 1), each.getValue()));
+    return metered(
+        overlay.scan(Space.APPLICATION.key(prefix), Space.APPLICATION.key(from)), prefix, from);
+  }
+
+  @Override
+  public Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix, Bytes before) {
+    Optional<Bytes> bound = Optional.of(Space.APPLICATION.key(before));
+    return metered(overlay.scanBackward(Space.APPLICATION.key(prefix), bound), prefix, before);
+  }
+
+  @Override
+  public Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix) {
+    return metered(
+        overlay.scanBackward(Space.APPLICATION.key(prefix), Optional.empty()), prefix, prefix);
+  }
+
+  private Stream<Map.Entry<Bytes, Bytes>> metered(
+      Stream<Map.Entry<Bytes, Bytes>> entries, Bytes prefix, Bytes bound) {
+    meter.read(prefix.length() + (long) bound.length());
+    return entries.map(
+        each -> {
+          Bytes key = each.getKey().slice(1, each.getKey().length() - 1);
+          meter.read(key.length() + (long) each.getValue().length());
+          return Map.entry(key, each.getValue());
+        });
   }
 }

@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.exec;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import java.util.ArrayList;
@@ -15,19 +16,28 @@ public final class RequestTable {
   private RequestTable() {}
 
   static Bytes key(Envelope request) {
-    return Space.REQUESTS.key(
-        new CanonicalWriter(40).i64(request.expiry()).hash(request.id()).toBytes());
+    return key(request.expiry(), request.id());
   }
 
-  /** Stores the height and the statuses, without the trailing ones that are {@code DONE}. */
-  static <R> void add(Overlay state, Envelope request, Executed<R> executed) {
+  static Bytes key(long expiry, Hash id) {
+    return Space.REQUESTS.key(new CanonicalWriter(40).i64(expiry).hash(id).toBytes());
+  }
+
+  /**
+   * Stores the height and the statuses, without the trailing ones that are {@code DONE}. The second
+   * rules store an exception as a refusal.
+   */
+  static <R> void add(Overlay state, Envelope request, Executed<R> executed, Regime regime) {
     List<CallResult<R>> results = executed.results();
     int count = results.size();
     while (count > 0 && results.get(count - 1).status() == CallResult.Status.DONE) {
       count--;
     }
     CanonicalWriter value = new CanonicalWriter(Long.BYTES + count).i64(executed.height().value());
-    results.subList(0, count).forEach(each -> value.u8(each.status().ordinal()));
+    for (CallResult<R> each : results.subList(0, count)) {
+      boolean isMerged = each.status() == CallResult.Status.THREW && regime.rules() > 1;
+      value.u8((isMerged ? CallResult.Status.REFUSED : each.status()).ordinal());
+    }
     state.set(key(request), Optional.of(value.toBytes()));
   }
 

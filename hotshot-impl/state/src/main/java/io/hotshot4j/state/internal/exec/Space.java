@@ -7,7 +7,8 @@ enum Space {
   APPLICATION,
   REQUESTS,
   COMMITTEE,
-  APPROVALS;
+  APPROVALS,
+  REGIME;
 
   /** Returns the trie's key for a key in this space. */
   Bytes key(Bytes within) {

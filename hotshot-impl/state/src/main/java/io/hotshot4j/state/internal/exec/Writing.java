@@ -4,18 +4,88 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Store;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The store that a state machine is given. */
 final class Writing extends Reading implements Store {
-  private final Committees committees;
-  private final Optional<PublicKey> client;
+  private static final int MAX_EVENT_BYTES = 1 << 20;
+  private static final int EVENT_OVERHEAD = 64;
 
-  Writing(Overlay overlay, BlockHeight height, Committees committees, Optional<PublicKey> client) {
-    super(overlay, height);
+  private final Committees committees;
+  private final Regime regime;
+  private final List<Event> events = new ArrayList<>();
+  private Optional<PublicKey> client = Optional.empty();
+  private int keptEvents;
+  private long eventBytes;
+
+  Writing(Overlay overlay, BlockHeight height, Meter meter, Committees committees, Regime regime) {
+    super(overlay, height, meter);
     this.committees = committees;
-    this.client = client;
+    this.regime = regime;
+  }
+
+  /** Begins a call, or a hook if there is no client. */
+  void begin(Optional<PublicKey> sender, long workLimit) {
+    client = sender;
+    events.clear();
+    keptEvents = 0;
+    eventBytes = 0;
+    overlay.begin();
+    meter.begin(workLimit);
+  }
+
+  /** Ends it, discards what its status does not keep, and returns the remaining events. */
+  List<Event> end(CallResult.Status status) {
+    if (status == CallResult.Status.DONE) {
+      return List.copyOf(events);
+    }
+    boolean runsAgain = status == CallResult.Status.LATER;
+    overlay.rollBack(runsAgain);
+    return List.copyOf(events.subList(0, runsAgain ? 0 : keptEvents));
+  }
+
+  @Override
+  public int machineVersion() {
+    return regime.machineVersion();
+  }
+
+  @Override
+  public void charge(long units) {
+    overlay.requireOpen();
+    if (units < 0) {
+      throw new IllegalArgumentException("a charge must not be negative: " + units);
+    }
+    meter.charge(units);
+  }
+
+  @Override
+  public long workUsed() {
+    return meter.used();
+  }
+
+  @Override
+  public void keep() {
+    meter.requireNotStopped();
+    overlay.keep();
+    keptEvents = events.size();
+  }
+
+  @Override
+  public void emit(String type, Bytes data) {
+    overlay.requireOpen();
+    meter.write(data.length());
+    if (eventBytes + EVENT_OVERHEAD + data.length() > MAX_EVENT_BYTES) {
+      throw new IllegalStateException(
+          "the events of a call may have at most "
+              + MAX_EVENT_BYTES
+              + " bytes; emit fewer or smaller ones");
+    }
+    events.add(new Event(type, Bytes.wrap(data.toByteArray())));
+    eventBytes += EVENT_OVERHEAD + data.length();
   }
 
   @Override
@@ -30,22 +100,36 @@ final class Writing extends Reading implements Store {
   public void delete(Bytes key) {
     if (key.length() <= MAX_KEY_BYTES) {
       set(key, Optional.empty());
+    } else {
+      meter.write(0);
     }
   }
 
   @Override
   public void nameCommittee(Committee next) {
+    chargeFor(next);
     committees.name(next);
   }
 
   @Override
   public boolean approveCommittee(Committee next) {
+    chargeFor(next);
     return committees.approve(
-        client.orElseThrow(() -> new IllegalArgumentException("the genesis has no client")), next);
+        client.orElseThrow(
+            () -> new IllegalArgumentException("only a call has a client that can approve")),
+        next);
+  }
+
+  /** Checking a key takes about as long as a write. */
+  private void chargeFor(Committee next) {
+    overlay.requireOpen();
+    next.members().forEach(member -> meter.write(0));
   }
 
   private void set(Bytes key, Optional<Bytes> value) {
-    if (client.isPresent() && overlay.bytesSinceBegin() >= MAX_WRITTEN_BYTES) {
+    overlay.requireOpen();
+    meter.write(key.length() + (long) value.orElse(Bytes.EMPTY).length());
+    if (height().isAfter(BlockHeight.GENESIS) && overlay.bytesSinceBegin() >= MAX_WRITTEN_BYTES) {
       throw new IllegalStateException(
           "a transaction cannot write any more after " + MAX_WRITTEN_BYTES + " bytes; split it");
     }

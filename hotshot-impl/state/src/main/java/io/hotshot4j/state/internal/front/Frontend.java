@@ -38,6 +38,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private final Capacity capacity = new Capacity();
   private final Flights<R> flights;
   private final Reads reads;
+  private final Declarations declarations;
 
   // Guarded by this.
   private final List<Call<R>> calls = new ArrayList<>();
@@ -49,6 +50,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private Frontend(Setting<R> node) {
     this.node = node;
     this.scheduler = node.scheduler();
+    this.declarations = new Declarations(node);
     this.flights = new Flights<>(node, capacity);
     this.reads = new Reads(node, capacity, this);
   }
@@ -60,6 +62,11 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     node.engine().termination().thenAccept(end -> frontend.stop(end.cause()));
     node.scheduler().schedule(TICK_MILLIS, frontend::tick);
     return frontend;
+  }
+
+  /** Approves the next switch of the rules or the machine's version. */
+  public void approveUpgrade() {
+    declarations.approve();
   }
 
   /** Returns a request that is signed by this node. */
@@ -186,6 +193,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     scheduler.schedule(TICK_MILLIS, this::tick);
     flights.tick();
     reads.waits.tick();
+    declarations.renew();
   }
 
   /** Fails everything that is pending or comes later. */
@@ -239,6 +247,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
         () -> {
           report.run();
           reads.waits.onProgress();
+          declarations.renew();
         });
   }
 }

@@ -8,29 +8,53 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Walks a trie in pre-order, which is the order of the keys. Used by one thread at a time. */
+/**
+ * Walks a trie in pre-order, which is the order of the keys, or backward. Used by one thread at a
+ * time.
+ */
 public final class Cursor {
   /** Siblings are loaded together if they hold at most this many bytes. */
   private static final long READ_AHEAD_BYTES = 256 << 10;
 
+  /** The first nodes go through the cache, because most scans want only an entry or two. */
+  private static final int CACHED_NODES = 8;
+
   private final Nodes nodes;
+  private final boolean isBackward;
   private final ArrayDeque<Ref> ahead = new ArrayDeque<>();
   private final Map<Ref, Node> loaded = new HashMap<>();
 
+  private long visited;
+
   Cursor(Trie trie, Bytes from) {
-    nodes = trie.nodes();
+    this(trie, from, false);
+  }
+
+  /** Returns a cursor over the keys that are less than this one, in descending order. */
+  public static Cursor before(Trie trie, Bytes key) {
+    return new Cursor(trie, key, true);
+  }
+
+  private Cursor(Trie trie, Bytes from, boolean isBackward) {
+    this.nodes = trie.nodes();
+    this.isBackward = isBackward;
     int known = 0;
     for (Ref next = trie.root(); next != null; ) {
       Node node = nodes.load(next);
       known = Node.shared(from, node.path, known, node.depth);
       if (known < node.depth || node.isLeaf() || Node.slot(from, known) == 0) {
-        if (Node.slot(from, known) <= Node.slot(node.path, known)) {
+        boolean isBelow = Node.slot(node.path, known) < Node.slot(from, known);
+        if (isBelow == isBackward) {
           ahead.push(next);
         }
         return;
       }
       int slot = Node.slot(from, node.depth);
-      push(node.children(), node.childrenBefore(slot + 1));
+      List<Ref> children = node.children();
+      push(
+          isBackward
+              ? children.subList(0, node.childrenBefore(slot))
+              : children.subList(node.childrenBefore(slot + 1), children.size()));
       next = node.child(slot);
     }
   }
@@ -52,22 +76,23 @@ public final class Cursor {
 
   Node nextNode() {
     Ref ref = ahead.pop();
+    boolean isEarly = visited++ < CACHED_NODES;
     Node node = loaded.remove(ref);
     if (node == null) {
-      node = nodes.loadAll(List.of(ref)).get(0);
+      node = isEarly ? nodes.load(ref) : nodes.loadAll(List.of(ref)).get(0);
     }
     List<Ref> children = node.children();
-    push(children, 0);
-    if (!node.isLeaf() && ref.size() <= READ_AHEAD_BYTES) {
+    push(children);
+    if (!isEarly && !node.isLeaf() && ref.size() <= READ_AHEAD_BYTES) {
       Iterator<Node> all = nodes.loadAll(children).iterator();
       children.forEach(child -> loaded.put(child, all.next()));
     }
     return node;
   }
 
-  private void push(List<Ref> children, int from) {
-    for (int i = children.size() - 1; i >= from; i--) {
-      ahead.push(children.get(i));
+  private void push(List<Ref> children) {
+    for (int i = 0; i < children.size(); i++) {
+      ahead.push(children.get(isBackward ? i : children.size() - 1 - i));
     }
   }
 }

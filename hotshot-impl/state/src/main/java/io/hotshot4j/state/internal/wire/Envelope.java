@@ -56,8 +56,7 @@ public record Envelope(
     }
     PublicKey client = signer.publicKey();
     int length = OVERHEAD + calls.stream().mapToInt(Payload::encodedLength).sum();
-    CanonicalWriter writer = new CanonicalWriter(length).u8(VERSION);
-    writer.bytes(client.encoded()).i64(sequence).i64(expiry).i32(calls.size());
+    CanonicalWriter writer = start(length, client, sequence, expiry).i32(calls.size());
     calls.forEach(call -> writer.bytes(call.bytes()));
     Hash id = writer.sha256();
     return signer
@@ -67,6 +66,19 @@ public record Envelope(
               Transaction encoded = Transaction.of(writer.bytes(signature.encoded()).toBytes());
               return new Envelope(client, sequence, expiry, calls, id, signature, encoded);
             });
+  }
+
+  private static CanonicalWriter start(int length, PublicKey client, long sequence, long expiry) {
+    return new CanonicalWriter(length)
+        .u8(VERSION)
+        .bytes(client.encoded())
+        .i64(sequence)
+        .i64(expiry);
+  }
+
+  /** Returns the id of a request without calls. */
+  public static Hash barrierId(PublicKey client, long sequence, long expiry) {
+    return start(OVERHEAD, client, sequence, expiry).i32(0).sha256();
   }
 
   /** Decodes a request without verifying it. The calls are slices of the input. */

@@ -5,13 +5,17 @@ import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.app.History.Seen;
+import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.machine.WorkLimits;
 import java.lang.reflect.RecordComponent;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
@@ -60,6 +64,37 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
   @Override
   public void genesis(Store state) {
     machine.genesis(state);
+  }
+
+  @Override
+  public Admission check(StateView state, Transaction transaction, PublicKey client)
+      throws Exception {
+    return machine.check(state, transaction, client);
+  }
+
+  @Override
+  public void beginBlock(Store state, BlockInfo block) throws Exception {
+    machine.beginBlock(state, block);
+  }
+
+  @Override
+  public void endBlock(Store state, BlockInfo block) throws Exception {
+    machine.endBlock(state, block);
+  }
+
+  @Override
+  public WorkLimits workLimits(int machineVersion) {
+    return machine.workLimits(machineVersion);
+  }
+
+  @Override
+  public int machineVersion() {
+    return machine.machineVersion();
+  }
+
+  @Override
+  public boolean migrate(Store state, BlockInfo block) throws Exception {
+    return machine.migrate(state, block);
   }
 
   @Override

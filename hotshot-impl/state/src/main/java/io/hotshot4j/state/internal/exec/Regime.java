@@ -1,0 +1,71 @@
+package io.hotshot4j.state.internal.exec;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
+import java.util.Optional;
+
+/** The rules and the version of the machine that apply to the block after a state. */
+public record Regime(int rules, int machineVersion, boolean isMigrating) {
+  /** The regime of a state that records none. */
+  public static final Regime FIRST = new Regime(1, 1, false);
+
+  /** Returns the regime that a state records. */
+  public static Regime of(Trie state) {
+    return decode(state.get(Space.REGIME.prefix()));
+  }
+
+  static Regime of(Genesis genesis) {
+    GenesisRules named = GenesisRules.of(genesis);
+    if (!named.isSupported()) {
+      throw new HotShotException(
+          "the genesis names state rules %s and machine version %s, which this release cannot run"
+              .formatted(named.rules(), named.machineVersion()));
+    }
+    return new Regime(named.rules(), named.machineVersion(), false);
+  }
+
+  static Regime decode(Optional<Bytes> stored) {
+    return stored
+        .map(it -> new Regime(it.get(0), (int) it.slice(2, Long.BYTES).toLong(), it.get(1) != 0))
+        .orElse(FIRST);
+  }
+
+  void writeTo(Overlay state) {
+    if (!equals(FIRST)) {
+      CanonicalWriter value = new CanonicalWriter(10).u8(rules).u8(isMigrating ? 1 : 0);
+      state.set(Space.REGIME.prefix(), Optional.of(value.i64(machineVersion).toBytes()));
+    }
+  }
+
+  /** Returns the regime after the next switch: the second rules, and then one version at a time. */
+  public Regime next() {
+    return rules == 1 ? new Regime(2, 1, false) : new Regime(rules, machineVersion + 1, true);
+  }
+
+  /** Throws unless a machine can execute the blocks after this height. */
+  public void requireImplementedBy(StateMachine<?> machine, BlockHeight height) {
+    if (machineVersion > machine.machineVersion()) {
+      throw new OutdatedMachine(
+          ("The network runs version %s of the state machine after height %s, but this node has"
+                  + " version %s. Its state is intact: start it again with version %1$s or later")
+              .formatted(machineVersion, height, machine.machineVersion()));
+    }
+  }
+
+  WorkLimits limits(StateMachine<?> machine) {
+    return rules == 1 ? Meter.UNLIMITED : machine.workLimits(machineVersion);
+  }
+
+  @Override
+  public String toString() {
+    return "state rules %s, machine version %s%s"
+        .formatted(rules, machineVersion, isMigrating ? ", migrating" : "");
+  }
+}

@@ -1,0 +1,47 @@
+package io.hotshot4j.state.machine;
+
+/**
+ * The limits on work, whose unit is meant to be about a microsecond. A call costs 10 units. A read,
+ * the start of a scan and each entry of it cost 10, plus 1 for every 256 bytes. A write, deletion
+ * or event costs 50, plus 1 for every 32 bytes. A machine adds its own computation with {@link
+ * Store#charge}.
+ */
+public final class WorkLimits {
+  /** 1,000,000 units for a call, and 2,000,000 for a block. */
+  public static final WorkLimits DEFAULT = of(1_000_000, 2_000_000);
+
+  private final long perCall;
+  private final long perBlock;
+
+  private WorkLimits(long perCall, long perBlock) {
+    this.perCall = perCall;
+    this.perBlock = perBlock;
+  }
+
+  /** Returns limits. Both must be positive. */
+  public static WorkLimits of(long perCall, long perBlock) {
+    if (perCall < 1 || perBlock < 1) {
+      throw new IllegalArgumentException(
+          "work limits must be positive, but are " + perCall + " and " + perBlock);
+    }
+    return new WorkLimits(perCall, perBlock);
+  }
+
+  /** Returns the most that a call may use. One that needs more fails as if it had thrown. */
+  public long perCall() {
+    return perCall;
+  }
+
+  /**
+   * Returns the work after which a block begins no further call. Each hook, and each step of a
+   * migration, may use as much.
+   */
+  public long perBlock() {
+    return perBlock;
+  }
+
+  @Override
+  public String toString() {
+    return perCall + " units for a call and " + perBlock + " for a block";
+  }
+}

@@ -1,0 +1,54 @@
+package io.hotshot4j.support.internal.genesis;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Genesis;
+
+/**
+ * The rules and the version with which a state machine starts. They are appended to the genesis's
+ * application data, so the genesis hash covers them. The first rules append nothing.
+ */
+public record GenesisRules(int rules, int machineVersion) {
+  /** The rules of a genesis that names none. */
+  public static final GenesisRules FIRST = new GenesisRules(1, 1);
+
+  /** The latest rules that this release implements. */
+  public static final int LATEST = 2;
+
+  private static final Bytes TAG = CanonicalWriter.tagged("hotshot4j/state-rules", 0).toBytes();
+  private static final int LENGTH = TAG.length() + Long.BYTES;
+
+  /** Returns what a genesis names, which may be rules of a later release. */
+  public static GenesisRules of(Genesis genesis) {
+    Bytes data = genesis.application();
+    if (otherData(genesis).length() == data.length()) {
+      return FIRST;
+    }
+    long both = data.slice(data.length() - Long.BYTES, Long.BYTES).toLong();
+    return new GenesisRules((int) (both >> Integer.SIZE), (int) both);
+  }
+
+  /** Returns the application data without the rules. */
+  public static Bytes otherData(Genesis genesis) {
+    Bytes data = genesis.application();
+    int at = data.length() - LENGTH;
+    return at >= 0 && data.slice(at, TAG.length()).equals(TAG) ? data.slice(0, at) : data;
+  }
+
+  /** Returns whether this release can start a network with these values. */
+  public boolean isSupported() {
+    return equals(FIRST) || rules == LATEST && machineVersion >= 1;
+  }
+
+  /** Returns a genesis that names these rules in place of its own. */
+  public Genesis applyTo(Genesis genesis) {
+    if (!isSupported()) {
+      throw new IllegalArgumentException(
+          "the machine version is %s, but must be 1 under the first state rules and at least 1 under the second"
+              .formatted(machineVersion));
+    }
+    CanonicalWriter data = new CanonicalWriter(LENGTH).raw(otherData(genesis));
+    return genesis.withApplication(
+        (equals(FIRST) ? data : data.raw(TAG).i32(rules).i32(machineVersion)).toBytes());
+  }
+}
