@@ -200,6 +200,20 @@ public interface Application {
   CompletionStage<Verdict> validate(ProposedBlock block);
 
   /**
+   * Validates a proposal that has no certificate yet, so that this member can vote for it. The
+   * default calls {@link #validate}.
+   *
+   * <p>Override it to abandon a block that takes far longer than an honest leader's, by failing the
+   * stage. That only withholds this member's vote: if the block is certified all the same, it is
+   * passed to {@link #validate}, which must run to the end. Allow more time after {@linkplain
+   * VoteContext#failedViews failed views}, so that slow honest blocks are decided. A verdict must
+   * be the one that {@link #validate} gives (A1). Not called if payloads are dispersed.
+   */
+  default CompletionStage<Verdict> validateForVote(ProposedBlock block, VoteContext vote) {
+    return validate(block);
+  }
+
+  /**
    * Applies a decided block (A4). Blocks arrive in height order without gaps, each after the
    * previous stage has completed. If this method throws or the stage fails, the node stops.
    */

@@ -12,6 +12,7 @@ final class ViewClock {
   private OptionalLong validatingSinceNanos = OptionalLong.empty();
   private long validatedNanos;
   private long timeoutNanos;
+  private boolean isRejected;
 
   /** Ends the measurement of a view, and returns the time that it spent on validation. */
   long reset(long now) {
@@ -20,6 +21,7 @@ final class ViewClock {
     dueNanos = OptionalLong.empty();
     proposedNanos = OptionalLong.empty();
     validatedNanos = 0;
+    isRejected = false;
     return validated;
   }
 
@@ -52,6 +54,11 @@ final class ViewClock {
     validatedNanos += now - validatingSinceNanos.orElse(now);
     validatingSinceNanos = validating ? OptionalLong.of(now) : OptionalLong.empty();
     return true;
+  }
+
+  /** This replica will not vote, so it need not wait for members that validate more slowly. */
+  void onRejected() {
+    isRejected = true;
   }
 
   boolean isValidating() {
@@ -87,6 +94,8 @@ final class ViewClock {
   long deadlineNanos(long otherwise) {
     return dueNanos.isEmpty() || isValidating()
         ? otherwise
-        : dueNanos.getAsLong() + timeoutNanos + TimeoutRule.FACTOR * validatedNanos;
+        : dueNanos.getAsLong()
+            + timeoutNanos
+            + (isRejected ? 1 : TimeoutRule.FACTOR) * validatedNanos;
   }
 }

@@ -123,6 +123,7 @@ final class ViewSchedule {
   /** The application has rejected the proposal, so the leader is no better than a silent one. */
   void onRejected(Hash leaf) {
     rejected = Optional.of(leaf);
+    clock.onRejected();
     setLeaderActive(false);
   }
 

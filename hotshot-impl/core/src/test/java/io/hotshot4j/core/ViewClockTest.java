@@ -52,6 +52,17 @@ class ViewClockTest {
   }
 
   @Test
+  void aRejectedBlockOnlyStopsTheClockOfItsView() {
+    start(0);
+    validate(0, 5);
+    clock.onRejected();
+    assertDeadline(6);
+    start(10);
+    validate(10, 15);
+    assertDeadline(31);
+  }
+
+  @Test
   void votingIsMeasuredFromTheProposal() {
     start(0);
     assertEquals(-1, clock.votingNanos(SECOND));

@@ -9,6 +9,7 @@ import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
@@ -171,6 +172,16 @@ class MembersApplication implements DispersedApplication {
         proposed.block(),
         proposed.parentState(),
         parent -> inner.validate(new ProposedBlock(proposed.block(), proposed.payload(), parent)));
+  }
+
+  @Override
+  public final CompletionStage<Verdict> validateForVote(ProposedBlock proposed, VoteContext vote) {
+    return validate(
+        proposed.block(),
+        proposed.parentState(),
+        parent ->
+            inner.validateForVote(
+                new ProposedBlock(proposed.block(), proposed.payload(), parent), vote));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochHistory;
@@ -78,6 +79,13 @@ public final class ExecutingApplication implements Application {
         ? executor.validate(proposed)
         : CompletableFuture.completedStage(
             Verdict.accept(StateRef.of(block.header().stateCommitment())));
+  }
+
+  @Override
+  public CompletionStage<Verdict> validateForVote(ProposedBlock proposed, VoteContext vote) {
+    return proposed.block().height().isAfter(resumed)
+        ? executor.validateForVote(proposed, vote)
+        : validate(proposed);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
@@ -46,6 +47,13 @@ public final class ApplicationLane {
   private final States states;
   private final StateReads reads;
   private BlockHeight applied = BlockHeight.GENESIS;
+
+  private record Vote(long failedViews, BooleanSupplier abandoned) implements VoteContext {
+    @Override
+    public boolean isOver() {
+      return abandoned.getAsBoolean();
+    }
+  }
 
   /**
    * Resumes after the last decided block.
@@ -142,7 +150,7 @@ public final class ApplicationLane {
                   if (abandoned.getAsBoolean()) {
                     failed.run();
                   } else {
-                    validate(effect, payload, parent, failed);
+                    validate(effect, payload, parent, abandoned, failed);
                   }
                 }));
   }
@@ -154,7 +162,11 @@ public final class ApplicationLane {
   }
 
   private void validate(
-      Effect.Validate effect, Payload payload, States.State parent, Runnable failed) {
+      Effect.Validate effect,
+      Payload payload,
+      States.State parent,
+      BooleanSupplier abandoned,
+      Runnable failed) {
     Block block = effect.block();
     Optional<String> objection = validator.objection(block, parent.block(), payload);
     if (objection.isEmpty() && effect.checkClock()) {
@@ -169,8 +181,12 @@ public final class ApplicationLane {
       reject(block, objection.get());
       return;
     }
+    Vote vote = new Vote(states.failedViewsBefore(block), abandoned);
     reads.call(
-        () -> execution.validate(block, payload, parent.reference()),
+        () ->
+            effect.checkClock()
+                ? execution.validateForVote(block, payload, parent.reference(), vote)
+                : execution.validate(block, payload, parent.reference()),
         (verdict, failure) -> {
           builder.onVerdict(block.header(), parent, verdict);
           if (verdict == null) {
@@ -184,7 +200,8 @@ public final class ApplicationLane {
         },
         () ->
             states.whenKnown(
-                block.leaf().parent(), again -> validate(effect, payload, again, failed)));
+                block.leaf().parent(),
+                again -> validate(effect, payload, again, abandoned, failed)));
   }
 
   /** Returns whether the block is accepted. */

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
@@ -84,6 +85,12 @@ public final class DivergenceCheck implements Execution {
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {
     return execution.validate(block, payload, parentState);
+  }
+
+  @Override
+  public CompletionStage<Verdict> validateForVote(
+      Block block, Payload payload, StateRef parentState, VoteContext vote) {
+    return execution.validateForVote(block, payload, parentState, vote);
   }
 
   @Override

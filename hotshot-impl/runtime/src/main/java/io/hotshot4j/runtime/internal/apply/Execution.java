@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
@@ -14,6 +15,12 @@ import java.util.concurrent.CompletionStage;
 public interface Execution {
   /** The verdict on a block of which the application knows the state before. */
   CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState);
+
+  /** Like {@link #validate}, for a proposal that the application may abandon. */
+  default CompletionStage<Verdict> validateForVote(
+      Block block, Payload payload, StateRef parentState, VoteContext vote) {
+    return validate(block, payload, parentState);
+  }
 
   /** Reports that the application has rejected a certified block, or computed another state. */
   default void onCertifiedRejected(Block block, Block parent, Verdict verdict) {}

@@ -55,6 +55,14 @@ public final class States {
     return decided.view();
   }
 
+  /**
+   * Returns how many views between the decided block and a descendant have no block in its chain.
+   */
+  long failedViewsBefore(Block block) {
+    long views = block.view().value() - decided.view().value();
+    return Math.max(0, views - (block.height().value() - decided.height().value()));
+  }
+
   /** Continues with the state after a leaf once there is one; never if it is decided over. */
   void whenKnown(Hash leaf, Consumer<State> call) {
     State state = suspended ? null : find(leaf);

@@ -5,6 +5,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
@@ -24,6 +25,12 @@ public record WholeBlocks(Application application, Snapshots snapshots, States s
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {
     return application.validate(new ProposedBlock(block, payload, parentState));
+  }
+
+  @Override
+  public CompletionStage<Verdict> validateForVote(
+      Block block, Payload payload, StateRef parentState, VoteContext vote) {
+    return application.validateForVote(new ProposedBlock(block, payload, parentState), vote);
   }
 
   @Override

@@ -52,7 +52,7 @@ public record WatchedApplication(Object target, Callbacks callbacks) implements 
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
-    Callbacks.Call call = callbacks.begin(method.getName());
+    Callbacks.Call call = callbacks.begin(name(method));
     Object result = null;
     try {
       if (arguments != null && arguments[arguments.length - 1] instanceof SnapshotChunks chunks) {
@@ -68,6 +68,11 @@ public record WatchedApplication(Object target, Callbacks callbacks) implements 
     return result != null && (type == SnapshotChunks.class || type == SnapshotVerifier.class)
         ? proxy(new WatchedApplication(result, callbacks), type)
         : result;
+  }
+
+  /** Either kind of validation supersedes an incomplete one of the other. */
+  private static String name(Method method) {
+    return method.getName().equals("validateForVote") ? "validate" : method.getName();
   }
 
   /** A restore may take hours, and is not overdue while it reads chunks. */

@@ -8,6 +8,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
@@ -156,13 +157,23 @@ class CheckedApplication implements Application {
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock proposed) {
+    return validate(proposed, application::validate);
+  }
+
+  @Override
+  public CompletionStage<Verdict> validateForVote(ProposedBlock proposed, VoteContext vote) {
+    return validate(proposed, block -> application.validateForVote(block, vote));
+  }
+
+  private CompletionStage<Verdict> validate(
+      ProposedBlock proposed, Function<ProposedBlock, CompletionStage<Verdict>> asked) {
     if (proposed.block().height().value() == repeated) {
       beforeBlock(proposed.block().leaf().parent(), proposed.block().view());
-      return application.validate(proposed); // Not on its parent's state, so A1 does not apply.
+      return asked.apply(proposed); // Not on its parent's state, so A1 does not apply.
     }
     // Asking twice tells a verdict that varies from one that is always wrong.
-    compareVerdict(proposed);
-    Verdict verdict = compareVerdict(proposed);
+    compareVerdict(proposed, asked);
+    Verdict verdict = compareVerdict(proposed, application::validate);
     Block block = proposed.block();
     Hash claimed = block.header().stateCommitment();
     Seen<BlockDraft> built = history.drafts.get(block.view());
@@ -184,10 +195,11 @@ class CheckedApplication implements Application {
     return CompletableFuture.completedStage(verdict);
   }
 
-  private Verdict compareVerdict(ProposedBlock proposed) {
+  private Verdict compareVerdict(
+      ProposedBlock proposed, Function<ProposedBlock, CompletionStage<Verdict>> asked) {
     long height = proposed.block().height().value();
     beforeBlock(proposed.block().leaf().parent(), proposed.block().view());
-    Verdict verdict = result("validate", height, () -> application.validate(proposed));
+    Verdict verdict = result("validate", height, () -> asked.apply(proposed));
     Seen<Verdict> first =
         history.verdicts.putIfAbsent(
             proposed.block().commitment(), new Seen<>(member.index(), verdict));

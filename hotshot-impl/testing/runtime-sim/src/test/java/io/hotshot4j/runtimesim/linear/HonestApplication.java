@@ -8,6 +8,7 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochHistory;
@@ -49,6 +50,17 @@ final class HonestApplication extends ForwardingApplication {
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock proposed) {
+    count(proposed);
+    return real.validate(proposed);
+  }
+
+  @Override
+  public CompletionStage<Verdict> validateForVote(ProposedBlock proposed, VoteContext vote) {
+    count(proposed);
+    return real.validateForVote(proposed, vote);
+  }
+
+  private void count(ProposedBlock proposed) {
     Leaf leaf = proposed.block().leaf();
     Membership members = Objects.requireNonNull(epochs).membership(leaf.epoch()).orElseThrow();
     if (members.leader(leaf.view()).key().equals(cluster.byzantineKey)) {
@@ -63,7 +75,6 @@ final class HonestApplication extends ForwardingApplication {
         }
       }
     }
-    return real.validate(proposed);
   }
 
   @Override
