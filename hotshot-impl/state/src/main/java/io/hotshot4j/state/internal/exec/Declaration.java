@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.state.internal.wire.Envelope;
-import java.util.List;
 
 /**
  * A member's statement about the next switch. It is a request without calls, whose sequence number
@@ -52,16 +51,16 @@ public enum Declaration {
         || members.indexOf(request.client()).isEmpty()) {
       return false;
     }
-    List<Member> declared =
-        members.members().stream()
-            .filter(
-                member -> {
-                  Hash id = Envelope.barrierId(member.key(), request.sequence(), request.expiry());
-                  return state.get(RequestTable.key(request.expiry(), id)).isPresent();
-                })
-            .toList();
-    return isApproval
-        ? declared.stream().mapToLong(Member::stake).sum() >= members.quorum()
-        : declared.size() == members.size();
+    long missing = 0;
+    for (Member member : members.members()) {
+      Hash id = Envelope.barrierId(member.key(), request.sequence(), request.expiry());
+      if (state.get(RequestTable.key(request.expiry(), id)).isEmpty()) {
+        missing += member.stake();
+        if (isReadiness || members.totalStake() - missing < members.quorum()) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 }

@@ -1,0 +1,98 @@
+package io.hotshot4j.state.internal.exec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.state.StateRules;
+import io.hotshot4j.state.internal.app.Driver;
+import io.hotshot4j.state.internal.trie.Node;
+import io.hotshot4j.state.internal.trie.Ref;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.machine.StateMachine;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Executes blocks one after another, in memory. */
+final class Chain {
+  static final Genesis FIRST =
+      Genesis.of(
+          Committee.ofEqualStake(
+              IntStream.range(0, 4).mapToObj(i -> Driver.signer(i).publicKey()).toList()));
+  static final Genesis SECOND = StateRules.second(FIRST);
+  static final long EXPIRY = Declaration.expiry(0);
+  static final int WALLET = 9;
+  private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
+
+  final Genesis genesis;
+  StateMachine<Object> machine;
+  Trie state;
+
+  /** How many nodes of the trie have been read. */
+  long loads;
+
+  private BlockHeight height = BlockHeight.GENESIS;
+
+  Chain(Genesis genesis, StateMachine<Object> machine) {
+    this.genesis = genesis;
+    this.machine = machine;
+    this.state = BlockRun.genesis(machine, KEYS, genesis, this::load);
+  }
+
+  private Node load(Ref ref) {
+    loads++;
+    return Objects.requireNonNull(ref.unsaved());
+  }
+
+  Envelope signed(int client, long sequence, long expiry, String... calls) {
+    List<Transaction> all = Stream.of(calls).map(Transaction::ofUtf8).toList();
+    return Envelope.sign(genesis.domain(), Driver.signer(client), sequence, expiry, all)
+        .toCompletableFuture()
+        .join();
+  }
+
+  Envelope request(String... calls) {
+    return signed(WALLET, height.value(), EXPIRY, calls);
+  }
+
+  Envelope declaration(int member, Declaration what) {
+    return signed(member, what.sequence(Regime.of(state)), EXPIRY);
+  }
+
+  BlockRun<Object> begin(BooleanSupplier isAbandoned) {
+    Slot slot = new Slot(Hash.ZERO, height.next(), 1, Membership.of(genesis), new View(1));
+    return new BlockRun<>(machine, KEYS, state, slot, isAbandoned);
+  }
+
+  Layer<Object> block(Envelope... requests) {
+    BlockRun<Object> run = begin(() -> false);
+    for (Envelope request : requests) {
+      assertEquals(Optional.empty(), run.add(request, call -> false));
+    }
+    Layer<Object> layer = run.finish();
+    state = layer.trie();
+    height = height.next();
+    assertEquals(Regime.of(state), layer.regime());
+    return layer;
+  }
+
+  List<CallResult<Object>> run(String... calls) {
+    return block(request(calls)).executed().get(0).results();
+  }
+
+  long get(String key) {
+    return Reading.run(state, height, view -> view.getLong(key));
+  }
+}
