@@ -22,6 +22,7 @@ final class Chain {
   private final boolean retrieves;
   private final KnownEpochs epochs;
   private final Lookups lookups;
+  private final RecentTrees trees = new RecentTrees();
 
   Chain(ChainReader reader, NodeGateway node) {
     this.reader = reader;
@@ -135,14 +136,14 @@ final class Chain {
 
   /** What can be proven of a block whose payload is there. */
   NamespaceTree provable(ArchivedBlock block) {
-    NamespaceTree tree = NamespaceTree.of(payload(block));
-    if (!tree.commitment().equals(block.block().header().payloadCommitment())) {
-      throw ApiError.notFound(
-          "no_payload",
-          "block %s commits to an invalid payload, so it counts as empty and has no proofs"
-              .formatted(block.height()));
-    }
-    return tree;
+    return trees
+        .of(block.block().header().payloadCommitment(), () -> payload(block))
+        .orElseThrow(
+            () ->
+                ApiError.notFound(
+                    "no_payload",
+                    "block %s commits to an invalid payload, so it counts as empty and has no proofs"
+                        .formatted(block.height())));
   }
 
   /** Refuses a range in which a payload is missing, before its answer begins. */

@@ -1,0 +1,44 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.light.NamespaceTree;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The trees of the blocks that were asked for last. Each submitter fetches its own transaction, and
+ * would otherwise make the node read and hash the whole block again. Thread-safe.
+ */
+final class RecentTrees {
+  static final long CAPACITY_BYTES = 8 << 20;
+
+  /** What a tree takes on the heap beside the payload, and what each transaction adds to that. */
+  private static final int OVERHEAD = 256;
+
+  private final Cache<Hash, NamespaceTree> trees =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumWeight(CAPACITY_BYTES)
+          .weigher((Hash any, NamespaceTree tree) -> weight(tree.payload()))
+          .build();
+
+  private static int weight(Payload payload) {
+    return payload.encoded().length() + OVERHEAD * (1 + payload.transactions().size());
+  }
+
+  /** Returns the tree with a commitment, or empty if the payload has another. */
+  Optional<NamespaceTree> of(Hash commitment, Supplier<Payload> payload) {
+    NamespaceTree tree = trees.getIfPresent(commitment);
+    if (tree == null) {
+      tree = NamespaceTree.of(payload.get());
+      if (!tree.commitment().equals(commitment)) {
+        return Optional.empty();
+      }
+      trees.put(commitment, tree);
+    }
+    return Optional.of(tree);
+  }
+}
