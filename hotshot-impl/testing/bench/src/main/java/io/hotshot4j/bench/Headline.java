@@ -217,10 +217,10 @@ final class Headline extends Series {
       save(start.key(HeadlineReport.PROGRAM), Environment.jvm(network.jvm()));
       // Batches make few views, which would leave the code that runs once per view cold.
       int light = httpWarmup / 4;
-      Trips.steady(http.trip(network), light, HttpParts.STEADY_RATE);
+      Trips.warmUp(http.trip(network), light, HttpParts.STEADY_RATE);
       http.record("batches", http.batches(network).measure(httpWarmup - light, 2 * seconds));
       int settling = 1 + httpWarmup / 20;
-      Trips.steady(http.trip(network), settling, HttpParts.STEADY_RATE);
+      Trips.warmUp(http.trip(network), settling, HttpParts.STEADY_RATE);
       http.steady(network, seconds, HttpParts.STEADY_RATE);
       http.idle(http.trip(network), seconds, HttpParts.PAUSE_MILLIS);
       if (hasDefaults) {

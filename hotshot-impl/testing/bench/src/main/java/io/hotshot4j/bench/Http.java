@@ -188,13 +188,13 @@ final class Http extends Series {
   }
 
   private void idle(Sequencers network) throws IOException, InterruptedException {
-    Trips.steady(loads().trip(network), warmup, rate);
+    Trips.warmUp(loads().trip(network), warmup, rate);
     loads().idle(loads().trip(network), seconds, pause);
   }
 
   /** Files grow in steps, so the disk's figure needs a long window. */
   private void steady(Sequencers network) throws IOException, InterruptedException {
-    Trips.steady(loads().trip(network), warmup, rate);
+    Trips.warmUp(loads().trip(network), warmup, rate);
     long before = network.diskBytes();
     loads().steady(network, seconds, rate);
     double perSecond = (double) (network.diskBytes() - before) / seconds;

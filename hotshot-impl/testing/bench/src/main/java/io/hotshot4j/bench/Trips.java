@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
@@ -33,6 +34,26 @@ final class Trips {
       latencies.recordValue(System.nanoTime() - start);
     }
     return latencies;
+  }
+
+  /**
+   * Submits at most at this rate, with few in flight. Cold nodes may not sustain the rate, and
+   * their backlog would take the CPU from the JIT compilers.
+   */
+  static void warmUp(Trip trip, int seconds, int perSecond)
+      throws IOException, InterruptedException {
+    Semaphore room = new Semaphore(Math.max(1, perSecond / 8));
+    Trip ifThereIsRoom =
+        number -> {
+          if (room.tryAcquire()) {
+            try {
+              trip.make(number);
+            } finally {
+              room.release();
+            }
+          }
+        };
+    steady(ifThereIsRoom, seconds, perSecond);
   }
 
   /** Submits at even intervals, on as many threads as that takes. Times count from the schedule. */
