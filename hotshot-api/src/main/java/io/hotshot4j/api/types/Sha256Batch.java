@@ -81,17 +81,17 @@ final class Sha256Batch {
       group[i] = messages[(int) order[first + i]];
       blocks += blocks(order[first + i]);
     }
-    Sha256Lanes lanes = scratch();
     int number = groups + 1;
     groups = number;
     boolean inLanes = prefersLanes() != (number % TRIAL_PERIOD == 0);
+    Sha256Lanes lanes = inLanes ? scratch() : null;
     long start = nanoTime.getAsLong();
-    if (inLanes) {
+    if (lanes != null) {
       lanes.hash(prefix, group);
     }
     for (int i = 0; i < count; i++) {
       int index = (int) order[first + i];
-      if (inLanes) {
+      if (lanes != null) {
         lanes.write(i, hashes, index * Hash.LENGTH);
       } else {
         hashOne(digest, group[i], hashes, index);

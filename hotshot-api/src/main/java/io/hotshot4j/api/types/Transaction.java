@@ -33,7 +33,7 @@ public final class Transaction {
 
   /**
    * Computes the {@link #hash} of each of these transactions. For many transactions, this can be
-   * several times faster than asking them one by one.
+   * faster than asking them one by one.
    */
   public static void hashAll(List<Transaction> transactions) {
     List<Transaction> unhashed = new ArrayList<>();

@@ -30,6 +30,7 @@ import io.hotshot4j.runtime.internal.health.Callbacks;
 import io.hotshot4j.runtime.internal.health.Watchdog;
 import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
@@ -156,13 +157,11 @@ public final class NodeRuntime implements HotShotNode {
       return CompletableFuture.failedStage(
           new IllegalStateException("The node is " + lifecycle.state() + ", not RUNNING"));
     }
-    try {
-      base.handover.accept(transaction, isBacklog, isReady);
-      return submit.apply(transaction);
-    } catch (RuntimeException e) {
-      // Failure policy: the caller gets a refusal, or the application's failure, through the stage.
-      return CompletableFuture.failedStage(e);
-    }
+    return Stages.called(
+        () -> {
+          base.handover.accept(transaction, isBacklog, isReady);
+          return submit.apply(transaction);
+        });
   }
 
   @Override
