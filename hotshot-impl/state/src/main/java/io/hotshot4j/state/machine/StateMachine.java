@@ -41,7 +41,9 @@ public interface StateMachine<R> {
 
   /**
    * Runs before the transactions of every block, including an empty one. An idle network makes a
-   * block only every 30 s by default.
+   * block only every 30 s by default. Bound its loops, and leave the rest to the next block: a hook
+   * that exceeds its work limit is undone, and one that overflows the stack or the heap stops the
+   * network.
    *
    * @throws Exception to discard the writes. The node logs it, and the block continues
    */

@@ -19,6 +19,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -92,6 +93,9 @@ class FinalizedStateTest {
     Bytes application = EthereumCommittee.genesisOf(COMMITTEE, addresses());
     assertEquals(
         Optional.of(committee()), EthereumCommittee.of(genesis.withApplication(application)));
+    assertEquals(
+        Optional.of(committee()),
+        EthereumCommittee.of(new GenesisRules(2, 1).applyTo(genesis.withApplication(application))));
     DecodeException cut =
         assertThrows(
             DecodeException.class,

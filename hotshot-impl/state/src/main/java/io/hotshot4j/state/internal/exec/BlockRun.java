@@ -49,6 +49,7 @@ public final class BlockRun<R> {
   private final List<Executed<R>> executed = new ArrayList<>();
   private int callsLeft;
   private long work;
+  private long bytesBeforeCalls;
 
   /** Null until the first hook has run. */
   private @Nullable List<Event> beginEvents;
@@ -195,7 +196,7 @@ public final class BlockRun<R> {
   }
 
   /** Runs the first hook or a step of the migration, once, and returns its events. */
-  private List<Event> begin() {
+  public List<Event> begin() {
     if (beginEvents == null) {
       beginEvents =
           regime.isMigrating()
@@ -206,6 +207,7 @@ public final class BlockRun<R> {
                     machine.beginBlock(store, block);
                     return Outcome.done(true);
                   });
+      bytesBeforeCalls = state.bytesWritten();
     }
     return beginEvents;
   }
@@ -251,7 +253,7 @@ public final class BlockRun<R> {
   }
 
   private boolean isFull() {
-    return state.bytesWritten() >= FULL_BYTES;
+    return state.bytesWritten() - bytesBeforeCalls >= FULL_BYTES;
   }
 
   /**

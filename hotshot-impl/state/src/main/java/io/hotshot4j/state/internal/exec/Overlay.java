@@ -179,16 +179,24 @@ final class Overlay {
     public boolean tryAdvance(Consumer<? super Map.Entry<Bytes, Bytes>> action) {
       requireOpen();
       Bytes start = position;
-      for (var next = peek(); next != null && hasPrefix(next.getKey()); next = peek()) {
+      for (var next = peek(); next != null; next = peek()) {
         position = isBackward ? next.getKey() : Gaps.after(next.getKey());
         if (stored != null && stored.getKey().equals(next.getKey())) {
           stored = null;
+        }
+        if (!hasPrefix(next.getKey())) {
+          return false;
         }
         if (next.getValue().isPresent()) {
           action.accept(Map.entry(next.getKey(), next.getValue().get()));
           return true;
         }
         gaps.add(isBackward ? position : start, isBackward ? start : position);
+      }
+      // An iterator may ask again after a write. What it gets must not depend on the gaps.
+      Bytes last = writes.isEmpty() ? null : writes.lastKey();
+      if (!isBackward) {
+        position = last != null && last.compareTo(start) >= 0 ? Gaps.after(last) : start;
       }
       return false;
     }

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.internal.exec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -94,6 +95,32 @@ class ScanProperties {
       } else if (random.nextInt(4) == 0) {
         write(random, state, model);
       }
+    }
+  }
+
+  /** As in release 3, whose blocks must give the same state. */
+  @Example
+  void exhaustedScanSeesLaterWritesOnlyIfNoKeyFollowsItsPrefix() {
+    for (String following : List.of("none", "written", "deleted")) {
+      Chain chain =
+          new Chain(
+              Chain.FIRST,
+              (state, tx, block) -> {
+                if (!following.equals("none")) {
+                  state.putLong("bid", 1);
+                }
+                state.delete("ask/b");
+                if (following.equals("deleted")) {
+                  state.delete("bid");
+                  assertEquals(0, state.scan("").count());
+                }
+                var asks = state.scan("ask/").iterator();
+                assertFalse(asks.hasNext());
+                state.putLong("ask/a", 1);
+                state.putLong("ask/c", 1);
+                return Outcome.done(asks.hasNext() ? asks.next().getKey().utf8() : "ended");
+              });
+      assertEquals(following.equals("none") ? "ask/c" : "ended", chain.run("").get(0).result());
     }
   }
 

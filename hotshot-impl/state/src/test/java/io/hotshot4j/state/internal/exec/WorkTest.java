@@ -176,6 +176,23 @@ class WorkTest {
   }
 
   @Test
+  void writesOfTheFirstHookDoNotFillTheBlock() {
+    chain.machine =
+        new StateMachine<>() {
+          @Override
+          public void beginBlock(Store state, BlockInfo block) {
+            IntStream.range(0, 9).forEach(i -> state.put("blob", Bytes.wrap(new byte[1 << 20])));
+          }
+
+          @Override
+          public Outcome<Object> execute(Store state, Transaction tx, BlockInfo block) {
+            return Outcome.done(state.get("blob").isPresent());
+          }
+        };
+    assertEquals(true, chain.run("").get(0).result());
+  }
+
+  @Test
   void hooksSurroundEveryBlockAndAFailedOneIsUndone() {
     chain.machine =
         new Paid() {

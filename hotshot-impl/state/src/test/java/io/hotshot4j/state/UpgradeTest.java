@@ -1,0 +1,116 @@
+package io.hotshot4j.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.state.internal.app.Driver;
+import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Switches on real nodes that are otherwise idle. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class UpgradeTest {
+  private final MemoryNetwork network = MemoryNetwork.create();
+  private final List<StateBackend> backends = Stream.generate(Backend::memory).limit(5).toList();
+  private final List<ReplicatedState<Integer>> nodes = new ArrayList<>();
+
+  private record Versioned(int machineVersion) implements StateMachine<Integer> {
+    @Override
+    public Outcome<Integer> execute(Store state, Transaction tx, BlockInfo block) {
+      return Outcome.done(state.machineVersion());
+    }
+
+    @Override
+    public boolean migrate(Store state, BlockInfo block) {
+      return state.add("steps", 1) % 5 == 0;
+    }
+  }
+
+  private ReplicatedState<Integer> start(Genesis genesis, int index, int version) {
+    return ReplicatedState.builder(new Versioned(version), backends.get(index))
+        .genesis(genesis)
+        .crypto(Ed25519.suite(Ed25519.insecureKeyPair(index)))
+        .storage(MemoryStorage.create())
+        .options(options -> options.withStartMode(StartMode.FOUNDING))
+        .transport(node -> network.endpoint(node.id()))
+        .start();
+  }
+
+  private void startAll(Genesis genesis, int... versions) {
+    for (int version : versions) {
+      nodes.add(start(genesis, nodes.size(), version));
+    }
+  }
+
+  private int versionOfACall() {
+    return nodes.get(0).execute(Transaction.ofUtf8("")).join().result();
+  }
+
+  private void await(int version) {
+    for (var now = nodes.get(0).summary();
+        now.machineVersion() < version || now.isMigrating();
+        now = nodes.get(0).summary()) {
+      LockSupport.parkNanos(10_000_000);
+    }
+  }
+
+  @AfterEach
+  void close() {
+    nodes.forEach(ReplicatedState::close);
+  }
+
+  @Test
+  void consentToTheSecondRulesLeadsThroughAllVersionsThatTheMembersHave() {
+    startAll(Driver.GENESIS, 3, 3, 3, 3, 3);
+    assertEquals(1, versionOfACall());
+    assertEquals(1, nodes.get(0).summary().rules());
+    Driver.mentions(
+        assertThrows(IllegalStateException.class, nodes.get(4)::approveUpgrade), "observer");
+
+    nodes.subList(1, 4).forEach(ReplicatedState::approveUpgrade);
+    await(3);
+    assertEquals(3, versionOfACall());
+    assertEquals(
+        10, nodes.get(4).read(Consistency.LINEARIZABLE, state -> state.getLong("steps")).join());
+    Driver.mentions(
+        assertThrows(IllegalStateException.class, nodes.get(0)::approveUpgrade), "no upgrade");
+  }
+
+  @Test
+  void approvedSwitchStopsTheMemberWithTheOldVersion() {
+    Genesis genesis = StateRules.second(Driver.GENESIS);
+    startAll(genesis, 2, 2, 2, 1);
+    assertEquals(1, versionOfACall());
+
+    nodes.subList(0, 3).forEach(ReplicatedState::approveUpgrade);
+    await(2);
+    assertEquals(2, versionOfACall());
+    while (nodes.get(3).readiness().reason() != NodeReadiness.Reason.VERSION_UNKNOWN) {
+      LockSupport.parkNanos(10_000_000);
+    }
+    Driver.mentions(nodes.get(3).readiness().detail(), "with version 2 or later");
+
+    nodes.get(3).close();
+    Driver.mentions(
+        assertThrows(HotShotException.class, () -> start(genesis, 3, 1)),
+        "with version 2 or later");
+  }
+}
