@@ -4,25 +4,41 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.exec.Abandoned;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.JvmFailure;
 import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.Envelope;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the requests and calls of this node's blocks. */
 final class Drafting<R> {
+  /** A block begins with up to so many requests without calls, which cannot make it fail. */
+  static final int MOST_BARRIERS = 256;
+
+  /** A leader begins no further call after this time. */
+  private static final long BUILD_NANOS = 200_000_000;
+
+  /** A call is interrupted when the block is late, but not for a mere pause of the JVM. */
+  private static final long LEAST_CALL_NANOS = 5_000_000_000L;
+
   private final Signatures signatures;
   private final Quarantine quarantine;
+  private final LongSupplier nanoTime;
 
   /** Requests that could not run. They are tried last, so that they cannot crowd out others. */
   private final Lru<Hash, Boolean> passedOver = new Lru<>(32_768, any -> 1);
@@ -34,87 +50,152 @@ final class Drafting<R> {
    */
   record Draft<R>(Payload payload, Bytes skipped, Layer<R> layer) {}
 
-  Drafting(Signatures signatures, Quarantine quarantine) {
+  Drafting(Signatures signatures, Quarantine quarantine, LongSupplier nanoTime) {
     this.signatures = signatures;
     this.quarantine = quarantine;
+    this.nanoTime = nanoTime;
   }
 
-  /** Executes pending requests until the block is full or the time is up. */
-  Draft<R> draft(Supplier<BlockRun<R>> begin, List<Transaction> pending, BooleanSupplier isTimeUp)
+  /**
+   * Executes pending requests of one group until the block is full or the time is up.
+   *
+   * @param begin starts the block anew, with the condition that interrupts it
+   */
+  Draft<R> draft(
+      Slot slot,
+      Function<BooleanSupplier, BlockRun<R>> begin,
+      List<Transaction> pending,
+      Duration timeLeft)
       throws DecodeException {
-    Map<Boolean, List<Transaction>> isNew =
-        pending.stream()
-            .collect(Collectors.partitioningBy(each -> passedOver.get(each.hash()) == null));
-    Job job = new Job(begin, isTimeUp);
-    for (Transaction each : Stream.of(true, false).map(isNew::get).flatMap(List::stream).toList()) {
-      Envelope request = signatures.open(each);
-      if (quarantine.admits(request, job.run.height()) && !job.offer(request)) {
+    quarantine.onProposing(slot);
+    Map<Boolean, List<Envelope>> isBarrier =
+        inOrder(pending).stream()
+            .collect(Collectors.partitioningBy(each -> each.calls().isEmpty()));
+    Job job = new Job(begin, timeLeft.toNanos());
+    job.take(isBarrier.getOrDefault(true, List.of()), MOST_BARRIERS);
+    for (var group : quarantine.groups(isBarrier.getOrDefault(false, List.of()))) {
+      if (job.take(group.getValue(), group.getKey().limit()) > 0 || job.isFull()) {
         break;
       }
     }
+    Layer<R> layer = job.run.finish();
+    quarantine.onAttempt(new Attempt(slot, job.taken, job.skipped, true));
     Payload payload = Payload.of(job.taken.stream().map(Envelope::encoded).toList());
-    return new Draft<>(payload, Bytes.wrap(job.skipped.toByteArray()), job.run.finish());
+    return new Draft<>(payload, Bytes.wrap(job.skipped.toByteArray()), layer);
+  }
+
+  /** Returns the requests in order of preference, which also holds within each group. */
+  private List<Envelope> inOrder(List<Transaction> pending) throws DecodeException {
+    Map<Boolean, List<Transaction>> isNew =
+        pending.stream()
+            .collect(Collectors.partitioningBy(each -> passedOver.get(each.hash()) == null));
+    List<Envelope> requests = new ArrayList<>(pending.size());
+    for (Transaction each : Stream.of(true, false).map(isNew::get).flatMap(List::stream).toList()) {
+      requests.add(signatures.open(each));
+    }
+    return requests;
   }
 
   private final class Job {
     final List<Envelope> taken = new ArrayList<>();
     final BitSet skipped = new BitSet();
-    final Supplier<BlockRun<R>> begin;
-    final BooleanSupplier isTimeUp;
+    final Map<PublicKey, Long> nanosOfClient = new HashMap<>();
+    final Function<BooleanSupplier, BlockRun<R>> begin;
+    final long deadlineNanos;
+    final long callNanos;
     BlockRun<R> run;
+    boolean hasCalled;
 
-    /** The index of the call that runs, or has run last. */
-    int running;
+    /** The index of the call that runs, or -1 between requests. */
+    int running = -1;
 
-    Job(Supplier<BlockRun<R>> begin, BooleanSupplier isTimeUp) {
+    long runningSinceNanos;
+
+    Job(Function<BooleanSupplier, BlockRun<R>> begin, long nanosLeft) {
       this.begin = begin;
-      this.isTimeUp = isTimeUp;
-      this.run = begin.get();
+      // The rest of the time is for the commitment.
+      this.deadlineNanos = nanoTime.getAsLong() + Math.min(BUILD_NANOS, nanosLeft / 4);
+      this.callNanos = Math.max(LEAST_CALL_NANOS, nanosLeft);
+      this.run = begin.apply(this::interrupts);
     }
 
-    /** Takes a request if it can run, and returns whether the block has room for more. */
-    boolean offer(Envelope request) {
-      boolean isSuspect = quarantine.isSuspect(request);
-      if (!run.hasRoomFor(request) || isSuspect && !taken.isEmpty()) {
-        return true;
+    /** Takes up to so many of the requests that can run, and returns their number. */
+    int take(List<Envelope> requests, int limit) {
+      int count = 0;
+      for (int i = 0; i < requests.size() && count < limit && !isFull(); i++) {
+        count += run.hasRoomFor(requests.get(i)) && offer(requests.get(i)) ? 1 : 0;
       }
-      if (execute(request)) {
+      return count;
+    }
+
+    /** Only the last request can skip calls. */
+    boolean isFull() {
+      return !skipped.isEmpty() || run.isOverLimit() || isTimeUp(nanoTime.getAsLong());
+    }
+
+    private boolean isTimeUp(long now) {
+      return hasCalled && now - deadlineNanos > 0;
+    }
+
+    private boolean offer(Envelope request) {
+      long start = nanoTime.getAsLong();
+      skipped.or(quarantine.skips(request));
+      boolean isTaken = execute(request);
+      if (isTaken) {
         taken.add(request);
-        quarantine.onProposed(request);
       } else {
         skipped.clear();
         passedOver.put(request.encoded().hash(), true);
       }
-      return (!isSuspect || taken.isEmpty()) && skipped.isEmpty() && !isTimeUp.getAsBoolean();
+      long nanos = nanoTime.getAsLong() - start;
+      if (nanosOfClient.merge(request.client(), nanos, Long::sum) > BUILD_NANOS / 2 && hasCalled) {
+        quarantine.onHeavy(request.client());
+      }
+      return isTaken;
     }
 
-    /** A call that the JVM fails on is skipped, and comes back in a request without the others. */
+    /**
+     * A call that this node fails on is skipped, and comes back in a request without the others.
+     */
     private boolean execute(Envelope request) {
-      while (true) {
-        running = -1;
+      for (boolean isFirst = true; ; isFirst = false) {
         try {
           return run.add(request, this::skips).isEmpty();
-        } catch (JvmFailure e) {
-          run = begin.get(); // The failure may have interrupted a write.
-          taken.forEach(each -> run.add(each, call -> false));
-          boolean isFirst = skipped.isEmpty();
-          skipped.set(running);
-          if (skipped.cardinality() == request.calls().size()
-              || !isFirst && isTimeUp.getAsBoolean()) {
-            quarantine.onFailure(request, e);
-            return false;
+        } catch (JvmFailure | Abandoned e) {
+          if (running < 0) {
+            throw e; // A hook has failed.
           }
+          skipped.set(running);
+          quarantine.exclude(request, running, String.valueOf(e.getMessage()), e);
+          if (e instanceof Abandoned) {
+            throw e; // The block is late.
+          }
+        } finally {
+          running = -1;
+        }
+        run = begin.apply(this::interrupts); // The failure may have interrupted a write.
+        taken.forEach(each -> run.add(each, call -> false));
+        if (skipped.cardinality() == request.calls().size()
+            || !isFirst && isTimeUp(nanoTime.getAsLong())) {
+          return false;
         }
       }
     }
 
     private boolean skips(int call) {
-      if (skipped.get(call) || running >= 0 && isTimeUp.getAsBoolean()) {
+      long now = nanoTime.getAsLong();
+      if (skipped.get(call) || run.isOverLimit() || running >= 0 && isTimeUp(now)) {
         skipped.set(call);
         return true;
       }
+      hasCalled = true;
       running = call;
+      runningSinceNanos = now;
       return false;
+    }
+
+    private boolean interrupts() {
+      return running >= 0 && nanoTime.getAsLong() - runningSinceNanos > callNanos;
     }
   }
 }

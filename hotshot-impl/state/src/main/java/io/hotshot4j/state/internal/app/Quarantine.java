@@ -1,75 +1,256 @@
 package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.state.internal.exec.JvmFailure;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The requests that this node no longer proposes, because their blocks fail. One such request could
- * otherwise halt the network: without decisions, block time stands still and nothing expires.
+ * Separates the requests whose blocks fail from the others, and excludes them in the end. One such
+ * request could otherwise halt the network: without decisions, block time stands still and nothing
+ * expires. This affects no block's validity.
  *
- * <p>A request is excluded only after this node has failed to get it decided at least twice, the
- * last time in a block of its own. This affects no block's validity.
+ * <p>Any leader's failed block halves the groups in which its requests are proposed. Only this
+ * node's own failed block excludes a call, so a faulty leader cannot censor one.
  */
 final class Quarantine {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final int CAPACITY = 32_768;
 
-  /** The attempts together with other requests. One is enough if a cause is known. */
-  private static final int SHARED_ATTEMPTS = 2;
+  /** Limits the signatures that voters verify within their allowance, unlike the leader. */
+  static final int MOST_REQUESTS = 1024;
 
-  // These stand for the number of attempts once a request has had its last one.
-  private static final int TRIED_ALONE = SHARED_ATTEMPTS + 1;
-  private static final int LOGGED = TRIED_ALONE + 1;
+  /** After so many failed blocks, none has calls until one is decided. */
+  private static final int MOST_FAILED_BLOCKS = 2;
 
-  private final Lru<Hash, Integer> attempts = new Lru<>(CAPACITY, any -> 1);
+  /** The failed trials that exclude a call. One is enough if a cause is known. */
+  private static final int TRIALS = 3;
+
+  private static final long TRIAL_PAUSE_NANOS = 1_000_000_000L;
+  private static final long HEAVY_NANOS = 30_000_000_000L;
+
+  /** A prime above the size of any batch, so that trials reach all calls and are spread out. */
+  private static final long STRIDE = 7919;
+
+  /** The queues that take turns at blocks. */
+  private enum Lane {
+    FRESH,
+    SUSPECT,
+    /** The requests of clients that have recently slowed down or failed a block of this node. */
+    HEAVY
+  }
+
+  /**
+   * Requests that may share a block.
+   *
+   * @param limit how many of them
+   * @param isTrial whether one of their calls has failed in a block without others
+   */
+  record Group(Lane lane, int limit, boolean isTrial) {}
+
+  /** The history of a request that has failed. */
+  private static final class Standing {
+    int limit = MOST_REQUESTS;
+    int failuresAlone;
+    int ownTrials;
+
+    /** Selects the call to try next. */
+    long turn;
+
+    /** The leaders whose blocks have failed with only one of its calls. */
+    final Set<PublicKey> leaders = new HashSet<>();
+
+    final BitSet excluded = new BitSet();
+  }
+
+  private final LongSupplier nanoTime;
+  private final Lru<Hash, Standing> standings = new Lru<>(CAPACITY, any -> 1);
   private final Lru<Hash, String> causes = new Lru<>(CAPACITY, any -> 1);
+  private final Lru<PublicKey, Long> heavySince = new Lru<>(MOST_REQUESTS, any -> 1);
+  private final long[] lastViewOfLane = new long[Lane.values().length];
+  private @Nullable Attempt latest;
+  private int failedBlocks;
+  private long nextTrialNanos;
+
+  Quarantine(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.nextTrialNanos = nanoTime.getAsLong();
+  }
 
   /** Returns why blocks with a request have failed, if they have. Any thread. */
   Optional<String> cause(Hash request) {
     return Optional.ofNullable(causes.get(request));
   }
 
-  /** Returns whether to try a request that is still pending, so that all attempts have failed. */
-  boolean admits(Envelope request, BlockHeight height) {
-    int failed = attempts(request);
+  // ---------------------------------------------------------------- what to propose
+
+  /** Returns the groups that may be proposed now. The lane that has waited longest comes first. */
+  List<Map.Entry<Group, List<Envelope>>> groups(List<Envelope> pending) {
+    if (failedBlocks >= MOST_FAILED_BLOCKS) {
+      return List.of();
+    }
+    boolean mayTry = nanoTime.getAsLong() - nextTrialNanos >= 0;
+    Map<Group, List<Envelope>> groups = new LinkedHashMap<>();
+    for (Envelope request : pending) {
+      Group group = group(request);
+      if ((mayTry || !group.isTrial()) && !isExcluded(request)) {
+        groups.computeIfAbsent(group, first -> new ArrayList<>()).add(request);
+      }
+    }
+    groups.forEach(
+        (group, requests) -> {
+          if (group.isTrial()) {
+            requests.sort(Comparator.comparingInt(each -> standing(each).failuresAlone));
+          }
+        });
+    return groups.entrySet().stream()
+        .sorted(Comparator.comparingLong(each -> lastViewOfLane[each.getKey().lane().ordinal()]))
+        .toList();
+  }
+
+  private Group group(Envelope request) {
+    Standing standing = standings.get(request.id());
+    if (standing != null && standing.failuresAlone > 0) {
+      return new Group(Lane.SUSPECT, 1, true);
+    }
+    int limit = standing == null ? MOST_REQUESTS : standing.limit;
+    Long since = heavySince.get(request.client());
+    boolean isHeavy = since != null && nanoTime.getAsLong() - since < HEAVY_NANOS;
+    return new Group(
+        isHeavy ? Lane.HEAVY : limit < MOST_REQUESTS ? Lane.SUSPECT : Lane.FRESH, limit, false);
+  }
+
+  boolean isExcluded(Envelope request) {
+    Standing standing = standings.get(request.id());
+    return standing != null && standing.excluded.nextClearBit(0) >= request.calls().size();
+  }
+
+  /** Returns the calls to skip: the excluded ones, or all but one if the request needs a block. */
+  BitSet skips(Envelope request) {
+    BitSet skips = new BitSet();
+    Standing standing = standings.get(request.id());
+    if (standing != null && standing.limit == 1) {
+      int size = request.calls().size();
+      int call = standing.excluded.nextClearBit((int) (standing.turn++ * STRIDE % size));
+      skips.set(0, size);
+      skips.clear(call < size ? call : standing.excluded.nextClearBit(0));
+    } else if (standing != null) {
+      skips.or(standing.excluded);
+    }
+    return skips;
+  }
+
+  /**
+   * Returns whether a block has only one call, and an honest leader has proposed its request so.
+   */
+  boolean hasHonestLeader(Attempt block) {
+    Standing standing = block.isLoneCall() ? standings.get(block.requests().get(0).id()) : null;
+    if (standing == null) {
+      return false;
+    }
+    Committee committee = block.slot().epoch().committee();
+    PublicKey current = block.slot().proposer().key();
+    return committee.members().stream()
+            .filter(
+                member -> member.key().equals(current) || standing.leaders.contains(member.key()))
+            .mapToLong(member -> member.stake())
+            .sum()
+        >= committee.oneHonest();
+  }
+
+  // ---------------------------------------------------------------- what has happened
+
+  /** A block is being built or voted on. The latest one has failed unless this is higher. */
+  void onProposing(Slot slot) {
+    Attempt before = latest;
+    latest = null;
+    if (before != null && !slot.height().isAfter(before.slot().height())) {
+      onFailed(before);
+    }
+  }
+
+  void onAttempt(Attempt block) {
+    if (!block.requests().isEmpty()) {
+      latest = block;
+      lastViewOfLane[group(block.requests().get(0)).lane().ordinal()] = block.slot().view().value();
+    }
+  }
+
+  /** A block that is not this node's draft is executed without a vote, and may replace one. */
+  void onExecuting(Slot slot) {
+    Attempt before = latest;
+    if (before != null
+        && before.slot().height().equals(slot.height())
+        && (before.isOwn() || !before.slot().equals(slot))) {
+      onProposing(slot);
+    }
+  }
+
+  void onDecided() {
+    failedBlocks = 0;
+  }
+
+  private void onFailed(Attempt block) {
+    failedBlocks++;
+    for (Envelope request : block.requests()) {
+      Standing standing = standing(request);
+      standing.limit = Math.min(standing.limit, Math.max(1, block.requests().size() / 2));
+    }
+    Envelope first = block.requests().get(0);
+    if (block.isOwn()
+        && block.requests().stream().allMatch(it -> it.client().equals(first.client()))) {
+      onHeavy(first.client());
+    }
+    if (block.isLoneCall()) {
+      Standing standing = standing(first);
+      standing.leaders.add(block.slot().proposer().key());
+      standing.turn += block.isOwn() ? 0 : 1;
+      if (standing.failuresAlone++ > 0 && block.isOwn()) {
+        onFailedTrial(block, first, standing);
+      }
+    }
+  }
+
+  private void onFailedTrial(Attempt block, Envelope request, Standing standing) {
+    nextTrialNanos = nanoTime.getAsLong() + TRIAL_PAUSE_NANOS;
     Optional<String> known = cause(request.id());
-    if (failed < TRIED_ALONE) {
-      return true;
+    if (++standing.ownTrials >= TRIALS || known.isPresent()) {
+      String unknown =
+          "its blocks have failed %d times up to height %s; it may be too slow"
+              .formatted(standing.failuresAlone, block.slot().height());
+      exclude(request, block.skipped().nextClearBit(0), known.orElse(unknown), null);
     }
-    String cause =
-        known.orElseGet(
-            () ->
-                "its blocks have failed %d times up to height %s; it may be too slow"
-                    .formatted(failed, height));
+  }
+
+  /** Proposes a call no more, because this node cannot execute it or get it decided. */
+  void exclude(Envelope request, int call, String cause, @Nullable Throwable failure) {
+    standing(request).excluded.set(call);
     causes.put(request.id(), cause);
-    if (failed != LOGGED) {
-      attempts.put(request.id(), LOGGED);
-      LOG.error("not proposing {}: {}", request, cause);
+    if (isExcluded(request)) {
+      LOG.error("not proposing {}: {}", request, cause, failure);
     }
-    return false;
   }
 
-  /** Returns whether a request needs a block of its own, so that it cannot fail others. */
-  boolean isSuspect(Envelope request) {
-    return attempts(request) >= (cause(request.id()).isPresent() ? 1 : SHARED_ATTEMPTS);
-  }
-
-  void onProposed(Envelope request) {
-    attempts.put(request.id(), isSuspect(request) ? TRIED_ALONE : attempts(request) + 1);
-  }
-
-  void onFailure(Envelope request, JvmFailure failure) {
-    LOG.error("not proposing {}: {}", request, failure.getMessage(), failure);
-    causes.put(request.id(), String.valueOf(failure.getMessage()));
-    attempts.put(request.id(), LOGGED);
+  /** Keeps a client's requests out of the blocks of others for a while. */
+  void onHeavy(PublicKey client) {
+    heavySince.put(client, nanoTime.getAsLong());
   }
 
   /** Notes that this node disagrees with the proposer of a block about these requests. */
@@ -81,7 +262,9 @@ final class Quarantine {
     requests.forEach(request -> causes.put(request, cause));
   }
 
-  private int attempts(Envelope request) {
-    return Objects.requireNonNullElse(attempts.get(request.id()), 0);
+  private Standing standing(Envelope request) {
+    Standing standing = Objects.requireNonNullElseGet(standings.get(request.id()), Standing::new);
+    standings.put(request.id(), standing);
+    return standing;
   }
 }

@@ -18,6 +18,8 @@ import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -25,12 +27,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds and executes blocks, each once, and keeps their layers until a block is decided. */
 final class Speculation<R> {
-  final Quarantine quarantine = new Quarantine();
+  final Quarantine quarantine;
   private final StateMachine<R> machine;
   private final Versions versions;
   private final Signatures signatures;
@@ -43,17 +47,19 @@ final class Speculation<R> {
   /** This node's latest draft, which comes back as a proposal. */
   private Drafting.@Nullable Draft<R> draft;
 
-  Speculation(StateMachine<R> machine, Versions versions, Signatures signatures) {
+  Speculation(
+      StateMachine<R> machine, Versions versions, Signatures signatures, LongSupplier nanoTime) {
     this.machine = machine;
     this.versions = versions;
     this.signatures = signatures;
-    this.drafting = new Drafting<>(signatures, quarantine);
+    this.quarantine = new Quarantine(nanoTime);
+    this.drafting = new Drafting<>(signatures, quarantine, nanoTime);
   }
 
   /** Builds a block from those of the pending requests that can run. */
-  BlockDraft build(Slot slot, List<Transaction> pending, BooleanSupplier isTimeUp)
-      throws DecodeException {
-    Drafting.Draft<R> built = drafting.draft(() -> begin(slot), pending, isTimeUp);
+  BlockDraft build(Slot slot, List<Transaction> pending, Duration timeLeft) throws DecodeException {
+    Drafting.Draft<R> built =
+        drafting.draft(slot, interrupts -> begin(slot, interrupts), pending, timeLeft);
     draft = built;
     return new BlockDraft(built.payload(), built.layer().trie().commitment(), built.skipped());
   }
@@ -61,9 +67,11 @@ final class Speculation<R> {
   /**
    * Returns the state after a block, and keeps it if the header commits to it.
    *
+   * @param allowance the time for a vote; null for a block that must run to the end
    * @throws DecodeException if the block is invalid
    */
-  Layer<R> execute(Block block, Slot slot, Payload payload) throws DecodeException {
+  Layer<R> execute(Block block, Slot slot, Payload payload, @Nullable Allowance allowance)
+      throws DecodeException {
     Layer<R> layer = byLeaf.get(block.commitment());
     if (layer != null) {
       return layer;
@@ -76,7 +84,7 @@ final class Speculation<R> {
                 && own.payload().equals(payload)
                 && own.skipped().equals(skipped)
             ? own.layer()
-            : run(slot, payload.transactions(), skipped);
+            : run(slot, payload.transactions(), skipped, allowance);
     Hash claimed = block.header().stateCommitment();
     Hash computed = layer.trie().commitment();
     if (computed.equals(claimed)) {
@@ -90,25 +98,61 @@ final class Speculation<R> {
     return layer;
   }
 
-  private Layer<R> run(Slot slot, List<Transaction> requests, Bytes header) throws DecodeException {
+  private Layer<R> run(
+      Slot slot, List<Transaction> payload, Bytes header, @Nullable Allowance allowance)
+      throws DecodeException {
     if (header.length() > Envelope.MAX_CALLS / Byte.SIZE) {
       throw new DecodeException("the header skips more calls than a request can have");
     }
-    BlockRun<R> run = begin(slot);
+    BitSet skipped = BitSet.valueOf(header.toByteArray());
+    if (allowance != null) {
+      return run(slot, openForVote(slot, payload, skipped, allowance), skipped, allowance);
+    }
+    quarantine.onExecuting(slot);
+    List<Envelope> requests = new ArrayList<>(payload.size());
+    for (Transaction each : payload) {
+      requests.add(signatures.open(each));
+    }
+    // Drafts and votes keep the normal stack, which bounds the depth of a certified block.
+    return LargeStack.ifNeeded(() -> run(slot, requests, skipped, null));
+  }
+
+  private List<Envelope> openForVote(
+      Slot slot, List<Transaction> payload, BitSet skipped, Allowance allowance)
+      throws DecodeException {
+    quarantine.onProposing(slot);
+    List<Envelope> requests = new ArrayList<>(payload.size());
+    for (Transaction each : payload) {
+      allowance.beforeRequest(requests.size());
+      requests.add(signatures.open(each));
+    }
+    Attempt attempt = new Attempt(slot, requests, skipped, false);
+    quarantine.onAttempt(attempt);
+    if (quarantine.hasHonestLeader(attempt)) {
+      allowance.onProvenCall();
+    }
+    return requests;
+  }
+
+  private Layer<R> run(
+      Slot slot, List<Envelope> requests, BitSet skippedOfLast, @Nullable Allowance allowance)
+      throws DecodeException {
+    BlockRun<R> run = begin(slot, () -> allowance != null && allowance.interrupts());
     for (int i = 0; i < requests.size(); i++) {
-      Envelope request = signatures.open(requests.get(i));
-      BitSet skipped =
-          i == requests.size() - 1 ? BitSet.valueOf(header.toByteArray()) : new BitSet();
-      Optional<String> objection = run.add(request, skipped::get).map(why -> request + " " + why);
+      Envelope request = requests.get(i);
+      IntPredicate skips = i == requests.size() - 1 ? skippedOfLast::get : call -> false;
+      Optional<String> objection =
+          allowance == null ? run.add(request, skips) : allowance.add(run, i, request, skips);
       if (objection.isPresent()) {
-        quarantine.onMismatch(slot.height(), List.of(request.id()), objection.get());
-        throw new DecodeException(objection.get());
+        String why = request + " " + objection.get();
+        quarantine.onMismatch(slot.height(), List.of(request.id()), why);
+        throw new DecodeException(why);
       }
     }
     return run.finish();
   }
 
-  private BlockRun<R> begin(Slot slot) {
+  private BlockRun<R> begin(Slot slot, BooleanSupplier interrupts) {
     Version applied = versions.current();
     Layer<R> parent = byLeaf.get(slot.parent());
     if (parent == null && !slot.parent().equals(applied.leaf())) {
@@ -117,11 +161,12 @@ final class Speculation<R> {
               .formatted(slot.height(), applied.height(), versions));
     }
     Trie base = parent == null ? applied.trie() : parent.trie();
-    return new BlockRun<>(machine, signatures.verifier, base, slot);
+    return new BlockRun<>(machine, signatures.verifier, base, slot, interrupts);
   }
 
   /** Frees the layers that do not descend from the applied block. */
   void prune() {
+    quarantine.onDecided();
     Hash applied = versions.current().leaf();
     byLeaf.remove(applied);
     Predicate<Layer<R>> isOrphan =
@@ -138,6 +183,7 @@ final class Speculation<R> {
 
   /** Frees all layers. */
   void clear() {
+    quarantine.onDecided();
     byLeaf.clear();
     draft = null;
   }

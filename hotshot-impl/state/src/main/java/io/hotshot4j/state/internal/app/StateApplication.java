@@ -12,6 +12,7 @@ import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Block;
@@ -67,9 +68,6 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Validation waits while more decided blocks are unapplied, so that layers do not pile up. */
   static final int MAX_UNAPPLIED = 8;
 
-  /** A leader begins no further call after this time. */
-  private static final long BUILD_NANOS = 200_000_000;
-
   /** The running node. */
   public interface Host<R> {
     /** Returns the height up to which blocks are decided. */
@@ -111,7 +109,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       LongSupplier nanoTime) {
     this.versions = new Versions(backend, genesis, crypto.signer().publicKey(), cacheBytes);
     this.signatures = new Signatures(genesis, crypto.verifier());
-    this.speculation = new Speculation<>(machine, versions, signatures);
+    this.speculation = new Speculation<>(machine, versions, signatures, nanoTime);
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
     this.nanoTime = nanoTime;
@@ -239,8 +237,6 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
-    // The rest of the time is for the commitment.
-    long deadline = nanoTime.getAsLong() + Math.min(BUILD_NANOS, context.timeLeft().toNanos() / 4);
     Block parent = context.parent();
     Epoch epoch = parent.leaf().epoch();
     Membership members = membership(parent.header().end().isPresent() ? epoch.next() : epoch);
@@ -253,7 +249,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
             context.view());
     try {
       return CompletableFuture.completedStage(
-          speculation.build(slot, context.pending(), () -> nanoTime.getAsLong() - deadline > 0));
+          speculation.build(slot, context.pending(), context.timeLeft()));
     } catch (DecodeException | HotShotException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -261,16 +257,25 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock proposed) {
+    return validate(proposed, Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<Verdict> validateForVote(ProposedBlock proposed, VoteContext vote) {
+    return validate(proposed, Optional.of(vote));
+  }
+
+  private CompletionStage<Verdict> validate(ProposedBlock proposed, Optional<VoteContext> vote) {
     if (mustWait(proposed.block())) {
       CompletableFuture<Void> applied = new CompletableFuture<>();
       postponed.add(() -> applied.complete(null));
-      return applied.thenCompose(next -> validate(proposed));
+      return applied.thenCompose(next -> validate(proposed, vote));
     }
     try {
       Trie after =
           proposed.block().commitment().equals(versions.current().leaf())
               ? versions.current().trie()
-              : execute(proposed.block(), proposed.payload()).trie();
+              : execute(proposed.block(), proposed.payload(), vote).trie();
       return CompletableFuture.completedStage(
           Verdict.accept(new StateRef(after.commitment(), after)));
     } catch (DecodeException e) {
@@ -286,12 +291,14 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return block.height().value() > limit && node != null && node.decidedHeight().value() > limit;
   }
 
-  private Layer<R> execute(Block block, Payload payload) throws DecodeException {
+  private Layer<R> execute(Block block, Payload payload, Optional<VoteContext> vote)
+      throws DecodeException {
     Leaf leaf = block.leaf();
     long millis = block.header().timestampMillis();
     Slot slot =
         new Slot(leaf.parent(), leaf.height(), millis, membership(leaf.epoch()), leaf.view());
-    return speculation.execute(block, slot, payload);
+    Allowance allowance = vote.map(it -> new Allowance(it, nanoTime)).orElse(null);
+    return speculation.execute(block, slot, payload, allowance);
   }
 
   private Membership membership(Epoch epoch) {
@@ -334,7 +341,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     confirm(block.leaf().parent());
     Layer<R> layer;
     try {
-      layer = execute(block, payload);
+      layer = execute(block, payload, Optional.empty());
     } catch (DecodeException e) {
       throw diverged(block, "rejects the block: " + e.getMessage(), Optional.empty());
     }

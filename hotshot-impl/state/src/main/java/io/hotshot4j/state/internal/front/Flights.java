@@ -168,9 +168,14 @@ final class Flights<R> {
       }
     }
     answerEach(calls.size(), i -> calls.get(i).complete(executed.height(), results.get(i)));
-    if (!postponed.isEmpty()) {
-      Flight<R> next = new Flight<>(postponed, flight.expiry, flight.dueNanos);
-      sign(next, next.transactions());
+    // Leaders run only one call of a batch whose blocks fail. Halving it isolates the cause.
+    int half = postponed.size() == calls.size() - 1 ? postponed.size() / 2 : 0;
+    for (var part :
+        List.of(postponed.subList(0, half), postponed.subList(half, postponed.size()))) {
+      if (!part.isEmpty()) {
+        Flight<R> next = new Flight<>(List.copyOf(part), flight.expiry, flight.dueNanos);
+        sign(next, next.transactions());
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.crypto.Signer;
@@ -57,6 +58,9 @@ public final class Driver {
   /** How long each call takes. */
   public long nanosPerCall;
 
+  /** The time that has passed outside of calls. */
+  long idleNanos;
+
   private long view;
   private long sequence;
 
@@ -70,7 +74,12 @@ public final class Driver {
     CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(member));
     this.application =
         new StateApplication<>(
-            machine, backend, genesis, crypto, 0, () -> nanosPerCall * machine.executions.get());
+            machine,
+            backend,
+            genesis,
+            crypto,
+            0,
+            () -> idleNanos + nanosPerCall * machine.executions.get());
     application.setEpochHistory(new Epochs(genesis, crypto.quorums()));
   }
 
@@ -150,6 +159,14 @@ public final class Driver {
   public CompletionStage<Verdict> validate(DecidedBlock block) {
     return application.validate(
         new ProposedBlock(block.block(), block.payload(), StateRef.of(Hash.ZERO)));
+  }
+
+  /** Validates a proposal for a vote. */
+  CompletionStage<Verdict> vote(DecidedBlock block, long failedViews, boolean isOver) {
+    record Vote(long failedViews, boolean isOver) implements VoteContext {}
+    return application.validateForVote(
+        new ProposedBlock(block.block(), block.payload(), StateRef.of(Hash.ZERO)),
+        new Vote(failedViews, isOver));
   }
 
   DecidedBlock accept(DecidedBlock block) {

@@ -262,25 +262,6 @@ class ExecutionTest {
   }
 
   @Test
-  void aRequestIsLeftOutOnlyAfterItHasFailedAlone() {
-    Envelope disputed = node.request(9, EXPIRY, "local");
-    Envelope plain = node.request(9, EXPIRY, "add a 1");
-    Transaction bad = disputed.encoded();
-    Transaction beside = node.request("add b 1");
-    node.validate(other.build(other.tip, bad, beside));
-    for (var expected : List.of(List.of(bad, beside), List.of(bad), List.of(beside), List.of())) {
-      assertEquals(expected, node.build(node.tip, bad, beside).transactions());
-    }
-    for (int expected : new int[] {2, 2, 1}) {
-      assertEquals(
-          expected, node.build(node.tip, plain.encoded(), node.request()).transactions().size());
-    }
-    assertEquals(List.of(), node.build(node.tip, plain.encoded()).transactions());
-    mentions(node.application.quarantined(disputed), "not deterministic", "height 1");
-    mentions(node.application.quarantined(plain), "failed 3 times", "height 1");
-  }
-
-  @Test
   void aDecidedBlockWithAnotherStateIsNotApplied() {
     DecidedBlock block = node.next(node.request("local"));
     Optional<Bytes> head = other.backend.head;

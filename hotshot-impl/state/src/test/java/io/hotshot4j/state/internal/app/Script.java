@@ -45,6 +45,10 @@ public final class Script implements StateMachine<String> {
     return Outcome.done(result.toString());
   }
 
+  private static long recurse(int depth) {
+    return depth == 0 ? 0 : 1 + recurse(depth - 1);
+  }
+
   private Object run(String[] words, Store state, BlockInfo block) throws IOException {
     return switch (words[0]) {
       case "add" -> state.add(words[1], Long.parseLong(words[2]));
@@ -70,6 +74,18 @@ public final class Script implements StateMachine<String> {
       case "approve" -> state.approveCommittee(Driver.committee(Integer.parseInt(words[1])));
       case "name" -> {
         state.nameCommittee(Driver.committee(Integer.parseInt(words[1])));
+        yield "";
+      }
+      case "work" -> {
+        state.charge(Long.parseLong(words[1]));
+        yield "";
+      }
+      case "recurse" -> recurse(Integer.parseInt(words[1]));
+      case "spin" -> {
+        for (int i = Integer.parseInt(words[1]); i > 0; i--) {
+          executions.incrementAndGet(); // Takes the time of a call.
+          state.getLong("initial");
+        }
         yield "";
       }
       case "overflow" -> throw new IllegalStateException(new StackOverflowError());

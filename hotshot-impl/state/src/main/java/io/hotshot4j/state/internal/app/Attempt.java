@@ -1,0 +1,23 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.state.internal.exec.Slot;
+import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * A block that this node has built, or has been asked to vote for.
+ *
+ * @param requests those that have calls
+ * @param skipped the calls of the last request that were not executed
+ */
+record Attempt(Slot slot, List<Envelope> requests, BitSet skipped, boolean isOwn) {
+  Attempt {
+    requests = requests.stream().filter(each -> !each.calls().isEmpty()).toList();
+  }
+
+  /** Returns whether the block executes exactly one call. */
+  boolean isLoneCall() {
+    return requests.size() == 1 && requests.get(0).calls().size() - skipped.cardinality() == 1;
+  }
+}

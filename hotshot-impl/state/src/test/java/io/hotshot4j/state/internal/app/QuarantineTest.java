@@ -1,0 +1,102 @@
+package io.hotshot4j.state.internal.app;
+
+import static io.hotshot4j.state.internal.app.Driver.mentions;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What a leader proposes after failed blocks. A block fails if the next one has its height. */
+class QuarantineTest {
+  private final Driver node = new Driver(0);
+  private final Driver other = new Driver(1);
+
+  private List<Transaction> propose(Transaction... pending) {
+    return node.build(node.tip, pending).transactions();
+  }
+
+  /** Lets the latest block fail, and decides an empty one after the pause between trials. */
+  private void recover() {
+    other.decide(node.next());
+    node.idleNanos += 1_000_000_000;
+  }
+
+  private void proposedByAnother(Transaction... requests) {
+    node.vote(other.block(node.tip, Payload.of(List.of(requests)), Hash.ZERO), 0, false);
+  }
+
+  @Test
+  void failedBlocksAreHalvedAndTwoAreFollowedByOnesWithoutCalls() {
+    Transaction[] pending =
+        Stream.generate(() -> node.request("add a 1")).limit(8).toArray(Transaction[]::new);
+    assertEquals(8, propose(pending).size());
+    assertEquals(4, propose(pending).size());
+    Transaction barrier = node.request();
+    assertEquals(List.of(barrier), propose(pending[0], node.request("add b 1"), barrier));
+    recover();
+    assertEquals(List.of(pending[0], pending[1]), propose(pending));
+  }
+
+  @Test
+  void freshRequestsAndSuspectsTakeTurns() {
+    Transaction[] suspects = {node.request("add a 1"), node.request("add a 1")};
+    proposedByAnother(suspects);
+    recover();
+    Transaction fresh = node.request("add b 1");
+    assertEquals(List.of(suspects[0]), node.next(fresh, suspects[0], suspects[1]).transactions());
+    assertEquals(List.of(fresh), node.next(suspects[1], fresh).transactions());
+  }
+
+  @Test
+  void anotherLeaderCannotGetARequestExcluded() {
+    Transaction victim = node.request("add a 1");
+    IntStream.range(0, 20).forEach(i -> proposedByAnother(victim));
+    recover();
+    assertEquals(List.of(victim), propose(victim));
+  }
+
+  @Test
+  void aDisputedRequestIsExcludedAfterOneOwnTrial() {
+    Envelope disputed = node.request(9, Driver.EXPIRY, "local");
+    node.vote(other.build(other.tip, disputed.encoded()), 0, false);
+    assertEquals(1, propose(disputed.encoded()).size());
+    recover();
+    assertEquals(List.of(), propose(disputed.encoded()));
+    mentions(node.application.quarantined(disputed), "not deterministic", "height 1");
+  }
+
+  @Test
+  void withoutAKnownCauseARequestGetsThreeTrialsWithPauses() {
+    Envelope plain = node.request(9, Driver.EXPIRY, "add a 1");
+    assertEquals(1, propose(plain.encoded()).size());
+    for (int i = 0; i < 3; i++) {
+      recover();
+      assertEquals(1, propose(plain.encoded()).size());
+      assertEquals(List.of(), propose(plain.encoded()));
+    }
+    recover();
+    assertEquals(List.of(), propose(plain.encoded()));
+    mentions(node.application.quarantined(plain), "failed 4 times");
+  }
+
+  @Test
+  void aBatchThatHasFailedAloneRunsOneCallAtATime() {
+    Transaction batch = node.request("add a 1", "add a 1", "add a 1");
+    proposedByAnother(batch);
+    Bytes first = node.build(node.tip, batch).block().header().application();
+    recover();
+    DecidedBlock second = node.next(batch);
+    assertNotEquals(first, second.block().header().application());
+    other.decide(second);
+    assertEquals(1, other.get("a"));
+  }
+}
