@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
@@ -25,18 +27,33 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How headers carry a change, and what voters refuse. */
 class MembersApplicationTest {
   private final SampleNode node = new SampleNode(genesis(0, 4));
   private final Change change = approved(node.membership(), 1, roster(1, 6));
+
+  @Test
+  void everyMethodThatTheEngineCallsIsOverridden() throws NoSuchMethodException {
+    Method unstamped = Application.class.getMethod("build", BuildContext.class);
+    assertEquals(
+        List.of(),
+        Stream.of(MembersApplication.class.getMethods())
+            .filter(method -> method.getDeclaringClass() == Application.class)
+            .filter(
+                method ->
+                    !method.equals(unstamped) && !method.isAnnotationPresent(Deprecated.class))
+            .toList());
+  }
 
   @Test
   void theWrappedApplicationSaysWhichBlocksItNeeds() {

@@ -11,6 +11,7 @@ import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,7 @@ class ApplicationLaneTest {
   private final List<Block> asked = new ArrayList<>();
   private final AtomicInteger failures = new AtomicInteger();
   private final List<Throwable> stops = new ArrayList<>();
+  private final List<VoteContext> votes = new ArrayList<>();
   private boolean fails;
   private boolean rejects;
   private final Tasks tasks = new Tasks();
@@ -71,6 +74,12 @@ class ApplicationLaneTest {
           StateRef state = StateRef.of(block.block().header().stateCommitment());
           return CompletableFuture.completedStage(
               rejects ? Verdict.reject("no") : Verdict.accept(state));
+        }
+
+        @Override
+        public CompletionStage<Verdict> validateForVote(ProposedBlock block, VoteContext vote) {
+          votes.add(vote);
+          return validate(block);
         }
 
         @Override
@@ -189,6 +198,19 @@ class ApplicationLaneTest {
     tasks.run();
     assertEquals(List.of(), asked);
     assertEquals(1, failures.get());
+  }
+
+  @Test
+  void onlyAProposalIsValidatedForAVote() {
+    Block certified = child(genesis.block(), 2);
+    AtomicBoolean isOver = new AtomicBoolean();
+    lane.validate(new Effect.Validate(certified, false), PAYLOAD, isOver::get, () -> {});
+    lane.validate(new Effect.Validate(child(certified, 5), true), PAYLOAD, isOver::get, () -> {});
+    tasks.run();
+    assertEquals(List.of(3L), votes.stream().map(VoteContext::failedViews).toList());
+    assertEquals(false, votes.get(0).isOver());
+    isOver.set(true);
+    assertEquals(true, votes.get(0).isOver());
   }
 
   @Test

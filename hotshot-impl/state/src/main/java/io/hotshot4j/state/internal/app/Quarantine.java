@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.app;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Lru;
@@ -84,8 +85,9 @@ final class Quarantine {
   private final Lru<Hash, Standing> standings = new Lru<>(CAPACITY, any -> 1);
   private final Lru<Hash, String> causes = new Lru<>(CAPACITY, any -> 1);
   private final Lru<PublicKey, Long> heavySince = new Lru<>(MOST_REQUESTS, any -> 1);
-  private final long[] lastViewOfLane = new long[Lane.values().length];
+  private final long[] lastTurnOfLane = new long[Lane.values().length];
   private @Nullable Attempt latest;
+  private long turns;
   private int failedBlocks;
   private long nextTrialNanos;
 
@@ -121,7 +123,7 @@ final class Quarantine {
           }
         });
     return groups.entrySet().stream()
-        .sorted(Comparator.comparingLong(each -> lastViewOfLane[each.getKey().lane().ordinal()]))
+        .sorted(Comparator.comparingLong(each -> lastTurnOfLane[each.getKey().lane().ordinal()]))
         .toList();
   }
 
@@ -170,7 +172,7 @@ final class Quarantine {
     return committee.members().stream()
             .filter(
                 member -> member.key().equals(current) || standing.leaders.contains(member.key()))
-            .mapToLong(member -> member.stake())
+            .mapToLong(Member::stake)
             .sum()
         >= committee.oneHonest();
   }
@@ -189,7 +191,7 @@ final class Quarantine {
   void onAttempt(Attempt block) {
     if (!block.requests().isEmpty()) {
       latest = block;
-      lastViewOfLane[group(block.requests().get(0)).lane().ordinal()] = block.slot().view().value();
+      lastTurnOfLane[group(block.requests().get(0)).lane().ordinal()] = ++turns;
     }
   }
 
