@@ -181,19 +181,31 @@ public final class Node implements AutoCloseable {
     /** Two processes with one key would sign conflicting votes, so this one waits for its turn. */
     @Override
     public void displaced(Run displaced, String reason) {
-      Runnable giveWay =
+      replace(
+          displaced,
+          reason,
+          true,
+          () -> LOG.warn("leaving the network until the CDN server admits this process: {}", reason));
+    }
+
+    @Override
+    public void restart(Run ending, String reason) {
+      replace(ending, reason, false, () -> LOG.warn("restarting the engine: {}", reason));
+    }
+
+    private void replace(Run ending, String reason, boolean wasDisplaced, Runnable log) {
+      Runnable change =
           () -> {
             synchronized (transition) {
-              if (!displaced.isClosed()) {
-                LOG.warn(
-                    "leaving the network until the CDN server admits this process: {}", reason);
+              if (!ending.isClosed()) {
+                log.run();
                 leave(reason);
-                comeBack(true);
+                comeBack(wasDisplaced);
               }
             }
           };
-      // Not on the transport's thread, which closing waits for.
-      new Thread(giveWay, "hotshot-leave").start();
+      // Not on the caller's thread, which closing waits for.
+      new Thread(change, "hotshot-leave").start();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hotshot4j.node;
 
+import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
@@ -299,6 +300,23 @@ public final class NodeHome implements AutoCloseable {
       }
     } catch (HotShotException e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Removes the stored genesis, unless the engine has stored something that belongs to it. */
+  void removeUnusedGenesis() {
+    try {
+      if (!of(consensus()).isUnused()) {
+        try (StorageView storage = StorageView.openInUse(consensus())) {
+          RecoveredState state = storage.state();
+          if (state.safetyRecord().isPresent() || state.lastDecided().isPresent()) {
+            return;
+          }
+        }
+      }
+      Files.deleteIfExists(genesisFile());
+    } catch (IOException | NodeException e) {
+      // The genesis stays, and the caller reports why the start has failed.
     }
   }
 

@@ -48,6 +48,16 @@ public interface NodeRun extends LocalNode {
   <T extends AutoCloseable> T own(T resource);
 
   /**
+   * Ends this run and begins the next, with a new transport, application and engine. Has no effect
+   * if this run has ended. Does not block.
+   *
+   * @param reason for the log, and for the node's readiness until the next engine runs
+   */
+  default void restart(String reason) {
+    fail(new NodeException(reason));
+  }
+
+  /**
    * Sets the genesis, for a transport factory that learns it from the network.
    *
    * @throws NodeException if the node belongs to another network

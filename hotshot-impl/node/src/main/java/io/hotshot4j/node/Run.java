@@ -54,6 +54,8 @@ final class Run implements NodeRun, AutoCloseable {
 
     void displaced(Run run, String reason);
 
+    void restart(Run run, String reason);
+
     /** The engine has stopped, although the run is not closed. */
     void stopped(Optional<Throwable> failure);
 
@@ -124,7 +126,18 @@ final class Run implements NodeRun, AutoCloseable {
     Genesis network = genesis();
     // A new home stores the genesis before any consensus state. If there is such state already,
     // only the engine's start shows that it belongs to this genesis.
-    plan.home().filter(home -> !home.hasRun()).ifPresent(home -> home.store(network));
+    Optional<NodeHome> unbound = plan.home().filter(home -> !home.hasGenesis());
+    unbound.filter(home -> !home.hasRun()).ifPresent(home -> home.store(network));
+    try {
+      startEngine(network, connected, isRestart);
+    } catch (RuntimeException | Error e) {
+      // Failure policy: the genesis may be the cause, so the next start may name another.
+      unbound.filter(home -> !isClosed()).ifPresent(NodeHome::removeUnusedGenesis);
+      throw e;
+    }
+  }
+
+  private void startEngine(Genesis network, Transport connected, boolean isRestart) {
     ConsensusStorage stored = openStorage();
     for (NodeExtension extension : plan.extensions()) {
       stored = replace(stored, extension.wrapStorage(this, stored));
@@ -223,6 +236,11 @@ final class Run implements NodeRun, AutoCloseable {
   @Override
   public void displace(String reason) {
     outcome.displaced(this, reason);
+  }
+
+  @Override
+  public void restart(String reason) {
+    outcome.restart(this, reason);
   }
 
   @Override

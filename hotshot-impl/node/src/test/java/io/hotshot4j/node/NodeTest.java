@@ -138,6 +138,16 @@ class NodeTest {
   }
 
   @Test
+  void aRunCanAskForTheNext() throws InterruptedException {
+    try (Node node = builder().genesis(genesis).start()) {
+      runs.take().restart("failover");
+      assertEquals("failover", absences.take());
+      assertFalse(runs.take().wasDisplaced());
+      decide(node, "after");
+    }
+  }
+
+  @Test
   void aManagedApplicationSetsTheTimingAndStopsTheNodeWhenItFails() throws InterruptedException {
     Timing timing = Timing.defaults().withViewTimeout(Duration.ofSeconds(77));
     CompletableFuture<Void> failure = new CompletableFuture<>();

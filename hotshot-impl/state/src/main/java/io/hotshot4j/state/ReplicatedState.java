@@ -1,5 +1,6 @@
 package io.hotshot4j.state;
 
+import java.util.concurrent.CompletionStage;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
@@ -82,6 +83,21 @@ public interface ReplicatedState<R> extends AutoCloseable {
 
   /** Returns whether the node is fit to serve clients and, if not, why. */
   NodeReadiness readiness();
+
+  /**
+   * Returns a stage that completes when the node is closed, and fails if the node stops for good,
+   * as after a divergence or damage to its state. An outage of the backend and a full disk do
+   * neither, because the node resumes by itself. A failed node must still be closed.
+   */
+  default CompletionStage<Void> ended() {
+    return engine()
+        .termination()
+        .thenCompose(
+            end ->
+                end.cause()
+                    .map(CompletableFuture::<Void>failedStage)
+                    .orElseGet(() -> CompletableFuture.allOf()));
+  }
 
   /** Returns a summary of the applied state. */
   StateSummary summary();

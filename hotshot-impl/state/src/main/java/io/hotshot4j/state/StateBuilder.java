@@ -99,7 +99,7 @@ public final class StateBuilder<R> {
 
   /**
    * Sets the consensus storage, which the node closes, in place of the home's. This ends the disk
-   * watch.
+   * watch. The storage cannot be opened again, so the node stops if its backend loses updates.
    */
   public StateBuilder<R> storage(ConsensusStorage consensus) {
     storage.set(Objects.requireNonNull(consensus, "consensus"));

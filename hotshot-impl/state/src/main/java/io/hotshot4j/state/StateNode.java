@@ -1,5 +1,7 @@
 package io.hotshot4j.state;
 
+import java.util.concurrent.CompletionStage;
+import java.time.Duration;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
@@ -68,7 +70,16 @@ final class StateNode<R> implements ReplicatedState<R> {
   }
 
   @Override
+  public CompletionStage<Void> ended() {
+    return node.ended();
+  }
+
+  @Override
   public NodeReadiness readiness() {
+    Optional<String> outage = runs.outage.reason(Duration.ZERO);
+    if (outage.isPresent() && !node.ended().toCompletableFuture().isDone()) {
+      return NodeReadiness.of(NodeReadiness.Reason.APPLICATION_NOT_READY, outage.get());
+    }
     Optional<Throwable> failure = frontend().failure();
     if (failure.isPresent()) {
       return NodeReadiness.of(

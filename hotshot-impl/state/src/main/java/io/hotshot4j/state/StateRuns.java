@@ -1,5 +1,9 @@
 package io.hotshot4j.state;
 
+import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.backend.PatientBackend;
+import io.hotshot4j.state.internal.backend.Outage;
+import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.storage.StateBackend;
@@ -18,15 +22,44 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives each run of a node its own application and frontend, on the same backend. */
 final class StateRuns<R> implements NodeExtension {
+  /** Calls wait through an outage of the backend this long. After that, new ones are refused. */
+  private static final Duration SHORT_OUTAGE = Duration.ofSeconds(5);
+
   /** The parts of a run that has started. They refuse calls once it has ended. */
   record Started<R>(StateApplication<R> application, Frontend<R> frontend) {}
 
   private record Opened<R>(
-      StateApplication<R> application, SystemScheduler scheduler, Duration lifetime) {}
+      StateApplication<R> application, SystemScheduler scheduler, Duration lifetime, Waiter waiter) {}
+
+  /** The engine's {@code close} waits for its callbacks, so they must stop waiting before that. */
+  private static final class Waiter implements Outage.Waiter, AutoCloseable {
+    private volatile Optional<HotShotNode> engine = Optional.empty();
+    private volatile Optional<SystemScheduler> scheduler = Optional.empty();
+    private volatile boolean isClosed;
+
+    @Override
+    public boolean isOver() {
+      return isClosed || engine.filter(it -> it.status().state() != NodeState.RUNNING).isPresent();
+    }
+
+    /** The thread that times the requests out must not wait. */
+    @Override
+    public boolean mayWait() {
+      return scheduler.filter(SystemScheduler::isMainThread).isEmpty();
+    }
+
+    @Override
+    public void close() {
+      isClosed = true;
+    }
+  }
 
   /** The extension with which the application shares its part of headers. */
   volatile Optional<Members> members = Optional.empty();
 
+  final Outage outage = new Outage();
+
+  private volatile PatientBackend.@Nullable Shared shared;
   private volatile @Nullable Opened<R> opened;
   private volatile @Nullable Started<R> started;
 
@@ -41,15 +74,29 @@ final class StateRuns<R> implements NodeExtension {
           "The genesis has a DA committee, but a state machine needs every payload on every node."
               + " Remove 'daCommittee' from the genesis, or implement DispersedApplication");
     }
+    Waiter waiter = run.own(new Waiter());
+    PatientBackend patient = patient(run, backend, waiter);
     StateApplication<R> application =
         new StateApplication<>(
-            machine, backend, run.genesis(), run.crypto(), cacheBytes, System::nanoTime);
+            machine, patient, run.genesis(), run.crypto(), cacheBytes, System::nanoTime);
     run.own(application::close);
+    patient.onOpened();
     members.ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
-    opened = new Opened<>(application, run.own(new SystemScheduler(run.id().toString())), lifetime);
+    SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));
+    waiter.scheduler = Optional.of(scheduler);
+    opened = new Opened<>(application, scheduler, lifetime, waiter);
+    run.own(waiter); // Again, so that no query keeps the scheduler from closing.
     // After the engine is closed, and while the scheduler can still fail the pending calls.
     run.own(
         () -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop(Optional.empty())));
+  }
+
+  private PatientBackend patient(NodeRun run, StateBackend backend, Waiter waiter) {
+    if (shared == null) {
+      shared = new PatientBackend.Shared(backend, outage, Versions::revisionOf);
+    }
+    String lost = " has lost updates, as in a failover; opening it again to replay their blocks";
+    return new PatientBackend(shared, waiter, () -> run.restart(backend + lost));
   }
 
   StateApplication<R> application() {
@@ -68,7 +115,10 @@ final class StateRuns<R> implements NodeExtension {
             parts.scheduler(),
             parts.lifetime(),
             run.options().pool());
-    started = new Started<>(parts.application(), Frontend.start(setting));
+    parts.waiter().engine = Optional.of(engine);
+    Frontend<R> frontend = Frontend.start(setting);
+    frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));
+    started = new Started<>(parts.application(), frontend);
   }
 
   Started<R> latest() {

@@ -1,5 +1,6 @@
 package io.hotshot4j.state;
 
+import io.hotshot4j.api.NodeBuilder;
 import static io.hotshot4j.state.LocalClusterTest.COUNTER;
 import static io.hotshot4j.state.LocalClusterTest.TICK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -152,6 +153,24 @@ class StateBuilderTest {
             .filter(it -> !before.contains(it) && it.getName().startsWith("hotshot"))
             .toList());
     assertEquals(1, tick(builder()));
+  }
+
+  @Test
+  void aFailedStartBindsNeitherTheHomeNorTheBackendToItsGenesis() {
+    StateBackend backend = Backend.memory();
+    Genesis wrong = genesis.withChainId(1);
+    Transport closed = MemoryNetwork.create().endpoint(key.toPeerId());
+    closed.close();
+    Consumer<NodeBuilder> failing =
+        engine -> {
+          throw new HotShotException("as asked");
+        };
+    assertRefused("as asked", builder(backend).genesis(wrong).engine(failing)::start);
+    assertRefused(
+        "genesis()", builder(backend).genesis(wrong.withInitialState(wrong.hash()))::start);
+    assertEquals(1, tick(builder(backend).genesis(genesis)));
+    assertRefused("transport", builder(backend).transport(node -> closed)::start);
+    assertEquals(2, tick(builder(backend)));
   }
 
   @Test

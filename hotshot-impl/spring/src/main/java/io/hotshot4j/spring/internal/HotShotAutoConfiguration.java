@@ -1,5 +1,6 @@
 package io.hotshot4j.spring.internal;
 
+import org.springframework.context.ApplicationEventPublisher;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.spring.NodeCustomizer;
@@ -49,6 +50,12 @@ public final class HotShotAutoConfiguration {
   @ConditionalOnMissingBean
   HotShotMeters hotshotMeters(ReplicatedState<?> node) {
     return HotShotMeters.following(node::engine);
+  }
+
+  @Bean
+  @Lazy(false)
+  NodeLiveness hotshotLiveness(ReplicatedState<?> node, ApplicationEventPublisher events) {
+    return new NodeLiveness(node, events);
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -1,5 +1,14 @@
 package io.hotshot4j.spring.internal;
 
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.SpringApplication;
+import org.junit.jupiter.api.Timeout;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import io.hotshot4j.api.LocalNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -82,6 +91,37 @@ class HotShotAutoConfigurationTest {
 
   @Test
   @Tag("slow")
+  @Timeout(60)
+  void aNodeThatEndsForGoodBreaksLivenessAlsoIfThatHappensDuringTheStart() throws Exception {
+    BlockingQueue<Object> states = new LinkedBlockingQueue<>();
+    CompletableFuture<LocalNode> run = new CompletableFuture<>();
+    NodeCustomizer member =
+        builder -> {
+          onlyMember(Home.of(directory).publicKey()).customize(builder);
+          builder.transport(
+              node -> {
+                run.complete(node);
+                return MemoryNetwork.create().endpoint(node.id());
+              });
+        };
+    try (var context =
+        start(Map.of("hotshot.home", directory.toString()), COUNTER, Backend.memory(), member)) {
+      context.addApplicationListener(
+          event -> {
+            if (event instanceof AvailabilityChangeEvent<?> change) {
+              states.add(change.getState());
+            }
+          });
+      run.join().fail(new IllegalStateException("as asked"));
+      assertEquals(LivenessState.BROKEN, states.take());
+      context.publishEvent(
+          new ApplicationReadyEvent(new SpringApplication(), new String[0], context, null));
+      assertEquals(LivenessState.BROKEN, states.take());
+    }
+  }
+
+  @Test
+  @Tag("slow")
   void aMemberWithoutAQuorumIsOutOfService() {
     Path genesis = directory.resolve("network.json");
     List<PublicKey> keys =
@@ -125,6 +165,8 @@ class HotShotAutoConfigurationTest {
   @ParameterizedTest
   @CsvSource({
     "INVALID, false, 400",
+    "INVALID, true, 400",
+    "BUSY, true, 500",
     "REFUSED, false, 422",
     "THREW, false, 422",
     "BUSY, false, 503",

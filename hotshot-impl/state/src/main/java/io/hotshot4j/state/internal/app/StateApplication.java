@@ -114,7 +114,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.machine = machine;
     this.nanoTime = nanoTime;
     if (decided.height().equals(BlockHeight.GENESIS)) {
-      versions.replace(genesis.block(), initialState(machine, genesis));
+      Trie initial = initialState(machine, genesis);
+      GenesisCheck.requireDeclared(genesis, initial.commitment());
+      versions.replace(genesis.block(), initial);
     }
     regime = Regime.of(versions.current().trie());
     regime.requireImplementedBy(machine, decided.height());

@@ -43,9 +43,16 @@ public final class JdbcBackend implements StateBackend {
     return new JdbcBackend(connections, prefix, new Retries());
   }
 
+  /** Returns a view for a caller that repeats failed calls itself. */
+  JdbcBackend withoutRetries() {
+    return new JdbcBackend(connections, prefix, Retries.none());
+  }
+
   @Override
   public Optional<Bytes> head() throws IOException {
-    if (query((connection, dialect) -> dialect.savesPartialTransactions(connection))) {
+    // Only the start warns, and only the start uses these retries.
+    if (retries.repeats
+        && query((connection, dialect) -> dialect.savesPartialTransactions(connection))) {
       LOG.warn("A crash can damage the state in {}; add ;WRITE_DELAY=0 to its URL", this);
     }
     // Separate calls, because a missing table aborts a transaction of PostgreSQL.
@@ -86,12 +93,11 @@ public final class JdbcBackend implements StateBackend {
   }
 
   private static IOException conflict(Tables.Row found) {
-    return new IOException(
+    return new HeadConflict(
         "its head, at height "
             + found.height()
             + ", is not the one that this node last saw."
-            + " If another node uses these tables, give each its own database or table prefix."
-            + " If the database has lost updates in a failover or restore, restart this node");
+            + " If another node uses these tables, give each its own database or table prefix");
   }
 
   private <T> T query(Connections.Work<T> work) throws IOException {

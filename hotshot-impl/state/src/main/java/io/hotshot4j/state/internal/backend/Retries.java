@@ -23,6 +23,7 @@ final class Retries {
     void millis(long millis) throws InterruptedException;
   }
 
+  final boolean repeats;
   private final LongSupplier nanos;
   private final Pause pause;
   private final AtomicBoolean failing = new AtomicBoolean();
@@ -31,7 +32,17 @@ final class Retries {
     this(System::nanoTime, Thread::sleep);
   }
 
+  /** Returns a policy that makes one attempt. */
+  static Retries none() {
+    return new Retries(false, System::nanoTime, Thread::sleep);
+  }
+
   Retries(LongSupplier nanos, Pause pause) {
+    this(true, nanos, pause);
+  }
+
+  private Retries(boolean repeats, LongSupplier nanos, Pause pause) {
+    this.repeats = repeats;
     this.nanos = nanos;
     this.pause = pause;
   }
@@ -64,12 +75,16 @@ final class Retries {
         return result;
       } catch (SQLException e) {
         String reason = SqlFailures.describe(e);
+        if (SqlFailures.isDamage(e)) {
+          failing.set(false);
+          throw new PermanentFailure(reason);
+        }
         if (wait == 0) {
           firstFailure = nanos.getAsLong();
         }
         boolean isLate =
             nanos.getAsLong() - firstFailure >= TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
-        if (isLate || !SqlFailures.isTransient(e)) {
+        if (isLate || !repeats || !SqlFailures.isTransient(e)) {
           failing.set(false);
           throw new IOException(
               isLate ? "still failing after " + LIMIT_SECONDS + " s: " + reason : reason);

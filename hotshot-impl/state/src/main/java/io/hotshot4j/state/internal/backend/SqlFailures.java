@@ -38,6 +38,13 @@ final class SqlFailures {
         || message.startsWith("[SQLITE_LOCKED");
   }
 
+  /** Returns whether the database is corrupt, or holds a record that it should not have. */
+  static boolean isDamage(SQLException failure) {
+    SQLException origin = origin(failure);
+    return String.valueOf(origin.getSQLState()).matches("XX00[12]|90030|23505")
+        || String.valueOf(origin.getMessage()).matches("(?s)\\[SQLITE_(CORRUPT|NOTADB|CONSTRAINT).*");
+  }
+
   static boolean isMissingTable(SQLException failure) {
     return String.valueOf(failure.getSQLState()).matches("42P01|42S0[234]")
         || String.valueOf(failure.getMessage()).contains("no such table");
@@ -64,7 +71,7 @@ final class SqlFailures {
 
   private static String remedy(SQLException failure) {
     if (isMissingTable(failure)) {
-      return "restart the node to rebuild its state in an empty database";
+      return "drop both tables, so that the node rebuilds its state";
     }
     return switch (String.valueOf(failure.getSQLState())) {
       case "28000", "28P01", REJECTED -> "check the user and the password";

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.front;
 
+import java.util.function.Supplier;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -45,6 +46,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private final List<Call<R>> barriers = new ArrayList<>();
   private boolean isFlushing;
   private @Nullable String stopped;
+  private Supplier<Optional<String>> obstacle = Optional::empty;
   private Optional<Throwable> failure = Optional.empty();
 
   private Frontend(Setting<R> node) {
@@ -137,7 +139,12 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   }
 
   synchronized Optional<String> unavailable() {
-    return stopped != null ? Optional.of(stopped) : node.application().doubt();
+    return stopped != null ? Optional.of(stopped) : node.application().doubt().or(obstacle);
+  }
+
+  /** Refuses new calls and reads whenever the supplier returns a reason. */
+  public synchronized void refuseWhile(Supplier<Optional<String>> reason) {
+    obstacle = reason;
   }
 
   private void enqueue(List<Call<R>> queue, Call<R> call) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.front;
 
+import org.jspecify.annotations.Nullable;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.security.SecureRandom;
 import java.util.concurrent.ExecutorService;
@@ -19,13 +20,14 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   private final DaemonThreads threads = new DaemonThreads();
   private final ScheduledThreadPoolExecutor main;
   private final ExecutorService callbacks;
+  private volatile @Nullable Thread mainThread;
 
   /** Creates daemon threads on demand, whose names end with that of the node. */
   public SystemScheduler(String node) {
     main =
         new ScheduledThreadPoolExecutor(
             1,
-            task -> adopt(new Thread(task), "hotshot-requests-" + node),
+            task -> mainThread = adopt(new Thread(task), "hotshot-requests-" + node),
             new ThreadPoolExecutor.DiscardPolicy());
     main.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     // This kind of pool adds a thread while a caller's code waits for another future.
@@ -35,6 +37,11 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
             pool -> adopt(new ForkJoinWorkerThread(pool) {}, "hotshot-results-" + node),
             null,
             true);
+  }
+
+  /** Returns whether the caller runs on the thread of {@link #execute}. */
+  public boolean isMainThread() {
+    return Thread.currentThread().equals(mainThread);
   }
 
   private <T extends Thread> T adopt(T thread, String name) {

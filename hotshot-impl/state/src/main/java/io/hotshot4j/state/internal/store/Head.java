@@ -37,6 +37,10 @@ record Head(
     return new Head(genesis, owner, revision + 1, after, id, first, next);
   }
 
+  Head ofChain(Hash other) {
+    return new Head(other, owner, revision, version, nextId, firstStale, nextStale);
+  }
+
   Bytes encoded() {
     Ref root = Objects.requireNonNullElse(version.trie().root(), new Ref(Hash.ZERO, 0, 0));
     CanonicalWriter writer = new CanonicalWriter(256).u8(FORMAT);

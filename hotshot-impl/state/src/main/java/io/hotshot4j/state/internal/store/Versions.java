@@ -1,5 +1,7 @@
 package io.hotshot4j.state.internal.store;
 
+import io.hotshot4j.api.types.BlockHeight;
+import java.util.Objects;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.storage.StateBackend;
@@ -78,8 +80,21 @@ public final class Versions {
       throw new BackendException(
           "Cannot read the head of " + backend + ": " + e.getMessage() + BackendException.REBUILD);
     }
+    if (current().height().equals(BlockHeight.GENESIS) && !head.genesis().equals(genesis.hash())) {
+      // A failed start may have left it, and it holds nothing but the result of genesis().
+      head = head.ofChain(genesis.hash());
+    }
     requireOwn("chain", "genesis", head.genesis(), genesis.hash());
     requireOwn("node", "key", head.owner(), owner);
+  }
+
+  /** Returns how many writes have led to a stored head; the maximum if it is damaged. */
+  public static long revisionOf(Bytes stored) {
+    try {
+      return Head.decode(stored, ref -> Objects.requireNonNull(ref.unsaved())).revision();
+    } catch (DecodeException e) {
+      return Long.MAX_VALUE;
+    }
   }
 
   private void requireOwn(String kind, String name, Object found, Object own) {

@@ -1,5 +1,7 @@
 package io.hotshot4j.state.internal.backend;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -64,6 +66,14 @@ class SqliteBackendTest extends JdbcContractTest {
       Updates.assertFails("is full", () -> backend.write(Updates.of(2, large)));
       assertEquals(0, pausedMillis);
       Updates.assertAt(1, backend);
+    }
+  }
+
+  @Test
+  void aCorruptFileIsAPermanentFailure() throws Exception {
+    Files.writeString(directory.resolve("state.db"), "not a database".repeat(100));
+    try (StateBackend backend = on(this::connect)) {
+      assertThrows(PermanentFailure.class, backend::head);
     }
   }
 

@@ -1,0 +1,47 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
+
+/** Finds out whether this node's initial state is that of the other members. Any thread. */
+public final class GenesisCheck {
+  /** What the operator does about a disagreement at height 0 or 1. */
+  public static final String REMEDY =
+      "Check that the state machine's genesis() writes the same entries on all nodes";
+
+  private volatile Optional<String> mismatch = Optional.empty();
+
+  /** Requires the initial state that the genesis names, if it names one. */
+  static void requireDeclared(Genesis genesis, Hash computed) {
+    Hash declared = genesis.initialState();
+    if (!declared.equals(Hash.ZERO) && !declared.equals(computed)) {
+      throw new DivergenceException(
+          "The genesis has the initialState %s, but this node computes %s. %s"
+              .formatted(declared, computed, REMEDY),
+          BlockHeight.GENESIS,
+          declared,
+          Optional.of(computed));
+    }
+  }
+
+  /** Notes the state that this node has computed for a proposal. */
+  void onExecuted(Block block, Hash computed) {
+    Hash claimed = block.header().stateCommitment();
+    // A leader whose first build is late proposes the genesis's commitment, which may be zero.
+    if (block.height().value() == 1 && !claimed.equals(computed) && !claimed.equals(Hash.ZERO)) {
+      mismatch =
+          Optional.of(
+              "a leader has computed the state %s for the first block, but this node %s. %s"
+                  .formatted(claimed, computed, REMEDY));
+    }
+  }
+
+  /** Returns the disagreement, until a first block is applied and settles it. */
+  Optional<String> doubt(BlockHeight applied) {
+    return applied.equals(BlockHeight.GENESIS) ? mismatch : Optional.empty();
+  }
+}

@@ -1,0 +1,119 @@
+package io.hotshot4j.state.internal.backend;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats the calls to a node's backend until they succeed, and reports why. Thread-safe. */
+public final class Outage {
+  private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
+  private static final long MAX_PAUSE_MILLIS = 500;
+  private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** The run that makes a call. Any thread. */
+  public interface Waiter {
+    /** Returns whether the run is ending, so that its calls must return. */
+    boolean isOver();
+
+    /** Returns whether the calling thread may block until the outage ends. */
+    boolean mayWait();
+  }
+
+  interface Attempt<T> {
+    T run() throws IOException;
+  }
+
+  private final LongSupplier nanos;
+  private final Retries.Pause pause;
+
+  // Guarded by this. An outage lasts while any call waits.
+  private int waiting;
+  private long beganNanos;
+  private long loggedNanos;
+
+  private volatile Optional<String> reason = Optional.empty();
+
+  public Outage() {
+    this(System::nanoTime, Thread::sleep);
+  }
+
+  Outage(LongSupplier nanos, Retries.Pause pause) {
+    this.nanos = nanos;
+    this.pause = pause;
+  }
+
+  /** Describes the present outage, if it has lasted at least this long. */
+  public Optional<String> reason(Duration atLeast) {
+    return reason.filter(any -> age() >= atLeast.toNanos());
+  }
+
+  private synchronized long age() {
+    return nanos.getAsLong() - beganNanos;
+  }
+
+  /** Repeats an attempt until it succeeds or fails permanently, or its run ends. */
+  <T> T outlast(Object backend, Waiter run, Attempt<T> attempt) throws IOException {
+    Optional<String> known = reason;
+    if (known.isPresent() && !run.mayWait()) {
+      throw new IOException(known.get()); // Even one attempt may take a pool's whole timeout.
+    }
+    boolean isWaiting = false;
+    boolean hasSucceeded = false;
+    try {
+      for (long wait = 0; ; wait = Math.min(2 * wait + 10, MAX_PAUSE_MILLIS)) {
+        try {
+          T result = attempt.run();
+          hasSucceeded = true;
+          return result;
+        } catch (IOException e) {
+          if (e instanceof PermanentFailure || wait > 0 && !run.mayWait()) {
+            throw e;
+          }
+          // The first retry is silent: it replaces a connection that broke while it was idle.
+          if (wait > 0 && !run.isOver()) {
+            report(backend, e, isWaiting);
+            isWaiting = true;
+          }
+          pause.millis(wait);
+          if (run.isOver()) {
+            throw e;
+          }
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for the backend");
+    } finally {
+      if (isWaiting) {
+        leave(backend, hasSucceeded);
+      }
+    }
+  }
+
+  private synchronized void report(Object backend, IOException failure, boolean isCounted) {
+    long now = nanos.getAsLong();
+    boolean isNew = !isCounted && waiting++ == 0;
+    if (isNew) {
+      beganNanos = now;
+    }
+    reason = Optional.of("waiting for " + backend + ": " + failure.getMessage());
+    if (isNew || now - loggedNanos >= LOG_NANOS) {
+      loggedNanos = now;
+      LOG.warn("Waiting for the state backend: {}: {}", backend, failure.getMessage());
+    }
+  }
+
+  private synchronized void leave(Object backend, boolean hasSucceeded) {
+    if (--waiting == 0) {
+      reason = Optional.empty();
+      if (hasSucceeded) {
+        LOG.info("The state backend works again: {}", backend);
+      }
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package io.hotshot4j.state.internal.backend;
+
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Bytes;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToLongFunction;
+
+/**
+ * The backend as one run of a node uses it. Calls wait for the end of an outage. If the backend
+ * comes back without the latest writes, the run is replaced, and the next one replays their blocks.
+ */
+public final class PatientBackend implements StateBackend {
+  private final Shared shared;
+  private final Outage.Waiter run;
+  private final Runnable restart;
+
+  /** Held during each attempt that uses the head, so that such calls never overlap. */
+  private final Lock headLock = new ReentrantLock();
+
+  // Guarded by headLock.
+  private Optional<Bytes> known = Optional.empty();
+  private Optional<Bytes> inDoubt = Optional.empty();
+
+  private volatile StateBackend backend;
+  private volatile boolean waits;
+  private volatile boolean isObsolete;
+
+  /** What the runs of a node have in common. */
+  public static final class Shared {
+    private final StateBackend backend;
+    private final Outage outage;
+    private final ToLongFunction<Bytes> revision;
+
+    /** The latest revision of the head that this node has opened or may have written. */
+    private final AtomicLong reached = new AtomicLong();
+
+    private volatile boolean hasOpened;
+
+    /**
+     * Wraps a node's backend.
+     *
+     * @param revision returns the number of writes that have led to a head
+     */
+    public Shared(StateBackend backend, Outage outage, ToLongFunction<Bytes> revision) {
+      this.backend = backend;
+      this.outage = outage;
+      this.revision = revision;
+    }
+  }
+
+  /**
+   * Begins a run.
+   *
+   * @param restart replaces the run, without blocking
+   */
+  public PatientBackend(Shared shared, Outage.Waiter run, Runnable restart) {
+    this.shared = shared;
+    this.run = run;
+    this.restart = restart;
+    this.backend = shared.backend;
+    if (shared.hasOpened) {
+      onOpened();
+    }
+  }
+
+  /** From now on calls wait. A backend that has never worked fails the node's start instead. */
+  public void onOpened() {
+    shared.hasOpened = true;
+    // Its own retries would hide the outage from the node's readiness.
+    backend = shared.backend instanceof JdbcBackend jdbc ? jdbc.withoutRetries() : shared.backend;
+    waits = true;
+  }
+
+  @Override
+  public Optional<Bytes> head() throws IOException {
+    return call(
+        () ->
+            withHead(
+                () -> {
+                  known = backend.head();
+                  reach(known);
+                  return known;
+                }));
+  }
+
+  @Override
+  public Map<Long, Bytes> read(List<Long> ids) throws IOException {
+    return call(
+        () -> {
+          Map<Long, Bytes> found;
+          try {
+            found = backend.read(ids);
+          } catch (IOException e) {
+            checkHead(); // The tables may be gone.
+            throw e;
+          }
+          if (found.size() < ids.size() && found.size() < Set.copyOf(ids).size()) {
+            checkHead(); // Only with the right head is a missing record damage.
+          }
+          return found;
+        });
+  }
+
+  /** Once this run is over, the head belongs to the next. */
+  private void checkHead() throws IOException {
+    if (waits && !run.isOver()) {
+      requireOwnHead();
+    }
+  }
+
+  @Override
+  public void write(Update update) throws IOException {
+    call(() -> withHead(() -> attempt(update)));
+  }
+
+  private Update attempt(Update update) throws IOException {
+    Optional<Bytes> next = Optional.of(update.head());
+    if (!inDoubt.equals(next) || !requireOwnHead().equals(next)) {
+      try {
+        backend.write(update);
+      } catch (IOException e) {
+        if (!(e instanceof HeadConflict)) {
+          inDoubt = next;
+          reach(next);
+        }
+        if (!waits || !requireOwnHead().equals(next)) {
+          throw e;
+        }
+      }
+    }
+    known = next;
+    inDoubt = Optional.empty();
+    reach(next);
+    return update;
+  }
+
+  private void reach(Optional<Bytes> head) {
+    shared.reached.accumulateAndGet(revision(head), Math::max);
+  }
+
+  private long revision(Optional<Bytes> head) {
+    return head.isPresent() ? shared.revision.applyAsLong(head.get()) : 0;
+  }
+
+  /** Returns the stored head, if this run has seen it last or has just tried to write it. */
+  private Optional<Bytes> requireOwnHead() throws IOException {
+    return withHead(
+        () -> {
+          Optional<Bytes> found = backend.head();
+          if (found.equals(known) || found.isPresent() && found.equals(inDoubt)) {
+            return found;
+          }
+          // A standby that catches up also moves forward, but not past this node's last write.
+          if (revision(found) > shared.reached.get()) {
+            throw new PermanentFailure(
+                "its head is not the one that this node last saw, nor an earlier one. If another node"
+                    + " uses these tables, give each its own database or table prefix");
+          }
+          if (waits && !isObsolete && !run.isOver()) {
+            isObsolete = true;
+            restart.run();
+          }
+          throw obsolete();
+        });
+  }
+
+  private static IOException obsolete() {
+    return new IOException("it has lost updates, as in a failover; the node replays their blocks");
+  }
+
+  private <T> T withHead(Outage.Attempt<T> attempt) throws IOException {
+    try {
+      if (!headLock.tryLock()) {
+        if (!run.mayWait()) {
+          throw new IOException("the node is writing to it");
+        }
+        headLock.lockInterruptibly();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for the backend");
+    }
+    try {
+      return attempt.run();
+    } finally {
+      headLock.unlock();
+    }
+  }
+
+  private <T> T call(Outage.Attempt<T> attempt) throws IOException {
+    if (!waits) {
+      return attempt.run();
+    }
+    return shared.outage.outlast(
+        backend,
+        run,
+        () -> {
+          if (isObsolete) {
+            throw obsolete();
+          }
+          return attempt.run();
+        });
+  }
+
+  @Override
+  public String toString() {
+    return backend.toString();
+  }
+}
