@@ -22,8 +22,11 @@ import java.util.function.Function;
  *
  * <p>Every returned future completes, at the latest 10 s after the {@linkplain
  * StateBuilder#requestLifetime request's lifetime}. Failures are {@link RequestException}s.
- * Cancelling a future does not withdraw its transaction. Queries and dependent actions run on a
- * small pool of the node's threads, so one that blocks delays other callers, but not consensus.
+ * Cancelling a future does not withdraw its transaction. Queries run on 16 threads of their own,
+ * so they never delay a write. Dependent actions run on 4 threads, so one that blocks delays other
+ * actions, but not consensus. While actions wait for futures, that pool grows to 128 threads. An
+ * action can always wait for a future of this node, but should not wait for a combination of them,
+ * which needs a free thread.
  *
  * @param <R> the type of the state machine's results
  */
@@ -63,8 +66,9 @@ public interface ReplicatedState<R> extends AutoCloseable {
   Request prepare(Transaction transaction);
 
   /**
-   * Runs a query on one version of the decided state. If the query throws or the backend cannot be
-   * read, the future fails with that exception.
+   * Runs a query on one version of the decided state. If the query throws or the state is damaged,
+   * the future fails with that exception. A read waits for the end of a migration, and for an
+   * unavailable backend. If its time is up, it fails, but a running query is not interrupted.
    */
   <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query);
 

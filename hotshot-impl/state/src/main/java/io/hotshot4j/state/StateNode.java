@@ -1,5 +1,6 @@
 package io.hotshot4j.state;
 
+import io.hotshot4j.state.internal.app.GenesisCheck;
 import java.util.concurrent.CompletionStage;
 import java.time.Duration;
 import io.hotshot4j.api.DivergenceException;
@@ -88,14 +89,21 @@ final class StateNode<R> implements ReplicatedState<R> {
               : failure.get() instanceof OutdatedMachine
                   ? NodeReadiness.Reason.VERSION_UNKNOWN
                   : NodeReadiness.Reason.NOT_RUNNING,
-          String.valueOf(failure.get().getMessage()));
+          describe(failure.get()));
     }
     return runs.latest()
         .application()
         .doubt()
+        .or(runs.latest().application()::genesisDoubt)
         .filter(why -> !isClosed.get())
         .map(why -> NodeReadiness.of(NodeReadiness.Reason.STATE_UNCONFIRMED, why))
         .orElseGet(node::readiness);
+  }
+
+  private String describe(Throwable failure) {
+    boolean isAtGenesis = runs.latest().application().decided().height().value() == 0;
+    return failure.getMessage()
+        + (failure instanceof DivergenceException && isAtGenesis ? ". " + GenesisCheck.REMEDY : "");
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.hotshot4j.state;
 
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.backend.PatientBackend;
 import io.hotshot4j.state.internal.backend.Outage;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class StateRuns<R> implements NodeExtension {
   /** Calls wait through an outage of the backend this long. After that, new ones are refused. */
   private static final Duration SHORT_OUTAGE = Duration.ofSeconds(5);
+
+  private static final long FIRST_BLOCK_MILLIS = 250;
 
   /** The parts of a run that has started. They refuse calls once it has ended. */
   record Started<R>(StateApplication<R> application, Frontend<R> frontend) {}
@@ -119,6 +123,17 @@ final class StateRuns<R> implements NodeExtension {
     Frontend<R> frontend = Frontend.start(setting);
     frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));
     started = new Started<>(parts.application(), frontend);
+    if (run.genesis().initialState().equals(Hash.ZERO)) {
+      requestFirstBlock(setting);
+    }
+  }
+
+  /** Unless the genesis names the initial state, only a block shows that the members share it. */
+  private static void requestFirstBlock(Setting<?> node) {
+    if (node.application().decided().height().equals(BlockHeight.GENESIS)) {
+      node.engine().requestBlock();
+      node.scheduler().schedule(FIRST_BLOCK_MILLIS, () -> requestFirstBlock(node));
+    }
   }
 
   Started<R> latest() {

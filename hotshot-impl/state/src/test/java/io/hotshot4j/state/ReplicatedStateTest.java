@@ -76,7 +76,7 @@ class ReplicatedStateTest {
         List.of(),
         Thread.getAllStackTraces().keySet().stream()
             .map(Thread::getName)
-            .filter(name -> name.matches("hotshot-(requests|results).*"))
+            .filter(name -> name.matches("hotshot-(queries|requests|results).*"))
             .toList());
   }
 

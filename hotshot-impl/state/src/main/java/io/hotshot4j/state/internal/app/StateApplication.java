@@ -90,6 +90,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final DecidedState<R> decided;
   private final LongSupplier nanoTime;
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
+  private final GenesisCheck genesisCheck = new GenesisCheck();
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
   private volatile boolean isAhead;
@@ -178,6 +179,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
                     + " to confirm it; a new network needs an empty database")
                 .formatted(decided.height(), versions))
         : Optional.empty();
+  }
+
+  /** Returns why this node's initial state may differ from the network's, if so. Any thread. */
+  public Optional<String> genesisDoubt() {
+    return genesisCheck.doubt(decided.height());
   }
 
   @Override
@@ -278,6 +284,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
           proposed.block().commitment().equals(versions.current().leaf())
               ? versions.current().trie()
               : execute(proposed.block(), proposed.payload(), vote).trie();
+      genesisCheck.onExecuted(proposed.block(), after.commitment());
       return CompletableFuture.completedStage(
           Verdict.accept(new StateRef(after.commitment(), after)));
     } catch (DecodeException e) {

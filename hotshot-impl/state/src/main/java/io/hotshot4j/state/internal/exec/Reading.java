@@ -78,6 +78,11 @@ public class Reading implements StateView {
     return Regime.decode(overlay.get(Space.REGIME.prefix())).machineVersion();
   }
 
+  /** Returns whether a migration has begun in this state, and has not ended. */
+  public boolean isMigrating() {
+    return Regime.decode(overlay.get(Space.REGIME.prefix())).isMigrating();
+  }
+
   @Override
   public Optional<Bytes> get(Bytes key) {
     Optional<Bytes> value = overlay.get(Space.APPLICATION.key(key));

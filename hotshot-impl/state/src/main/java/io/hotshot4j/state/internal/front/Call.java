@@ -8,11 +8,10 @@ import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.RequestException;
 import java.util.NoSuchElementException;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction whose caller waits. */
-record Call<R>(Transaction transaction, CompletableFuture<Applied<R>> answer) {
+record Call<R>(Transaction transaction, Answer<Applied<R>> answer) {
   private record Success<R>(BlockHeight height, @Nullable R value) implements Applied<R> {
     @Override
     public boolean hasResult() {
@@ -39,8 +38,18 @@ record Call<R>(Transaction transaction, CompletableFuture<Applied<R>> answer) {
     return Payload.encodedLength(transaction);
   }
 
-  /** Answers the caller, unless the call is postponed. Runs the caller's code. */
-  void complete(BlockHeight height, CallResult<R> result) {
+  /** Records the outcome, unless the call is postponed. */
+  void settle(BlockHeight height, CallResult<R> result) {
+    if (result.status() != CallResult.Status.LATER) {
+      answer.settle(() -> complete(height, result));
+    }
+  }
+
+  void settle(RequestException failure) {
+    answer.settle(() -> answer.completeExceptionally(failure));
+  }
+
+  private void complete(BlockHeight height, CallResult<R> result) {
     switch (result.status()) {
       case DONE -> answer.complete(new Success<>(height, result.result()));
       case REFUSED ->

@@ -167,7 +167,7 @@ final class Flights<R> {
         capacity.release(calls.get(i).length());
       }
     }
-    answerEach(calls.size(), i -> calls.get(i).complete(executed.height(), results.get(i)));
+    answerEach(calls, i -> calls.get(i).settle(executed.height(), results.get(i)));
     // Leaders run only one call of a batch whose blocks fail. Halving it isolates the cause.
     int half = postponed.size() == calls.size() - 1 ? postponed.size() / 2 : 0;
     for (var part :
@@ -232,14 +232,14 @@ final class Flights<R> {
 
   void fail(List<Call<R>> calls, RequestException failure) {
     calls.forEach(call -> capacity.release(call.length()));
-    answerEach(calls.size(), i -> calls.get(i).answer().completeExceptionally(failure));
+    answerEach(calls, i -> calls.get(i).settle(failure));
   }
 
   /** Each answer is a task of its own, because one caller's code may wait for another's answer. */
-  private void answerEach(int count, IntConsumer answer) {
+  private void answerEach(List<Call<R>> calls, IntConsumer settle) {
+    IntStream.range(0, calls.size()).forEach(settle);
     Scheduler scheduler = node.scheduler();
-    scheduler.callBack(
-        () -> IntStream.range(0, count).forEach(i -> scheduler.callBack(() -> answer.accept(i))));
+    scheduler.callBack(() -> calls.forEach(call -> scheduler.callBack(call.answer()::deliver)));
   }
 
   private boolean close(Flight<R> flight) {

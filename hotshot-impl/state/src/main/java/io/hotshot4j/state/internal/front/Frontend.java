@@ -114,7 +114,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
 
   private synchronized CompletableFuture<Applied<R>> admit(
       Transaction transaction, boolean isShared, Consumer<Call<R>> next) {
-    Call<R> call = new Call<>(transaction, new CompletableFuture<>());
+    Call<R> call = new Call<>(transaction, new Answer<>());
     Optional<String> unavailable = unavailable();
     if (unavailable.isPresent()) {
       return failed(Reason.UNAVAILABLE, isShared, unavailable.get());
@@ -199,7 +199,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     }
     scheduler.schedule(TICK_MILLIS, this::tick);
     flights.tick();
-    reads.waits.tick();
+    reads.tick();
     declarations.renew();
   }
 
@@ -215,7 +215,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
           () -> {
             flights.fail(unsent, new RequestException(Reason.UNAVAILABLE, false, why));
             flights.onStopped(why);
-            reads.waits.onStopped(why);
+            reads.onStopped(why);
           });
     }
   }

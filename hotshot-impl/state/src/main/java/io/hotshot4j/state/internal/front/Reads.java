@@ -1,5 +1,11 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.exec.Reading;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletionException;
+import java.util.Set;
+import java.io.IOException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.RequestException;
@@ -15,6 +21,18 @@ public final class Reads {
   private final Setting<?> node;
   private final Capacity capacity;
   private final Frontend<?> frontend;
+  private final Set<Read<?>> pending = ConcurrentHashMap.newKeySet();
+
+  /** Signals that the state at a height is in the middle of a migration. */
+  private static final class Migrating extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final long height;
+
+    Migrating(BlockHeight height) {
+      super(null, null, false, false);
+      this.height = height.value();
+    }
+  }
 
   Reads(Setting<?> node, Capacity capacity, Frontend<?> frontend) {
     this.node = node;
@@ -25,12 +43,12 @@ public final class Reads {
 
   /** Runs a query once a barrier that is signed after this call has been applied. */
   public <T> CompletableFuture<T> linearizable(Function<StateView, T> query) {
-    return read(frontend::barrier, () -> node.application().decided().read(query));
+    return read(frontend::barrier, () -> node.application().decided().read(migrated(query)));
   }
 
   /** Runs a query once this node has applied a height. */
   public <T> CompletableFuture<T> atLeast(BlockHeight height, Function<StateView, T> query) {
-    return read(() -> reach(height), () -> node.application().decided().read(query));
+    return read(() -> reach(height), () -> node.application().decided().read(migrated(query)));
   }
 
   private CompletableFuture<Void> reach(BlockHeight height) {
@@ -39,8 +57,7 @@ public final class Reads {
     synchronized (frontend) {
       Optional<String> unavailable = frontend.unavailable();
       if (unavailable.isPresent()) {
-        reached.completeExceptionally(
-            new RequestException(Reason.UNAVAILABLE, false, unavailable.get()));
+        reached.completeExceptionally(unavailable(unavailable.get()));
       } else if (height.isAfter(node.application().decided().height())) {
         node.scheduler().execute(() -> waits.add(height, reached));
       } else {
@@ -50,21 +67,124 @@ public final class Reads {
     return reached;
   }
 
+  /** Checks the very version that the query sees, since a migration may begin at any time. */
+  private static <T> Function<StateView, T> migrated(Function<StateView, T> query) {
+    return state -> {
+      if (state instanceof Reading reading && reading.isMigrating()) {
+        throw new Migrating(state.height());
+      }
+      return query.apply(state);
+    };
+  }
+
   /** Does some work on the state after a wait. */
   private <T> CompletableFuture<T> read(Supplier<CompletableFuture<?>> ready, Supplier<T> work) {
+    Optional<String> doubt = node.application().genesisDoubt();
+    if (doubt.isPresent()) {
+      return CompletableFuture.failedFuture(unavailable(doubt.get()));
+    }
     if (!capacity.tryAcquire(0)) {
       return CompletableFuture.failedFuture(Capacity.busy(false));
     }
-    CompletableFuture<?> awaited = ready.get();
-    // The copy keeps a cancellation from skipping the release.
-    return awaited
-        .handleAsync(
-            (any, failed) -> {
-              capacity.release(0);
-              awaited.join();
-              return work.get();
-            },
-            node.scheduler()::callBack)
-        .copy();
+    Read<T> read = new Read<>(work);
+    pending.add(read);
+    read.runAfter(ready.get());
+    return read.answer;
+  }
+
+  /** Fails the reads whose time is up. */
+  void tick() {
+    waits.tick();
+    long now = node.scheduler().nanoTime();
+    pending.forEach(read -> read.tick(now));
+  }
+
+  void onStopped(String why) {
+    waits.onStopped(why);
+    pending.forEach(read -> read.fail(unavailable(why)));
+  }
+
+  private static RequestException unavailable(String why) {
+    return new RequestException(Reason.UNAVAILABLE, false, why);
+  }
+
+  private enum Phase {
+    WAITING,
+    MIGRATING,
+    QUERYING
+  }
+
+  /** One read. It holds its capacity until it leaves all queues, even after it has timed out. */
+  private final class Read<T> {
+    private final Answer<T> answer = new Answer<>();
+    private final long dueNanos = node.scheduler().nanoTime() + node.lifetime().toNanos();
+    private final Supplier<T> work;
+    private volatile Phase phase = Phase.WAITING;
+
+    Read(Supplier<T> work) {
+      this.work = work;
+    }
+
+    void runAfter(CompletableFuture<?> awaited) {
+      var unused =
+          awaited.whenComplete(
+              (any, failure) -> {
+                if (failure == null) {
+                  phase = Phase.QUERYING;
+                  node.scheduler().query(this::run);
+                } else {
+                  capacity.release(0);
+                  fail(failure);
+                }
+              });
+      if (awaited instanceof Answer<?> barrier) {
+        barrier.deliverAtOnce();
+      }
+    }
+
+    private void run() {
+      try {
+        if (pending.contains(this)) {
+          T result = work.get();
+          finish(() -> answer.complete(result));
+        }
+      } catch (Migrating e) {
+        phase = Phase.MIGRATING;
+        runAfter(reach(new BlockHeight(e.height).next()));
+        return;
+      } catch (Throwable e) {
+        // Failure policy: whatever a query throws goes to its caller.
+        boolean isOutage = e instanceof BackendException && e.getCause() instanceof IOException;
+        fail(isOutage ? unavailable(String.valueOf(e.getMessage())).initCause(e) : e);
+      }
+      capacity.release(0);
+    }
+
+    void tick(long now) {
+      long late = now - dueNanos;
+      if (phase == Phase.MIGRATING && late >= 0) {
+        fail(unavailable("the read has timed out, because the state is being migrated"));
+      } else if (late >= Flights.GRACE_NANOS) {
+        fail(
+            unavailable(
+                phase == Phase.WAITING
+                    ? "the read was not decided in time: " + node.engine().readiness().detail()
+                    : "the query has not ended in time: it is too slow, or waits for other queries"
+                        + " or the backend"));
+      }
+    }
+
+    void fail(Throwable cause) {
+      Throwable wrapped =
+          cause instanceof CompletionException ? cause : new CompletionException(cause);
+      finish(() -> answer.completeExceptionally(wrapped));
+    }
+
+    private void finish(Runnable completion) {
+      if (pending.remove(this)) {
+        answer.settle(completion);
+        node.scheduler().callBack(answer::deliver);
+      }
+    }
   }
 }

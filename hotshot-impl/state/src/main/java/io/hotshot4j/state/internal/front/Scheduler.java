@@ -11,6 +11,11 @@ public interface Scheduler {
   /** Runs a caller's code, which may block, on another thread. */
   void callBack(Runnable task);
 
+  /** Runs a caller's query, which may take long, on a thread that no answer depends on. */
+  default void query(Runnable task) {
+    callBack(task);
+  }
+
   /** Returns the time since 1970. */
   long wallMillis();
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.front;
 
+import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.security.SecureRandom;
@@ -14,12 +15,19 @@ import java.util.concurrent.TimeUnit;
 /** Real threads and clocks. */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
   private static final int CALLBACK_THREADS = 4;
+
+  /** The pool adds a thread while a caller's code waits for a future, up to this number. */
+  static final int MAX_CALLBACK_THREADS = 128;
+
+  private static final int QUERY_THREADS = 16;
+  private static final long IDLE_SECONDS = 60;
   private static final long CLOSE_SECONDS = 5;
 
   private final SecureRandom random = new SecureRandom();
   private final DaemonThreads threads = new DaemonThreads();
   private final ScheduledThreadPoolExecutor main;
   private final ExecutorService callbacks;
+  private final ThreadPoolExecutor queries;
   private volatile @Nullable Thread mainThread;
 
   /** Creates daemon threads on demand, whose names end with that of the node. */
@@ -30,13 +38,38 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
             task -> mainThread = adopt(new Thread(task), "hotshot-requests-" + node),
             new ThreadPoolExecutor.DiscardPolicy());
     main.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    // This kind of pool adds a thread while a caller's code waits for another future.
     callbacks =
         new ForkJoinPool(
             CALLBACK_THREADS,
-            pool -> adopt(new ForkJoinWorkerThread(pool) {}, "hotshot-results-" + node),
+            pool -> adopt(new CallbackThread(pool), "hotshot-results-" + node),
             null,
-            true);
+            true,
+            0,
+            MAX_CALLBACK_THREADS,
+            1,
+            saturated -> true,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS);
+    queries =
+        new ThreadPoolExecutor(
+            QUERY_THREADS,
+            QUERY_THREADS,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            task -> adopt(new Thread(task), "hotshot-queries-" + node),
+            (task, closed) -> task.run());
+    queries.allowCoreThreadTimeOut(true);
+  }
+
+  private static final class CallbackThread extends ForkJoinWorkerThread {
+    CallbackThread(ForkJoinPool pool) {
+      super(pool);
+    }
+  }
+
+  static boolean isCallbackThread() {
+    return Thread.currentThread() instanceof CallbackThread;
   }
 
   /** Returns whether the caller runs on the thread of {@link #execute}. */
@@ -69,6 +102,11 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   }
 
   @Override
+  public void query(Runnable task) {
+    queries.execute(task);
+  }
+
+  @Override
   public long wallMillis() {
     return System.currentTimeMillis();
   }
@@ -87,6 +125,7 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   @Override
   public void close() {
     long deadline = nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
+    main.execute(queries::shutdown);
     main.execute(callbacks::shutdown);
     main.shutdown();
     if (threads.ownsCurrent()) {

@@ -18,8 +18,21 @@ public final class Script implements StateMachine<String> {
   /** What the command "local" writes, which differs between nodes. */
   private final long local;
 
+  /** The migration to each later version takes three blocks. */
+  public int version = 1;
+
   public Script(long local) {
     this.local = local;
+  }
+
+  @Override
+  public int machineVersion() {
+    return version;
+  }
+
+  @Override
+  public boolean migrate(Store state, BlockInfo block) {
+    return state.add("migrated", 1) % 3 == 0;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.hotshot4j.state.internal.front;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.ArrayList;
 import static io.hotshot4j.state.internal.app.Driver.EXPIRY;
 import static io.hotshot4j.state.internal.app.Driver.GENESIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -241,6 +243,23 @@ class FrontendTest {
     engine.advance(EXPIRY + 10_000);
     requireFailed(call, Reason.UNAVAILABLE, true, "no quorum");
     requireFailed(read, Reason.UNAVAILABLE, false, "has not reached 5");
+  }
+
+  @Test
+  void aQueryThatDoesNotEndFailsInTime() {
+    AtomicBoolean hasFailedMeanwhile = new AtomicBoolean();
+    List<CompletableFuture<?>> read = new ArrayList<>();
+    read.add(
+        front
+            .reads()
+            .atLeast(
+                BlockHeight.GENESIS,
+                state -> {
+                  engine.advance(EXPIRY + 10_000);
+                  return hasFailedMeanwhile.getAndSet(read.get(0).isDone());
+                }));
+    requireFailed(read.get(0), Reason.UNAVAILABLE, false, "has not ended in time");
+    assertTrue(hasFailedMeanwhile.get());
   }
 
   @Test

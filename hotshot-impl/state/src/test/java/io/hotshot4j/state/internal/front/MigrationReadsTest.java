@@ -1,0 +1,79 @@
+package io.hotshot4j.state.internal.front;
+
+import static io.hotshot4j.state.internal.app.Driver.EXPIRY;
+import static io.hotshot4j.state.internal.app.Driver.GENESIS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.app.Driver;
+import io.hotshot4j.state.internal.exec.Declaration;
+import io.hotshot4j.state.internal.wire.Envelope;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** No read sees a half-migrated state, in virtual time. */
+class MigrationReadsTest {
+  private final Driver node = new Driver(0);
+  private final ManualNode engine = new ManualNode();
+  private final Reads reads =
+      Frontend.start(
+              new Setting<>(
+                  GENESIS,
+                  Driver.signer(0),
+                  node.application,
+                  engine,
+                  engine,
+                  Duration.ofMillis(EXPIRY),
+                  PoolLimits.defaults()))
+          .reads();
+
+  private Transaction approval(int member) {
+    long sequence = Declaration.APPROVED.sequence(node.application.regime());
+    return Envelope.sign(
+            GENESIS.domain(), Driver.signer(member), sequence, Declaration.expiry(0), List.of())
+        .toCompletableFuture()
+        .join()
+        .encoded();
+  }
+
+  /** Returns a read that was admitted before the migration, and has not run yet. */
+  private CompletableFuture<Long> readAndBeginMigration() {
+    var read = reads.atLeast(BlockHeight.GENESIS, state -> state.getLong("migrated"));
+    node.machine.version = 2;
+    while (!node.application.regime().isMigrating()) {
+      node.next(IntStream.range(0, 3).mapToObj(this::approval).toArray(Transaction[]::new));
+    }
+    return read;
+  }
+
+  @Test
+  void aReadWaitsForTheEnd() {
+    var read = readAndBeginMigration();
+    while (node.application.regime().isMigrating()) {
+      engine.advance(1_000);
+      assertFalse(read.isDone());
+      node.next();
+    }
+    engine.advance(0);
+    assertEquals(3, read.getNow(0L));
+  }
+
+  @Test
+  void theWaitHasTheNormalTimeLimit() {
+    var read = readAndBeginMigration();
+    engine.advance(EXPIRY / 2);
+    node.next();
+    engine.advance(EXPIRY / 2 - 1);
+    assertFalse(read.isDone());
+    engine.advance(1);
+    assertTrue(read.isDone());
+    Driver.failure(read, "being migrated");
+  }
+}
