@@ -75,6 +75,7 @@ final class Run implements NodeRun, AutoCloseable {
   private volatile Optional<Timing> suggested = Optional.empty();
   private volatile @Nullable ConsensusStorage storage;
   private volatile @Nullable NodeOptions engineOptions;
+  private volatile boolean hasEngine;
 
   /** The thread that waits in the transport factory. Guarded by this. */
   private @Nullable Thread connecting;
@@ -132,7 +133,7 @@ final class Run implements NodeRun, AutoCloseable {
       startEngine(network, connected, isRestart);
     } catch (RuntimeException | Error e) {
       // Failure policy: the genesis may be the cause, so the next start may name another.
-      unbound.filter(home -> !isClosed()).ifPresent(NodeHome::removeUnusedGenesis);
+      unbound.filter(home -> !hasEngine && !isClosed()).ifPresent(NodeHome::removeUnusedGenesis);
       throw e;
     }
   }
@@ -166,6 +167,7 @@ final class Run implements NodeRun, AutoCloseable {
     builder.crypto(crypto()).application(application).options(options);
     builder.storage(open.handOver(stored)).transport(open.handOver(frames));
     HotShotNode engine = own(builder.start());
+    hasEngine = true;
     outcome.started(this, engine);
     plan.home().ifPresent(home -> home.store(network));
     managed.ifPresent(it -> it.attach(engine));

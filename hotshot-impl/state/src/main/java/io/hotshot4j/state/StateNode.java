@@ -94,7 +94,7 @@ final class StateNode<R> implements ReplicatedState<R> {
     return runs.latest()
         .application()
         .doubt()
-        .or(runs.latest().application()::genesisDoubt)
+        .or(runs.latest().application()::objectionToReads)
         .filter(why -> !isClosed.get())
         .map(why -> NodeReadiness.of(NodeReadiness.Reason.STATE_UNCONFIRMED, why))
         .orElseGet(node::readiness);

@@ -37,19 +37,27 @@ final class StateRuns<R> implements NodeExtension {
 
   /** The engine's {@code close} waits for its callbacks, so they must stop waiting before that. */
   private static final class Waiter implements Outage.Waiter, AutoCloseable {
+    private final Duration lifetime;
     private volatile Optional<HotShotNode> engine = Optional.empty();
     private volatile Optional<SystemScheduler> scheduler = Optional.empty();
     private volatile boolean isClosed;
+
+    Waiter(Duration lifetime) {
+      this.lifetime = lifetime;
+    }
 
     @Override
     public boolean isOver() {
       return isClosed || engine.filter(it -> it.status().state() != NodeState.RUNNING).isPresent();
     }
 
-    /** The thread that times the requests out must not wait. */
+    /** The thread that times the requests out must not wait, and a query must give up. */
     @Override
-    public boolean mayWait() {
-      return scheduler.filter(SystemScheduler::isMainThread).isEmpty();
+    public long patienceNanos() {
+      return scheduler
+          .filter(SystemScheduler::ownsCurrentThread)
+          .map(own -> own.isMainThread() ? 0 : lifetime.toNanos())
+          .orElse(Outage.UNLIMITED);
     }
 
     @Override
@@ -78,14 +86,14 @@ final class StateRuns<R> implements NodeExtension {
           "The genesis has a DA committee, but a state machine needs every payload on every node."
               + " Remove 'daCommittee' from the genesis, or implement DispersedApplication");
     }
-    Waiter waiter = run.own(new Waiter());
+    Waiter waiter = run.own(new Waiter(lifetime));
     PatientBackend patient = patient(run, backend, waiter);
     StateApplication<R> application =
         new StateApplication<>(
             machine, patient, run.genesis(), run.crypto(), cacheBytes, System::nanoTime);
     run.own(application::close);
-    patient.onOpened();
     members.ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
+    patient.onOpened();
     SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));
     waiter.scheduler = Optional.of(scheduler);
     opened = new Opened<>(application, scheduler, lifetime, waiter);
@@ -121,6 +129,7 @@ final class StateRuns<R> implements NodeExtension {
             run.options().pool());
     parts.waiter().engine = Optional.of(engine);
     Frontend<R> frontend = Frontend.start(setting);
+    Optional.ofNullable(started).ifPresent(last -> frontend.inheritApproval(last.frontend()));
     frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));
     started = new Started<>(parts.application(), frontend);
     if (run.genesis().initialState().equals(Hash.ZERO)) {

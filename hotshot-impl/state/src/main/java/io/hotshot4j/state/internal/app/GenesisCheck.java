@@ -13,7 +13,12 @@ public final class GenesisCheck {
   public static final String REMEDY =
       "Check that the state machine's genesis() writes the same entries on all nodes";
 
+  private final boolean isDeclared;
   private volatile Optional<String> mismatch = Optional.empty();
+
+  GenesisCheck(Genesis genesis) {
+    this.isDeclared = !genesis.initialState().equals(Hash.ZERO);
+  }
 
   /** Requires the initial state that the genesis names, if it names one. */
   static void requireDeclared(Genesis genesis, Hash computed) {
@@ -30,8 +35,11 @@ public final class GenesisCheck {
 
   /** Notes the state that this node has computed for a proposal. */
   void onExecuted(Block block, Hash computed) {
+    if (isDeclared) {
+      return; // The start has settled it.
+    }
     Hash claimed = block.header().stateCommitment();
-    // A leader whose first build is late proposes the genesis's commitment, which may be zero.
+    // A leader whose first build is late proposes the genesis's commitment, which is zero.
     if (block.height().value() == 1 && !claimed.equals(computed) && !claimed.equals(Hash.ZERO)) {
       mismatch =
           Optional.of(

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.app;
 
+import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.BlockDraft;
@@ -90,7 +91,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final DecidedState<R> decided;
   private final LongSupplier nanoTime;
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
-  private final GenesisCheck genesisCheck = new GenesisCheck();
+  private final GenesisCheck genesisCheck;
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
   private volatile boolean isAhead;
@@ -113,6 +114,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.speculation = new Speculation<>(machine, versions, signatures, nanoTime);
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
+    this.genesisCheck = new GenesisCheck(genesis);
     this.nanoTime = nanoTime;
     if (decided.height().equals(BlockHeight.GENESIS)) {
       Trie initial = initialState(machine, genesis);
@@ -181,9 +183,17 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         : Optional.empty();
   }
 
-  /** Returns why this node's initial state may differ from the network's, if so. Any thread. */
-  public Optional<String> genesisDoubt() {
-    return genesisCheck.doubt(decided.height());
+  /**
+   * Returns why the state must not be read, if so: the initial state may differ from the network's,
+   * or a snapshot has brought the state of a later version of the machine. Any thread.
+   */
+  public Optional<String> objectionToReads() {
+    try {
+      regime.requireImplementedBy(machine, decided.height());
+      return genesisCheck.doubt(decided.height());
+    } catch (OutdatedMachine e) {
+      return Optional.ofNullable(e.getMessage());
+    }
   }
 
   @Override

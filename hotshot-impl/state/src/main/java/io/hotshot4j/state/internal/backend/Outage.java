@@ -12,7 +12,15 @@ import org.slf4j.LoggerFactory;
 /** Repeats the calls to a node's backend until they succeed, and reports why. Thread-safe. */
 public final class Outage {
   private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
+
+  /** The patience of the threads that execute and apply blocks. */
+  public static final long UNLIMITED = Long.MAX_VALUE;
+
   private static final long MAX_PAUSE_MILLIS = 500;
+
+  /** Every caller has this long to replace a connection that broke while it was idle. */
+  private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** The run that makes a call. Any thread. */
@@ -20,8 +28,11 @@ public final class Outage {
     /** Returns whether the run is ending, so that its calls must return. */
     boolean isOver();
 
-    /** Returns whether the calling thread may block until the outage ends. */
-    boolean mayWait();
+    /**
+     * Returns how long the calling thread may repeat a call. Only a wait without a limit counts as
+     * an outage, because a caller may be alone in needing a record that cannot be read.
+     */
+    long patienceNanos();
   }
 
   interface Attempt<T> {
@@ -59,7 +70,9 @@ public final class Outage {
   /** Repeats an attempt until it succeeds or fails permanently, or its run ends. */
   <T> T outlast(Object backend, Waiter run, Attempt<T> attempt) throws IOException {
     Optional<String> known = reason;
-    if (known.isPresent() && !run.mayWait()) {
+    long patience = run.patienceNanos();
+    long began = nanos.getAsLong();
+    if (known.isPresent() && patience == 0) {
       throw new IOException(known.get()); // Even one attempt may take a pool's whole timeout.
     }
     boolean isWaiting = false;
@@ -71,11 +84,11 @@ public final class Outage {
           hasSucceeded = true;
           return result;
         } catch (IOException e) {
-          if (e instanceof PermanentFailure || wait > 0 && !run.mayWait()) {
+          if (e instanceof PermanentFailure || nanos.getAsLong() - began >= Math.max(patience, RECONNECT_NANOS)) {
             throw e;
           }
-          // The first retry is silent: it replaces a connection that broke while it was idle.
-          if (wait > 0 && !run.isOver()) {
+          // One failure is no outage yet.
+          if (wait > 0 && patience == UNLIMITED && !run.isOver()) {
             report(backend, e, isWaiting);
             isWaiting = true;
           }

@@ -26,6 +26,7 @@ public final class PatientBackend implements StateBackend {
   private final Lock headLock = new ReentrantLock();
 
   // Guarded by headLock.
+  private boolean hasRead;
   private Optional<Bytes> known = Optional.empty();
   private Optional<Bytes> inDoubt = Optional.empty();
 
@@ -85,9 +86,13 @@ public final class PatientBackend implements StateBackend {
         () ->
             withHead(
                 () -> {
-                  known = backend.head();
-                  reach(known);
-                  return known;
+                  Optional<Bytes> found = backend.head();
+                  if (!hasRead) {
+                    hasRead = true;
+                    known = found;
+                    reach(found);
+                  }
+                  return found;
                 }));
   }
 
@@ -99,7 +104,9 @@ public final class PatientBackend implements StateBackend {
           try {
             found = backend.read(ids);
           } catch (IOException e) {
-            checkHead(); // The tables may be gone.
+            if (run.patienceNanos() > 0) {
+              checkHead(); // The tables may be gone.
+            }
             throw e;
           }
           if (found.size() < ids.size() && found.size() < Set.copyOf(ids).size()) {
@@ -179,7 +186,7 @@ public final class PatientBackend implements StateBackend {
   private <T> T withHead(Outage.Attempt<T> attempt) throws IOException {
     try {
       if (!headLock.tryLock()) {
-        if (!run.mayWait()) {
+        if (run.patienceNanos() == 0) {
           throw new IOException("the node is writing to it");
         }
         headLock.lockInterruptibly();

@@ -47,6 +47,10 @@ final class Declarations {
     approved = current;
   }
 
+  void inherit(Declarations previous) {
+    approved = previous.approved;
+  }
+
   private boolean isMember() {
     Committee members = node.engine().epochStatus().membership().committee();
     return members.indexOf(node.signer().publicKey()).isPresent();

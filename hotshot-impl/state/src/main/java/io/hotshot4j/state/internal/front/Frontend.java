@@ -71,6 +71,11 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     declarations.approve();
   }
 
+  /** Keeps the operator's approval from the node's previous run. */
+  public void inheritApproval(Frontend<?> previous) {
+    declarations.inherit(previous.declarations);
+  }
+
   /** Returns a request that is signed by this node. */
   public Request prepare(Transaction transaction) {
     Optional<String> tooLarge = objectionToSize(transaction);

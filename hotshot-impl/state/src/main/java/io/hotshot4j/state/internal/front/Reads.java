@@ -79,10 +79,6 @@ public final class Reads {
 
   /** Does some work on the state after a wait. */
   private <T> CompletableFuture<T> read(Supplier<CompletableFuture<?>> ready, Supplier<T> work) {
-    Optional<String> doubt = node.application().genesisDoubt();
-    if (doubt.isPresent()) {
-      return CompletableFuture.failedFuture(unavailable(doubt.get()));
-    }
     if (!capacity.tryAcquire(0)) {
       return CompletableFuture.failedFuture(Capacity.busy(false));
     }
@@ -144,7 +140,10 @@ public final class Reads {
 
     private void run() {
       try {
-        if (pending.contains(this)) {
+        Optional<String> objection = node.application().objectionToReads();
+        if (objection.isPresent()) {
+          fail(unavailable(objection.get()));
+        } else if (pending.contains(this)) {
           T result = work.get();
           finish(() -> answer.complete(result));
         }

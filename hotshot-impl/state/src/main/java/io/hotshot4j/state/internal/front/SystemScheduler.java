@@ -72,6 +72,11 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     return Thread.currentThread() instanceof CallbackThread;
   }
 
+  /** Returns whether the caller runs on any of these threads. */
+  public boolean ownsCurrentThread() {
+    return threads.ownsCurrent();
+  }
+
   /** Returns whether the caller runs on the thread of {@link #execute}. */
   public boolean isMainThread() {
     return Thread.currentThread().equals(mainThread);

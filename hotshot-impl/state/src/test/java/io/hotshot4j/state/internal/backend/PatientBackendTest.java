@@ -25,7 +25,7 @@ class PatientBackendTest implements Outage.Waiter {
   private long millis;
   private long downUntil;
   private long overAt = Long.MAX_VALUE;
-  private boolean mayWait = true;
+  private long patience = Outage.UNLIMITED;
   private boolean losesAnswer;
   private boolean isCorrupt;
   private int restarts;
@@ -77,8 +77,8 @@ class PatientBackendTest implements Outage.Waiter {
   }
 
   @Override
-  public boolean mayWait() {
-    return mayWait;
+  public long patienceNanos() {
+    return patience;
   }
 
   private PatientBackend newRun() {
@@ -139,13 +139,18 @@ class PatientBackendTest implements Outage.Waiter {
   }
 
   @Test
-  void theWaitEndsWithTheRunAndSparesAThreadThatMustNotWait() throws IOException {
+  void theWaitEndsWithTheRunOrTheCallersPatience() throws IOException {
     StateBackend backend = at(1);
     downUntil = HOUR;
-    mayWait = false;
+    inPause = () -> assertEquals(Optional.empty(), outage.reason(Duration.ZERO));
+    patience = 0;
     assertFails("refused", () -> backend.read(List.of(1L)));
-    assertEquals(0, millis);
-    mayWait = true;
+    assertEquals(10, millis);
+    patience = Duration.ofSeconds(3).toNanos();
+    assertFails("refused", () -> backend.read(List.of(1L)));
+    assertEquals(3, millis / 1_000);
+    inPause = () -> {};
+    patience = Outage.UNLIMITED;
     overAt = 10_000;
     assertFails("refused", () -> backend.read(List.of(1L)));
     assertEquals(10, millis / 1_000);
@@ -173,6 +178,9 @@ class PatientBackendTest implements Outage.Waiter {
     isCorrupt = true;
     assertFails("malformed", () -> backend.read(List.of(1L)));
     server.write(step(2));
+    assertFails("another node", () -> backend.write(step(2)));
+    assertEquals(Updates.head(2), backend.head());
+    overAt = HOUR;
     assertFails("another node", () -> backend.write(step(2)));
     assertEquals(List.of(0L, 0), List.of(millis, restarts));
   }

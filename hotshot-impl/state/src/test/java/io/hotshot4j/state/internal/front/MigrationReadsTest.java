@@ -34,8 +34,12 @@ class MigrationReadsTest {
                   PoolLimits.defaults()))
           .reads();
 
-  private Transaction approval(int member) {
-    long sequence = Declaration.APPROVED.sequence(node.application.regime());
+  private static Transaction[] approvals(Driver of) {
+    long sequence = Declaration.APPROVED.sequence(of.application.regime());
+    return IntStream.range(0, 3).mapToObj(i -> barrier(i, sequence)).toArray(Transaction[]::new);
+  }
+
+  private static Transaction barrier(int member, long sequence) {
     return Envelope.sign(
             GENESIS.domain(), Driver.signer(member), sequence, Declaration.expiry(0), List.of())
         .toCompletableFuture()
@@ -48,7 +52,7 @@ class MigrationReadsTest {
     var read = reads.atLeast(BlockHeight.GENESIS, state -> state.getLong("migrated"));
     node.machine.version = 2;
     while (!node.application.regime().isMigrating()) {
-      node.next(IntStream.range(0, 3).mapToObj(this::approval).toArray(Transaction[]::new));
+      node.next(approvals(node));
     }
     return read;
   }
@@ -63,6 +67,20 @@ class MigrationReadsTest {
     }
     engine.advance(0);
     assertEquals(3, read.getNow(0L));
+  }
+
+  @Test
+  void aSnapshotOfALaterVersionIsNotRead() {
+    Driver newer = new Driver(1);
+    newer.machine.version = 2;
+    while (newer.application.regime().machineVersion() < 2
+        || newer.application.regime().isMigrating()) {
+      newer.next(newer.application.regime().isMigrating() ? new Transaction[0] : approvals(newer));
+    }
+    node.restore(newer);
+    var read = reads.atLeast(BlockHeight.GENESIS, state -> 0);
+    engine.advance(0);
+    Driver.failure(read, "version 2");
   }
 
   @Test
