@@ -12,9 +12,10 @@ import java.util.Optional;
  * Stores the state of a replicated state machine, as numbered records and one head. The head holds
  * the height and the commitment, and refers to the records. All contents are opaque.
  *
- * <p>One thread at a time calls {@link #head} and {@link #write}. Any thread may {@link #read}, concurrently
- * with a write, and sees all writes that have returned. Calls may block. After an {@link IOException}, a
- * running node reads the head and repeats the call until it succeeds. An unchecked exception stops a node that applies a block.
+ * <p>One thread at a time calls {@link #head} and {@link #write}. Any thread may {@link #read},
+ * concurrently with a write, and sees all writes that have returned. Calls may block. After an
+ * {@link IOException}, a running node reads the head and repeats the call until it succeeds. An
+ * unchecked exception stops a node that applies a block.
  */
 public interface StateBackend extends AutoCloseable {
   /** The maximum size of a record: 2 MiB. */

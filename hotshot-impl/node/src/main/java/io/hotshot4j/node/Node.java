@@ -185,7 +185,8 @@ public final class Node implements AutoCloseable {
           displaced,
           reason,
           true,
-          () -> LOG.warn("leaving the network until the CDN server admits this process: {}", reason));
+          () ->
+              LOG.warn("leaving the network until the CDN server admits this process: {}", reason));
     }
 
     @Override

@@ -47,7 +47,10 @@ public interface NodeExtension {
   /** Receives the engine right after its start. It may have called the application already. */
   default void attach(NodeRun run, HotShotNode engine) {}
 
-  /** Called before a run is closed because the disk is full, another process has the key, or it {@linkplain NodeRun#restart restarts}. */
+  /**
+   * Called before a run is closed because the disk is full, another process has the key, or it
+   * {@linkplain NodeRun#restart restarts}.
+   */
   default void onLeave(String reason) {}
 
   /**

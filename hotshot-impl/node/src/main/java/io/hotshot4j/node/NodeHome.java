@@ -1,7 +1,7 @@
 package io.hotshot4j.node;
 
-import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;

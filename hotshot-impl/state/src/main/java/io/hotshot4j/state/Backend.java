@@ -19,8 +19,8 @@ public final class Backend {
 
   /**
    * Keeps the state in SQLite, H2 or PostgreSQL, in the tables {@code hotshot_state_head} and
-   * {@code hotshot_state_records}, which are created when the node starts. A running node waits for the end of any
-   * outage, and its start waits for a minute.
+   * {@code hotshot_state_records}, which are created when the node starts. A running node waits for
+   * the end of any outage, and its start waits for a minute.
    *
    * @param source pooled or not; the backend does not close it. Its connections must not take part
    *     in the application's transactions

@@ -1,6 +1,5 @@
 package io.hotshot4j.state;
 
-import java.util.concurrent.CompletionStage;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
@@ -15,6 +14,7 @@ import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -22,8 +22,8 @@ import java.util.function.Function;
  *
  * <p>Every returned future completes, at the latest 10 s after the {@linkplain
  * StateBuilder#requestLifetime request's lifetime}. Failures are {@link RequestException}s.
- * Cancelling a future does not withdraw its transaction. Queries run on 16 threads of their own,
- * so they never delay a write. Dependent actions run on 4 threads, so one that blocks delays other
+ * Cancelling a future does not withdraw its transaction. Queries run on 16 threads of their own, so
+ * they never delay a write. Dependent actions run on 4 threads, so one that blocks delays other
  * actions, but not consensus. While actions wait for futures, that pool grows to 128 threads. An
  * action can always wait for a future of this node, but should not wait for a combination of them,
  * which needs a free thread.

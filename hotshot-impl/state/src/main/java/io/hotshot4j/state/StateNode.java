@@ -1,8 +1,5 @@
 package io.hotshot4j.state;
 
-import io.hotshot4j.state.internal.app.GenesisCheck;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
@@ -10,6 +7,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.state.internal.app.GenesisCheck;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
@@ -17,9 +15,11 @@ import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 

@@ -1,21 +1,21 @@
 package io.hotshot4j.state;
 
-import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.state.internal.store.Versions;
-import io.hotshot4j.state.internal.backend.PatientBackend;
-import io.hotshot4j.state.internal.backend.Outage;
-import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.StateApplication;
+import io.hotshot4j.state.internal.backend.Outage;
+import io.hotshot4j.state.internal.backend.PatientBackend;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Setting;
 import io.hotshot4j.state.internal.front.SystemScheduler;
+import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateMachine;
 import java.time.Duration;
 import java.util.Objects;
@@ -33,7 +33,10 @@ final class StateRuns<R> implements NodeExtension {
   record Started<R>(StateApplication<R> application, Frontend<R> frontend) {}
 
   private record Opened<R>(
-      StateApplication<R> application, SystemScheduler scheduler, Duration lifetime, Waiter waiter) {}
+      StateApplication<R> application,
+      SystemScheduler scheduler,
+      Duration lifetime,
+      Waiter waiter) {}
 
   /** The engine's {@code close} waits for its callbacks, so they must stop waiting before that. */
   private static final class Waiter implements Outage.Waiter, AutoCloseable {

@@ -74,7 +74,9 @@ class CallerThreadsTest {
     actions.forEach(CompletableFuture::join);
     String name = "hotshot-results-" + cluster.genesis().committee().member(0).key().toPeerId();
     long threads =
-        Thread.getAllStackTraces().keySet().stream().filter(it -> it.getName().equals(name)).count();
+        Thread.getAllStackTraces().keySet().stream()
+            .filter(it -> it.getName().equals(name))
+            .count();
     assertTrue(threads >= 100 && threads <= 128, threads + " threads");
   }
 }

@@ -1,6 +1,5 @@
 package io.hotshot4j.state;
 
-import io.hotshot4j.api.NodeBuilder;
 import static io.hotshot4j.state.LocalClusterTest.COUNTER;
 import static io.hotshot4j.state.LocalClusterTest.TICK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,6 +23,7 @@ import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;

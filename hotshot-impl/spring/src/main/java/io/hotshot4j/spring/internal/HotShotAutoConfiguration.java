@@ -1,6 +1,5 @@
 package io.hotshot4j.spring.internal;
 
-import org.springframework.context.ApplicationEventPublisher;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.spring.NodeCustomizer;
@@ -15,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;

@@ -17,7 +17,8 @@ final class RequestFailures {
           default -> 503;
         };
     // Clients and proxies may repeat a request after a 503, which could then run twice.
-    ProblemDetail problem = ProblemDetail.forStatus(status == 503 && failure.isInDoubt() ? 500 : status);
+    ProblemDetail problem =
+        ProblemDetail.forStatus(status == 503 && failure.isInDoubt() ? 500 : status);
     problem.setDetail(failure.getMessage());
     problem.setProperty("reason", failure.reason().name());
     problem.setProperty("inDoubt", failure.isInDoubt());

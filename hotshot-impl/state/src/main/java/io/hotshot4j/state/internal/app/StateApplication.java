@@ -1,6 +1,5 @@
 package io.hotshot4j.state.internal.app;
 
-import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.BlockDraft;
@@ -34,6 +33,7 @@ import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Committees;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.BackendException;

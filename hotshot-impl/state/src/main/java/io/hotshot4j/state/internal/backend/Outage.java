@@ -84,7 +84,8 @@ public final class Outage {
           hasSucceeded = true;
           return result;
         } catch (IOException e) {
-          if (e instanceof PermanentFailure || nanos.getAsLong() - began >= Math.max(patience, RECONNECT_NANOS)) {
+          if (e instanceof PermanentFailure
+              || nanos.getAsLong() - began >= Math.max(patience, RECONNECT_NANOS)) {
             throw e;
           }
           // One failure is no outage yet.

@@ -42,7 +42,8 @@ final class SqlFailures {
   static boolean isDamage(SQLException failure) {
     SQLException origin = origin(failure);
     return String.valueOf(origin.getSQLState()).matches("XX00[12]|90030|23505")
-        || String.valueOf(origin.getMessage()).matches("(?s)\\[SQLITE_(CORRUPT|NOTADB|CONSTRAINT).*");
+        || String.valueOf(origin.getMessage())
+            .matches("(?s)\\[SQLITE_(CORRUPT|NOTADB|CONSTRAINT).*");
   }
 
   static boolean isMissingTable(SQLException failure) {

@@ -1,6 +1,5 @@
 package io.hotshot4j.state.internal.front;
 
-import java.util.function.Supplier;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Admits calls and reads from any thread, and batches them so that one signature covers many. */

@@ -1,17 +1,17 @@
 package io.hotshot4j.state.internal.front;
 
-import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.exec.Reading;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CompletionException;
-import java.util.Set;
-import java.io.IOException;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.state.internal.exec.Reading;
+import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
+import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

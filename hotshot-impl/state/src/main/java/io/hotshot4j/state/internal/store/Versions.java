@@ -1,12 +1,11 @@
 package io.hotshot4j.state.internal.store;
 
-import io.hotshot4j.api.types.BlockHeight;
-import java.util.Objects;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.storage.StateBackend.Range;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

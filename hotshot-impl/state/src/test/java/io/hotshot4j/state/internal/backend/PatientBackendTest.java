@@ -162,7 +162,8 @@ class PatientBackendTest implements Outage.Waiter {
   void lostUpdatesReplaceTheRunEvenWhileAStandbyCatchesUp(boolean writes) throws IOException {
     StateBackend backend = at(3);
     server = serverAt(1);
-    assertFails("lost updates", writes ? () -> backend.write(step(4)) : () -> backend.read(List.of(99L)));
+    assertFails(
+        "lost updates", writes ? () -> backend.write(step(4)) : () -> backend.read(List.of(99L)));
     assertEquals(1, restarts);
     StateBackend next = newRun();
     assertAt(1, next);

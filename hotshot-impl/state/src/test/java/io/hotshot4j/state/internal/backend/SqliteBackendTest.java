@@ -1,13 +1,13 @@
 package io.hotshot4j.state.internal.backend;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.Backend;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -1,7 +1,5 @@
 package io.hotshot4j.state.internal.front;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.ArrayList;
 import static io.hotshot4j.state.internal.app.Driver.EXPIRY;
 import static io.hotshot4j.state.internal.app.Driver.GENESIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,10 +24,12 @@ import io.hotshot4j.state.request.RequestException.Reason;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
