@@ -68,6 +68,13 @@ public interface HotShotNode extends AutoCloseable {
         new UnsupportedOperationException(getClass().getName() + " does not support receipts"));
   }
 
+  /**
+   * Removes a submitted transaction from this node's pool, and fails its receipts with a {@link
+   * TransactionRefusedException}. It may still be decided, because other nodes can have copies.
+   * Does nothing if it is not pending.
+   */
+  default void withdraw(Transaction transaction) {}
+
   /** Returns whether a transaction is in this node's pool, which it leaves when it is decided. */
   default boolean isPending(Hash transaction) {
     return false;

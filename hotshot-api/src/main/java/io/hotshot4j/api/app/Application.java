@@ -128,9 +128,9 @@ public interface Application {
 
   /**
    * Returns the reason why a transaction can never be valid, or empty to admit it to the pool.
-   * Called for submitted transactions and for those forwarded by other nodes. A submitter receives
-   * the reason in a {@link io.hotshot4j.api.TransactionRefusedException}. The default admits every
-   * transaction.
+   * Called for submitted transactions and, without {@link #screening}, for forwarded ones. A
+   * submitter receives the reason in a {@link io.hotshot4j.api.TransactionRefusedException}. The
+   * default admits every transaction.
    *
    * <p>Reject only transactions that stay invalid whatever is decided next (A6), such as those with
    * a malformed encoding, a bad signature or a used nonce. Admit a transaction with insufficient
@@ -156,6 +156,15 @@ public interface Application {
    */
   default Optional<String> objectionToPending(Transaction transaction) {
     return objectionTo(transaction);
+  }
+
+  /**
+   * Returns the checks that the node should run on separate threads, or empty, the default, if
+   * {@link #objectionTo} and {@link #validate} are enough. Called while the node starts, on the
+   * thread that starts it.
+   */
+  default Optional<Screening> screening() {
+    return Optional.empty();
   }
 
   /**

@@ -32,4 +32,12 @@ public interface Verifier {
    * The default does nothing.
    */
   default void forget(PublicKey key) {}
+
+  /**
+   * Returns a verifier with the same results for the keys of untrusted clients, which must not
+   * displace what is cached for the members. Keep the result. The default returns this verifier.
+   */
+  default Verifier forClients() {
+    return this;
+  }
 }

@@ -33,6 +33,11 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
   }
 
   @Override
+  public Ed25519Verifier forClients() {
+    return new Ed25519Verifier(KeyCache.forClients());
+  }
+
+  @Override
   public boolean isValidKey(PublicKey key) {
     return keys.find(key) != null;
   }

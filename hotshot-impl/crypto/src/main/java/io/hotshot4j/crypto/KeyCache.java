@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class KeyCache {
   static final int CAPACITY = 8192;
 
+  static final int CLIENT_CAPACITY = 32_768;
+
   /** A larger committee verifies the signatures of the others more slowly. */
   static final int MOST_TABLES = 512;
 
@@ -33,6 +35,24 @@ final class KeyCache {
   private int large;
   private int small;
 
+  private final boolean isForClients;
+
+  KeyCache() {
+    this(false);
+  }
+
+  private KeyCache(boolean isForClients) {
+    this.isForClients = isForClients;
+  }
+
+  /**
+   * Returns a cache that holds more keys in less memory, 35 MB at most: it remembers no signatures,
+   * and its tables are small.
+   */
+  static KeyCache forClients() {
+    return new KeyCache(true);
+  }
+
   /** The key, or null unless it is a canonical encoding of a point of prime order. */
   @Nullable KnownKey find(PublicKey key) {
     KnownKey known = keys.get(key);
@@ -43,13 +63,14 @@ final class KeyCache {
     if (point == null) {
       return null;
     }
-    if (keys.size() >= CAPACITY) {
+    if (keys.size() >= (isForClients ? CLIENT_CAPACITY : CAPACITY)) {
       // In this order, as a table that another thread makes meanwhile is counted or dropped.
       forgetTables();
       keys.clear();
     }
     return keys.computeIfAbsent(
-        key, first -> new KnownKey(new KeyCheck(first.encoded(), point, this::newTable)));
+        key,
+        first -> new KnownKey(new KeyCheck(first.encoded(), point, this::newTable), !isForClients));
   }
 
   /** The key, if it was found before. */
@@ -64,7 +85,7 @@ final class KeyCache {
       if (large + small >= MOST_TABLES) {
         return Optional.empty();
       }
-      isLarge = large < LARGE_TABLES;
+      isLarge = !isForClients && large < LARGE_TABLES;
       count(isLarge, 1);
       owners.put(key, isLarge);
     }

@@ -36,8 +36,15 @@ final class KnownKey {
   /** Each a signature with its message behind it, the latest first. Guarded by itself. */
   private final ArrayDeque<Bytes> valid = new ArrayDeque<>(REMEMBERED);
 
+  private final boolean remembers;
+
   KnownKey(Check check) {
+    this(check, true);
+  }
+
+  KnownKey(Check check, boolean remembers) {
     this.check = check;
+    this.remembers = remembers;
   }
 
   /**
@@ -72,7 +79,7 @@ final class KnownKey {
 
   /** Takes a valid signature. Copies, since it may be part of a large frame. */
   void remember(Bytes message, Bytes signature) {
-    if (message.length() > LONGEST_MESSAGE) {
+    if (!remembers || message.length() > LONGEST_MESSAGE) {
       return;
     }
     Bytes both =

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Pins the variant of {@code doc/spec/ed25519.md}. */
 class Ed25519VectorsTest {
   private final Ed25519Verifier verifier = new Ed25519Verifier(new KeyCache());
+  private final Ed25519Verifier forClients = verifier.forClients();
   private final KeyPair pair = Ed25519.insecureKeyPair(1);
   private final Bytes message = Bytes.ofUtf8("a message");
 
@@ -129,6 +130,8 @@ class Ed25519VectorsTest {
       Bytes signature = signWithTorsion(text, torsion).encoded();
       assertTrue(verifier.verify(pair.publicKey(), text, signature), "message " + i);
       assertFalse(verifier.verify(pair.publicKey(), message, signature));
+      assertTrue(forClients.verify(pair.publicKey(), text, signature), "message " + i);
+      assertFalse(forClients.verify(pair.publicKey(), message, signature));
     }
   }
 
@@ -146,6 +149,7 @@ class Ed25519VectorsTest {
   private void assertKeyRejected(Bytes encoded) {
     PublicKey key = new PublicKey(encoded);
     assertFalse(verifier.isValidKey(key));
+    assertFalse(forClients.isValidKey(key));
     assertFalse(verifier.verify(key, message, pair.sign(message).encoded()));
   }
 

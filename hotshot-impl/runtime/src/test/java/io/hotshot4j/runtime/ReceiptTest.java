@@ -86,6 +86,17 @@ class ReceiptTest {
   }
 
   @Test
+  void aWithdrawalEmptiesThePoolAndFailsTheReceipt() {
+    try (TestNetwork network = TestNetwork.of(2)) {
+      HotShotNode node = network.start(0);
+      CompletionStage<Receipt> waiting = node.submitForReceipt(TRANSFER);
+      node.withdraw(TRANSFER);
+      assertFalse(node.isPending(TRANSFER.hash()));
+      failure(TransactionRefusedException.class, waiting);
+    }
+  }
+
+  @Test
   void whoWaitsHearsOfTheEnd() {
     try (TestNetwork network = TestNetwork.of(2)) {
       CompletionStage<Receipt> waiting = network.start(0).submitForReceipt(TRANSFER);

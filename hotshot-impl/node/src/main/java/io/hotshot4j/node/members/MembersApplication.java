@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
@@ -301,6 +302,11 @@ class MembersApplication implements DispersedApplication {
   @Override
   public final Optional<String> objectionTo(Transaction transaction) {
     return inner.objectionTo(transaction);
+  }
+
+  @Override
+  public final Optional<Screening> screening() {
+    return inner.screening();
   }
 
   @Override

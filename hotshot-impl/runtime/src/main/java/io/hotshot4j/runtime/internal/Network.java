@@ -12,7 +12,6 @@ import io.hotshot4j.runtime.internal.context.Submitters;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.net.ForwardAdmission;
 import io.hotshot4j.runtime.internal.net.Serving;
-import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.Arrivals;
 import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
@@ -20,6 +19,7 @@ import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
 
 /** Admits or refuses incoming frames, on transport threads. */
 record Network(
@@ -65,8 +65,7 @@ record Network(
       Serving serving,
       ForwardAdmission admission,
       Submitters submitters,
-      TransactionPool pool,
-      Runnable onPoolChanged,
+      BiConsumer<PeerId, Payload> pool,
       PeerPositions positions)
       implements RequestSink {
     @Override
@@ -87,8 +86,7 @@ record Network(
     @Override
     public void onForward(PeerId from, Payload transactions) {
       if (submitters.admit(from, transactions.transactions().isEmpty())) {
-        pool.addForwarded(from, transactions.transactions());
-        onPoolChanged.run();
+        pool.accept(from, transactions);
       }
     }
   }

@@ -165,6 +165,14 @@ public final class NodeRuntime implements HotShotNode {
   }
 
   @Override
+  public void withdraw(Transaction transaction) {
+    if (base.pool.withdraw(transaction.hash())) {
+      receipts.onObjection(transaction, "it has been withdrawn, but may still be decided");
+      base.onPoolChanged();
+    }
+  }
+
+  @Override
   public boolean isPending(Hash transaction) {
     return base.pool.contains(transaction);
   }

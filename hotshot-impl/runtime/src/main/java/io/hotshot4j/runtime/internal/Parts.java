@@ -2,14 +2,17 @@ package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.apply.ApplicationContext;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
+import io.hotshot4j.runtime.internal.apply.Preparations;
 import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.attest.Attestations;
@@ -42,6 +45,7 @@ import io.hotshot4j.runtime.internal.net.Answers;
 import io.hotshot4j.runtime.internal.net.ForwardAdmission;
 import io.hotshot4j.runtime.internal.net.Serving;
 import io.hotshot4j.runtime.internal.net.Strangers;
+import io.hotshot4j.runtime.internal.pool.ForwardedCopies;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLog;
@@ -57,10 +61,13 @@ import io.hotshot4j.runtime.internal.verify.InlineArrivals;
 import io.hotshot4j.runtime.internal.verify.LaneArrivals;
 import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * The composition root. It creates the parts of a node in three groups, each part from earlier ones
@@ -154,7 +161,12 @@ final class Parts {
                   .assemble(base.pool)
               : AvailabilityMode.replicated(
                   node.net().outbound(),
-                  new WholeBlocks(app, base.startup.snapshots(), states, lane));
+                  new WholeBlocks(
+                      app,
+                      base.startup.snapshots(),
+                      states,
+                      lane,
+                      app.screening().map(it -> new Preparations(it, lane, preparingLanes(node)))));
       var setting = new StartupCheck(node, log).run(height, lane);
       var execution = new DivergenceCheck(mode.execution(), states, lane, setting);
 
@@ -259,6 +271,25 @@ final class Parts {
     return Math.min(retained, Math.min(snapshots.neededFrom(), node.epochs().neededFrom()));
   }
 
+  private static List<Lane> preparingLanes(NodeContext node) {
+    int count = Math.max(1, node.components().options().verifyThreads());
+    return IntStream.range(0, count).mapToObj(i -> node.lane("prepare" + i)).toList();
+  }
+
+  /** Returns the way into the pool for forwarded transactions. */
+  private static BiConsumer<PeerId, Payload> forwards(NodeContext node, Base base) {
+    Optional<Screening> screening = node.components().application().screening();
+    if (screening.isPresent()) {
+      Lane lane = node.lane("forwards");
+      return new ForwardedCopies(base.pool, screening.get(), lane::execute, base::onPoolChanged)
+          ::add;
+    }
+    return (from, forward) -> {
+      base.pool.addForwarded(from, forward.transactions());
+      base.onPoolChanged();
+    };
+  }
+
   private static Arrivals newArrivals(
       NodeContext node, Base base, Wanted wanted, RequestSink requests, EpochSink epochs) {
     FrameReader.Shared shared =
@@ -311,6 +342,6 @@ final class Parts {
     var admission =
         new ForwardAdmission(strangers, () -> base.loop.progress().view(), node::nanoTime);
     return new Network.Requests(
-        serving, admission, node.net().submitters(), base.pool, base::onPoolChanged, positions);
+        serving, admission, node.net().submitters(), forwards(node, base), positions);
   }
 }

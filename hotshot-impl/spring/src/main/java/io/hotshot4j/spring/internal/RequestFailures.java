@@ -13,7 +13,7 @@ final class RequestFailures {
     int status =
         switch (failure.reason()) {
           case INVALID -> 400;
-          case REFUSED, THREW -> 422;
+          case REFUSED, THREW, NOT_ADMITTED -> 422;
           default -> 503;
         };
     // Clients and proxies may repeat a request after a 503, which could then run twice.

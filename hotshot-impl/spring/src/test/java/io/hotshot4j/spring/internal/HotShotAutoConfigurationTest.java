@@ -171,6 +171,8 @@ class HotShotAutoConfigurationTest {
     "THREW, false, 422",
     "BUSY, false, 503",
     "EXPIRED, false, 503",
+    "NOT_ADMITTED, false, 422",
+    "NOT_ADMITTED, true, 422",
     "UNAVAILABLE, true, 500"
   })
   void onlyASafeRetryGets503(RequestException.Reason reason, boolean inDoubt, int status) {

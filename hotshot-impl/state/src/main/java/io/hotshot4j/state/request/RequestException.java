@@ -16,10 +16,16 @@ public final class RequestException extends HotShotException {
     INVALID,
     /** The request has expired in block time, and cannot run from now on. */
     EXPIRED,
-    /** Too many requests are pending at this node. Try again later. */
+    /** Too many requests are pending at this node, or this one was evicted. Try again later. */
     BUSY,
     /** The node has stopped, cannot sign, or has not seen the network decide in time. */
-    UNAVAILABLE
+    UNAVAILABLE,
+
+    /**
+     * The state machine's check has refused the transaction at this node. It is in doubt if the
+     * caller has signed it or it was admitted before, because another node may still admit it.
+     */
+    NOT_ADMITTED
   }
 
   private final Reason reason;

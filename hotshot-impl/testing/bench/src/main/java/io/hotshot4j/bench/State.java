@@ -14,11 +14,13 @@ import picocli.CommandLine.Option;
     name = "state",
     description =
         "Compares a replicated counter with the bare engine on four nodes in one JVM, and measures"
-            + " the cost of a block as the state grows. Rounds are interleaved. Prints Markdown tables.")
+            + " the cost of a block as the state grows and that of a wallet-signed call."
+            + " Rounds are interleaved. Prints Markdown tables.")
 public final class State extends Program {
   enum Part {
     counter,
-    blocks
+    blocks,
+    wallets
   }
 
   enum BackendKind {
@@ -46,7 +48,7 @@ public final class State extends Program {
   @Option(
       names = "--window",
       paramLabel = "W",
-      description = "Counter: total transactions in flight.")
+      description = "Counter and wallets: total transactions in flight.")
   private int window = 1024;
 
   @Option(
@@ -90,6 +92,17 @@ public final class State extends Program {
       description = "Blocks: memory, or sqlite in WAL mode.")
   private BackendKind backend = BackendKind.memory;
 
+  @Option(
+      names = "--wallets",
+      split = ",",
+      paramLabel = "N",
+      description =
+          "Wallets: numbers of keys that sign in rotation; 0 for a new key in each request.")
+  private List<Integer> wallets = List.of(10_000, 0);
+
+  @Option(names = "--requests", paramLabel = "N", description = "Wallets: requests in each round.")
+  private int requests = 10_000;
+
   /** Runs the program. */
   public static void main(String[] arguments) {
     new State().run(arguments);
@@ -101,6 +114,8 @@ public final class State extends Program {
     keys.forEach(count -> requireRange("--keys", count, 1, 1_000_000_000));
     requireRange("--writes", writes, 1, 10_000);
     requireAtLeast("--blocks", blocks, 1);
+    wallets.forEach(count -> requireRange("--wallets", count, 0, 1_000_000));
+    requireRange("--requests", requests, 1, 50_000);
     if (parts.contains(Part.counter)) {
       MarkdownTable table = new MarkdownTable();
       for (int payload : payloads) {
@@ -113,7 +128,25 @@ public final class State extends Program {
         System.out.println(blockCosts(workspace));
       }
     }
+    if (parts.contains(Part.wallets)) {
+      System.out.println(walletCosts());
+    }
     return 0;
+  }
+
+  private MarkdownTable walletCosts() throws IOException, InterruptedException {
+    MarkdownTable table = new MarkdownTable();
+    for (int count : wallets) {
+      try (WalletCost cost = new WalletCost(count)) {
+        // The first half is the warm-up.
+        for (int round = 1; round <= 2 * repeat; round++) {
+          Measurement.progress("wallets, round " + round);
+          cost.round(requests, window, round > repeat);
+        }
+        cost.addRow(table);
+      }
+    }
+    return table;
   }
 
   private Settings settings(int payload) {

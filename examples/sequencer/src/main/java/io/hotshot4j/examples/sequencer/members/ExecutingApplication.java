@@ -6,6 +6,7 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
@@ -119,6 +120,11 @@ public final class ExecutingApplication implements Application {
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return executor.objectionTo(transaction);
+  }
+
+  @Override
+  public Optional<Screening> screening() {
+    return executor.screening();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
@@ -16,6 +17,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.pool.Priorities;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockBuilder {
   private final ApplicationContext context;
+  private final Optional<Screening> screening;
   private final Validation validation;
   private final Genesis genesis;
   private final Scheduling scheduling;
@@ -65,6 +68,7 @@ final class BlockBuilder {
       StateReads reads) {
     this.reads = reads;
     this.context = context;
+    this.screening = context.application().screening();
     this.validation = validation;
     this.genesis = genesis;
     this.scheduling = scheduling;
@@ -120,6 +124,8 @@ final class BlockBuilder {
       int maxPayloadBytes = maker.maxPayloadBytes(end);
       boolean allowsPayload = attempts.allowsPayload(end.isPresent());
       int maxTransactions = allowsPayload ? genesis.maxTransactions() : 0;
+      screening.ifPresent(
+          it -> Priorities.sort(context.pool(), it, maxTransactions, maxPayloadBytes));
       List<Transaction> pending =
           context
               .pool()

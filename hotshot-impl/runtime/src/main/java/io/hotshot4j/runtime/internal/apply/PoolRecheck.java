@@ -1,6 +1,8 @@
 package io.hotshot4j.runtime.internal.apply;
 
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtime.internal.pool.ForwardedCopies;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
@@ -17,6 +19,7 @@ final class PoolRecheck {
   static final int AT_A_TIME = 250;
 
   private final ApplicationContext context;
+  private final Optional<Screening> screening;
   private Iterator<Transaction> round = Collections.emptyIterator();
   private boolean another;
   private boolean failed;
@@ -24,6 +27,7 @@ final class PoolRecheck {
 
   PoolRecheck(ApplicationContext context) {
     this.context = context;
+    this.screening = context.application().screening();
   }
 
   /** The answers may be others now: more was passed over, or the state has changed. */
@@ -81,7 +85,10 @@ final class PoolRecheck {
 
   private Optional<String> objectionTo(Transaction transaction) {
     try {
-      return context.application().objectionToPending(transaction);
+      return context
+          .application()
+          .objectionToPending(transaction)
+          .or(() -> objectionToCopy(transaction));
     } catch (RuntimeException e) {
       // Failure policy: without an answer a transaction stays. Once a round is said often enough.
       if (!failed) {
@@ -90,5 +97,11 @@ final class PoolRecheck {
       failed = true;
       return Optional.empty();
     }
+  }
+
+  private Optional<String> objectionToCopy(Transaction transaction) {
+    return screening
+        .filter(any -> ForwardedCopies.isUnwanted(context.pool(), transaction))
+        .map(any -> "this forwarded copy is no longer wanted");
   }
 }

@@ -12,25 +12,51 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Every node has every payload: the application gets whole blocks, and may give snapshots.
  *
  * @param lane the lane that it is called on
+ * @param preparations precede each validation
  */
-public record WholeBlocks(Application application, Snapshots snapshots, States states, Lane lane)
+public record WholeBlocks(
+    Application application,
+    Snapshots snapshots,
+    States states,
+    Lane lane,
+    Optional<Preparations> preparations)
     implements Execution {
+  /** For an application without screening. */
+  public WholeBlocks(Application application, Snapshots snapshots, States states, Lane lane) {
+    this(application, snapshots, states, lane, Optional.empty());
+  }
 
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {
-    return application.validate(new ProposedBlock(block, payload, parentState));
+    return prepared(
+        payload,
+        () -> false,
+        () -> application.validate(new ProposedBlock(block, payload, parentState)));
   }
 
   @Override
   public CompletionStage<Verdict> validateForVote(
       Block block, Payload payload, StateRef parentState, VoteContext vote) {
-    return application.validateForVote(new ProposedBlock(block, payload, parentState), vote);
+    return prepared(
+        payload,
+        vote::isOver,
+        () -> application.validateForVote(new ProposedBlock(block, payload, parentState), vote));
+  }
+
+  private CompletionStage<Verdict> prepared(
+      Payload payload, BooleanSupplier isOver, Supplier<CompletionStage<Verdict>> validation) {
+    return preparations.isEmpty()
+        ? validation.get()
+        : preparations.get().prepare(payload, isOver).thenCompose(any -> validation.get());
   }
 
   @Override

@@ -81,6 +81,9 @@ final class ForwardQueue {
 
   private volatile boolean hasBatch;
 
+  /** Whether new transactions overtake those that have been sent several times. */
+  boolean prefersNew;
+
   ForwardQueue(PoolLimits limits, Membership membership, boolean seesPayloads) {
     this.limits = limits;
     onEpoch(membership, seesPayloads);
@@ -236,7 +239,12 @@ final class ForwardQueue {
 
   /** One of this node's clients has submitted a transaction. */
   void onOwned(Pending added) {
-    order.addLast(added);
+    Pending overtaken = order.firstNotEarly();
+    if (prefersNew && overtaken != null && overtaken.forwards > MOST_MISSES) {
+      order.addEarly(added, overtaken);
+    } else {
+      order.addLast(added);
+    }
     if (added.forwards > 0) {
       countShared(added, 1);
     }

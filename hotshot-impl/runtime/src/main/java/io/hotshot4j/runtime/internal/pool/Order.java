@@ -10,8 +10,28 @@ final class Order {
   private @Nullable Pending first;
   private @Nullable Pending last;
 
+  /** The last of those at the front that have overtaken the others. */
+  private @Nullable Pending lastEarly;
+
   @Nullable Pending first() {
     return first;
+  }
+
+  @Nullable Pending firstNotEarly() {
+    return lastEarly == null ? first : lastEarly.after;
+  }
+
+  /** Adds a transaction before the result of {@link #firstNotEarly}. */
+  void addEarly(Pending added, Pending overtaken) {
+    added.before = lastEarly;
+    added.after = overtaken;
+    overtaken.before = added;
+    if (lastEarly == null) {
+      first = added;
+    } else {
+      lastEarly.after = added;
+    }
+    lastEarly = added;
   }
 
   void addLast(Pending added) {
@@ -29,6 +49,9 @@ final class Order {
   void remove(Pending removed) {
     Pending before = removed.before;
     Pending after = removed.after;
+    if (removed.equals(lastEarly)) {
+      lastEarly = before;
+    }
     if (before == null) {
       first = after;
     } else {

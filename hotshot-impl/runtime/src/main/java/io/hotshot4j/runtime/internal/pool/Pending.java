@@ -63,6 +63,12 @@ final class Pending {
   /** Whether an empty block was made although it was offered, and it has been in none since. */
   boolean inVain;
 
+  /** How often the application has left it out of a block that had room. */
+  int skips;
+
+  /** For how many more sorts it comes last. On the application lane. */
+  int restingTurns;
+
   Pending(Transaction transaction, Quota quota) {
     this.transaction = transaction;
     this.quota = quota;
@@ -70,6 +76,11 @@ final class Pending {
 
   int length() {
     return transaction.bytes().length();
+  }
+
+  /** The rest doubles, so that it hurts only what is skipped again and again. */
+  void onSkipped() {
+    restingTurns = 1 << Math.min(skips++, 16);
   }
 
   State state() {

@@ -20,10 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The pool. A transaction of this node's own clients is kept until it is decided. One that a peer
@@ -32,8 +31,6 @@ import org.slf4j.LoggerFactory;
  * nothing, so what an abandoned proposal held is simply still here.
  */
 public final class TransactionPool {
-  private static final Logger LOG = LoggerFactory.getLogger(TransactionPool.class);
-
   /** Most transactions in one forwarding message. */
   public static final int MAX_FORWARDED = ForwardQueue.BUDGET_BYTES / 4;
 
@@ -45,7 +42,7 @@ public final class TransactionPool {
   private final UnseenPayloads unseen;
 
   // All guarded by this.
-  private final LinkedHashMap<Hash, Pending> pending = new LinkedHashMap<>();
+  final LinkedHashMap<Hash, Pending> pending = new LinkedHashMap<>();
 
   /** What leaders had and did not take: a part of those above. */
   private final Map<Hash, Pending> passedOver = new LinkedHashMap<>();
@@ -54,7 +51,7 @@ public final class TransactionPool {
   private final RecentHashes recent;
   private final Quota own;
   private final ForwardQuotas forwarding;
-  private final ForwardQueue forwards;
+  final ForwardQueue forwards;
   private boolean seesPayloads;
   private int inBlocks;
   private int offeredInVain;
@@ -178,9 +175,13 @@ public final class TransactionPool {
 
   /** Takes what a peer forwarded, as far as its share allows. */
   public void addForwarded(PeerId from, List<Transaction> transactions) {
+    addForwarded(from, transactions, each -> objections.apply(each).isEmpty());
+  }
+
+  void addForwarded(PeerId from, List<Transaction> transactions, Predicate<Transaction> check) {
     // The application is asked outside of the lock, and not about what would not be taken anyway.
     List<Transaction> wanted = unknown(transactions);
-    wanted.removeIf(this::isObjectedTo);
+    wanted.removeIf(each -> !ForwardedCopies.passes(check, each));
     addWanted(from, wanted);
   }
 
@@ -190,15 +191,14 @@ public final class TransactionPool {
     return unknown;
   }
 
-  /** Whoever forwarded it must not be able to stop this node with it. */
-  private boolean isObjectedTo(Transaction transaction) {
-    try {
-      return objections.apply(transaction).isPresent();
-    } catch (RuntimeException e) {
-      // Failure policy: an application that fails on a transaction does not want it.
-      LOG.debug("The application failed on transaction {}", transaction, e);
-      return true;
-    }
+  synchronized Quota quotaOf(PeerId peer) {
+    return forwarding.of(peer);
+  }
+
+  /** Returns how often this leader has skipped a forwarded transaction; 0 for any other. */
+  synchronized int skipsOfCopy(Hash hash) {
+    Pending known = pending.get(hash);
+    return known == null || known.quota == own ? 0 : known.skips;
   }
 
   private synchronized void addWanted(PeerId from, List<Transaction> transactions) {
@@ -290,12 +290,7 @@ public final class TransactionPool {
   }
 
   private synchronized void doubt(List<Transaction> selected, Set<Hash> used) {
-    for (Transaction each : selected) {
-      Pending known = used.contains(each.hash()) ? null : pending.get(each.hash());
-      if (known != null) {
-        doubt(known);
-      }
-    }
+    Drafts.unused(selected, used, pending).forEach(this::doubt);
   }
 
   private void doubt(Pending known) {
@@ -328,11 +323,19 @@ public final class TransactionPool {
     return true;
   }
 
+  /** Removes a transaction of this node's clients, and returns whether it was pending. */
+  public synchronized boolean withdraw(Hash hash) {
+    Optional<Pending> known = Optional.ofNullable(pending.get(hash)).filter(it -> it.quota == own);
+    known.ifPresent(this::remove);
+    return known.isPresent();
+  }
+
   private synchronized void passOver(List<Hash> transactions, boolean inVain) {
     for (Hash each : transactions) {
       Pending known = pending.remove(each);
       if (known != null) {
         pending.put(each, known);
+        known.onSkipped();
         if (inVain && known.inBlocks == 0 && !known.inVain) {
           known.inVain = true;
           offeredInVain++;
@@ -343,10 +346,8 @@ public final class TransactionPool {
   }
 
   private void forgive(Pending known) {
-    if (known.inVain) {
-      known.inVain = false;
-      offeredInVain--;
-    }
+    offeredInVain -= known.inVain ? 1 : 0;
+    known.inVain = false;
   }
 
   /** An undecided block is known that may be extended; its payload is null if it is not held. */
@@ -427,15 +428,7 @@ public final class TransactionPool {
   }
 
   private void release(UndecidedChain.Node node) {
-    if (!node.counted) {
-      return;
-    }
-    node.counted = false;
-    for (Pending known : node.pooled) {
-      if (!known.removed && --known.inBlocks == 0) {
-        inBlocks--;
-      }
-    }
+    inBlocks -= node.release();
   }
 
   private void publishCount() {

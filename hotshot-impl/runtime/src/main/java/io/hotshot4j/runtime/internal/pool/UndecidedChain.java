@@ -52,6 +52,16 @@ final class UndecidedChain {
       return pooled;
     }
 
+    /** Stops counting it, and returns how many pooled transactions are now in no block. */
+    int release() {
+      int released = 0;
+      for (Pending known : counted ? pooled : List.<Pending>of()) {
+        released += !known.removed && --known.inBlocks == 0 ? 1 : 0;
+      }
+      counted = false;
+      return released;
+    }
+
     /** Copies of one that is evicted and forwarded again and again must not pile up. */
     private void link(Pending added) {
       linkedBytes += Payload.encodedLength(added.transaction);

@@ -23,7 +23,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Chooses the requests and calls of this node's blocks. */
 final class Drafting<R> {
@@ -37,6 +36,7 @@ final class Drafting<R> {
   private static final long LEAST_CALL_NANOS = 5_000_000_000L;
 
   private final Signatures signatures;
+  private final Admissions admissions;
   private final Quarantine quarantine;
   private final LongSupplier nanoTime;
 
@@ -50,8 +50,10 @@ final class Drafting<R> {
    */
   record Draft<R>(Payload payload, Bytes skipped, Layer<R> layer) {}
 
-  Drafting(Signatures signatures, Quarantine quarantine, LongSupplier nanoTime) {
+  Drafting(
+      Signatures signatures, Admissions admissions, Quarantine quarantine, LongSupplier nanoTime) {
     this.signatures = signatures;
+    this.admissions = admissions;
     this.quarantine = quarantine;
     this.nanoTime = nanoTime;
   }
@@ -86,11 +88,8 @@ final class Drafting<R> {
 
   /** Returns the requests in order of preference, which also holds within each group. */
   private List<Envelope> inOrder(List<Transaction> pending) throws DecodeException {
-    Map<Boolean, List<Transaction>> isNew =
-        pending.stream()
-            .collect(Collectors.partitioningBy(each -> passedOver.get(each.hash()) == null));
     List<Envelope> requests = new ArrayList<>(pending.size());
-    for (Transaction each : Stream.of(true, false).map(isNew::get).flatMap(List::stream).toList()) {
+    for (Transaction each : admissions.inOrder(pending, it -> passedOver.get(it.hash()) == null)) {
       requests.add(signatures.open(each));
     }
     return requests;
@@ -105,6 +104,9 @@ final class Drafting<R> {
     final long callNanos;
     BlockRun<R> run;
     boolean hasCalled;
+
+    /** Whether the check has refused a call of the current request. */
+    boolean hasRefused;
 
     /** The index of the call that runs, or -1 between requests. */
     int running = -1;
@@ -140,11 +142,13 @@ final class Drafting<R> {
     private boolean offer(Envelope request) {
       long start = nanoTime.getAsLong();
       skipped.or(quarantine.skips(request));
+      hasRefused = false;
       boolean isTaken = execute(request);
       if (isTaken) {
         taken.add(request);
       } else {
         skipped.clear();
+        admissions.onPostponed(request);
         passedOver.put(request.encoded().hash(), true);
       }
       long nanos = nanoTime.getAsLong() - start;
@@ -160,7 +164,7 @@ final class Drafting<R> {
     private boolean execute(Envelope request) {
       for (boolean isFirst = true; ; isFirst = false) {
         try {
-          return run.add(request, this::skips).isEmpty();
+          return run.add(request, call -> skips(request, call)).isEmpty();
         } catch (JvmFailure | Abandoned e) {
           if (running < 0) {
             throw e; // A hook has failed.
@@ -182,13 +186,18 @@ final class Drafting<R> {
       }
     }
 
-    private boolean skips(int call) {
+    private boolean skips(Envelope request, int call) {
       long now = nanoTime.getAsLong();
-      if (skipped.get(call) || run.isOverLimit() || running >= 0 && isTimeUp(now)) {
+      if (skipped.get(call) || run.isOverLimit() || (running >= 0 || hasRefused) && isTimeUp(now)) {
         skipped.set(call);
         return true;
       }
       hasCalled = true;
+      if (admissions.refuses(request, call)) {
+        hasRefused = true;
+        skipped.set(call);
+        return true;
+      }
       running = call;
       runningSinceNanos = now;
       return false;

@@ -8,30 +8,89 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
 public final class Signatures {
-  private static final int REMEMBERED = 32_768;
+  /** More than a node's own requests, the forwarded ones and a few blocks. About 20 MB. */
+  static final int REMEMBERED = 163_840;
 
+  private static final int PER_TASK = 64;
+
+  /** For the keys of members. */
   final Verifier verifier;
+
+  private final Verifier clients;
   private final SigningDomain domain;
-  private final Lru<Hash, Boolean> valid = new Lru<>(REMEMBERED, any -> 1);
+  private final Lru<Hash, Standing> valid = new Lru<>(REMEMBERED, any -> 1);
+
+  /** A second thread that gets the same request waits for the first one's result. */
+  private final Object[] locks = Stream.generate(Object::new).limit(256).toArray();
+
+  /** What this node last found out about a request with a valid signature. */
+  static final class Standing {
+    volatile long priority;
+    volatile boolean isPostponed;
+  }
 
   Signatures(Genesis genesis, Verifier verifier) {
     this.domain = genesis.domain();
     this.verifier = verifier;
+    this.clients = verifier.forClients();
   }
 
   /** Returns the request in a transaction, if its client has signed it for this network. */
   public Envelope open(Transaction transaction) throws DecodeException {
     Envelope request = Envelope.decode(transaction);
-    if (valid.get(transaction.hash()) == null) {
-      if (!request.isSigned(domain, verifier)) {
+    verify(request);
+    return request;
+  }
+
+  /** Throws unless the client has signed a request for this network. */
+  public void verify(Envelope request) throws DecodeException {
+    Hash hash = request.encoded().hash();
+    synchronized (locks[Math.floorMod(hash.hashCode(), locks.length)]) {
+      if (valid.get(hash) != null) {
+        return;
+      }
+      if (!request.isSigned(domain, clients)) {
         throw new DecodeException(
             request + " is not signed by its client for the network " + domain.genesis());
       }
-      valid.put(transaction.hash(), true);
+      Standing standing = new Standing();
+      standing.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
+      valid.put(hash, standing);
     }
-    return request;
+  }
+
+  /** Returns the standing of a request, unless its signature has yet to be verified. */
+  @Nullable Standing standing(Transaction request) {
+    return valid.get(request.hash());
+  }
+
+  /** Returns tasks that verify the new requests of a block, and stop at an invalid one. */
+  List<Runnable> verifications(List<Transaction> requests) {
+    List<Transaction> unknown = requests.stream().filter(each -> standing(each) == null).toList();
+    AtomicBoolean isInvalid = new AtomicBoolean();
+    List<Runnable> tasks = new ArrayList<>();
+    for (int from = 0; from < unknown.size(); from += PER_TASK) {
+      List<Transaction> some = unknown.subList(from, Math.min(unknown.size(), from + PER_TASK));
+      tasks.add(() -> openAll(some, isInvalid));
+    }
+    return tasks;
+  }
+
+  private void openAll(List<Transaction> requests, AtomicBoolean isInvalid) {
+    try {
+      for (int i = 0; i < requests.size() && !isInvalid.get(); i++) {
+        open(requests.get(i));
+      }
+    } catch (DecodeException e) {
+      isInvalid.set(true); // The validation reports it.
+    }
   }
 }

@@ -48,12 +48,16 @@ final class Speculation<R> {
   private Drafting.@Nullable Draft<R> draft;
 
   Speculation(
-      StateMachine<R> machine, Versions versions, Signatures signatures, LongSupplier nanoTime) {
+      StateMachine<R> machine,
+      Versions versions,
+      Signatures signatures,
+      Admissions admissions,
+      LongSupplier nanoTime) {
     this.machine = machine;
     this.versions = versions;
     this.signatures = signatures;
     this.quarantine = new Quarantine(nanoTime);
-    this.drafting = new Drafting<>(signatures, quarantine, nanoTime);
+    this.drafting = new Drafting<>(signatures, admissions, quarantine, nanoTime);
   }
 
   /** Builds a block from those of the pending requests that can run. */

@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.app.StateRef;
@@ -88,6 +89,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final StateMachine<R> machine;
   private final Versions versions;
   private final Signatures signatures;
+  private final Admissions admissions;
   private final DecidedState<R> decided;
   private final LongSupplier nanoTime;
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
@@ -111,7 +113,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       LongSupplier nanoTime) {
     this.versions = new Versions(backend, genesis, crypto.signer().publicKey(), cacheBytes);
     this.signatures = new Signatures(genesis, crypto.verifier());
-    this.speculation = new Speculation<>(machine, versions, signatures, nanoTime);
+    this.admissions = new Admissions(machine, versions, signatures, this::objectionTo);
+    this.speculation = new Speculation<>(machine, versions, signatures, admissions, nanoTime);
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
     this.genesisCheck = new GenesisCheck(genesis);
@@ -157,6 +160,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Returns whether this node has the code for the next switch. Any thread. */
   public boolean implementsNext(Regime current) {
     return current.next().machineVersion() <= machine.machineVersion();
+  }
+
+  public Admissions admissions() {
+    return admissions;
   }
 
   public Signatures signatures() {
@@ -225,7 +232,12 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return isAhead ? Optional.empty() : Committees.named(versions.current().trie());
   }
 
-  /** Does not read the backend, because the replica's thread calls it. */
+  @Override
+  public Optional<Screening> screening() {
+    return Optional.of(admissions);
+  }
+
+  /** Does not ask the machine's check, whose refusals are not permanent. */
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return objection(transaction, request -> false);

@@ -21,6 +21,7 @@ final class Declarations {
   private static final Logger LOG = LoggerFactory.getLogger(Declarations.class);
 
   private final Setting<?> node;
+  private final Flights<?> flights;
 
   /** The last expiry with which each sequence number was submitted. */
   private final Map<Long, Long> submitted = new TreeMap<>();
@@ -28,8 +29,9 @@ final class Declarations {
   /** The regime whose end the operator has approved. */
   private volatile @Nullable Regime approved;
 
-  Declarations(Setting<?> node) {
+  Declarations(Setting<?> node, Flights<?> flights) {
     this.node = node;
+    this.flights = flights;
   }
 
   /** Approves the next switch. Any thread. */
@@ -86,7 +88,7 @@ final class Declarations {
     submitted.put(sequence, expiry);
     CompletableFuture.completedStage(node.genesis().domain())
         .thenCompose(domain -> Envelope.sign(domain, node.signer(), sequence, expiry, List.of()))
-        .thenCompose(request -> node.engine().submit(request.encoded()))
+        .thenCompose(flights::submitBarrier)
         .whenCompleteAsync(
             (result, failure) -> {
               if (failure != null || result == SubmitResult.POOL_FULL) {

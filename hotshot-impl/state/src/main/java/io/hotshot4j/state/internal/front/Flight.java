@@ -16,11 +16,27 @@ final class Flight<R> {
   /** When that should be, or the callers have waited a lifetime, on the monotonic clock. */
   final long dueNanos;
 
-  /** Null until it is signed. */
+  /** Null until it is signed, or its signature is verified. */
   @Nullable Envelope request;
 
   /** Whether it may have run, and been pruned, in blocks that this node has not seen. */
   boolean isUnobserved;
+
+  /** Whether the caller has signed it, and may have given it to other nodes too. */
+  boolean isShared;
+
+  boolean isBarrier;
+
+  /** Must not change while it has a place, except through {@link Places#rerank}. */
+  Rank rank = Rank.FIRST;
+
+  /** The order in which it got its place. */
+  long number;
+
+  /** When it was submitted, on the monotonic clock and as the last applied height. */
+  long submittedNanos;
+
+  long submittedHeight;
 
   Flight(List<Call<R>> calls, long expiry, long dueNanos) {
     this.calls = calls;
@@ -30,5 +46,19 @@ final class Flight<R> {
 
   List<Transaction> transactions() {
     return calls.stream().map(Call::transaction).toList();
+  }
+
+  /** Returns the total length of the calls. */
+  long length() {
+    long length = 0;
+    for (Call<R> call : calls) {
+      length += call.length();
+    }
+    return length;
+  }
+
+  /** Returns whether another node may have it. */
+  boolean mayBeElsewhere() {
+    return isShared || request != null;
   }
 }

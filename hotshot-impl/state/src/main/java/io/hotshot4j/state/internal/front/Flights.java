@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.app.Admissions;
 import io.hotshot4j.state.internal.app.DecidedState;
 import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.exec.Executed;
@@ -19,39 +20,144 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Signs and submits requests, and follows each until it has run or cannot run any more. */
 final class Flights<R> {
   /** How long after its expiry a request waits for a block that confirms that. */
   static final long GRACE_NANOS = 10_000_000_000L;
 
+  /** A request counts as postponed once it has waited this long and for this many blocks. */
+  private static final long OVERDUE_NANOS = 3_000_000_000L;
+
+  private static final int OVERDUE_BLOCKS = 4;
+
+  /** After this time without a block, a barrier makes the leaders try the waiting calls again. */
+  private static final long IDLE_NANOS = 1_000_000_000L;
+
+  private static final long RESUBMIT_MILLIS = 50;
+
   private final Setting<R> node;
   private final SigningDomain domain;
-  private final Capacity capacity;
+  private final Admissions admissions;
+  private final Checks<R> checks;
+  private final Places<R> places = new Places<>();
   private final Set<Flight<R>> open = new LinkedHashSet<>();
   private final Map<Hash, Set<Flight<R>>> byRequest = new HashMap<>();
 
   /** The last block that was reported here. The state itself may be further. */
   private Block seen;
 
-  Flights(Setting<R> node, Capacity capacity) {
+  /** When the last block was applied, or no call was waiting. */
+  private long idleSince;
+
+  private @Nullable Flight<R> reminder;
+
+  Flights(Setting<R> node) {
     this.node = node;
     this.domain = node.genesis().domain();
-    this.capacity = capacity;
+    this.admissions = node.application().admissions();
+    this.checks = new Checks<>(node, this);
     this.seen = node.genesis().block();
+    this.idleSince = node.scheduler().nanoTime();
   }
 
-  /** Sends calls as a new request of this node, or as a barrier without transactions. */
-  void send(List<Call<R>> calls, boolean isBarrier) {
-    Flight<R> flight = flight(calls, node.nextExpiry());
-    sign(flight, isBarrier ? List.of() : flight.transactions());
+  /**
+   * Sends calls as a new request of this node.
+   *
+   * @param onChecked run on any thread once they have left the queue of unchecked calls
+   */
+  void send(List<Call<R>> calls, Runnable onChecked) {
+    check(flight(calls, node.nextExpiry()), onChecked);
+  }
+
+  /** Sends a request without transactions, which needs neither a check nor a place. */
+  Flight<R> sendBarrier(List<Call<R>> reads) {
+    Flight<R> flight = flight(reads, node.nextExpiry());
+    flight.isBarrier = true;
+    flight.rank = reads.isEmpty() ? Rank.LAST : Rank.FIRST; // A reminder evicts nothing.
+    sign(flight, List.of());
+    return flight;
+  }
+
+  private void check(Flight<R> flight, Runnable onChecked) {
+    if (admissions.isChecking()) {
+      open.add(flight);
+      checks.addCalls(flight, onChecked);
+    } else {
+      onChecked.run();
+      sendPart(flight, flight.calls, 0);
+    }
+  }
+
+  /** Sends those calls of a flight that the check has accepted with one priority. */
+  void sendPart(Flight<R> checked, List<Call<R>> calls, long priority) {
+    Flight<R> flight = new Flight<>(calls, checked.expiry, checked.dueNanos);
+    flight.rank = Rank.of(flight, checked.rank.isPostponed(), priority);
+    if (place(flight)) {
+      sign(flight, flight.transactions());
+    } else {
+      fail(calls, Capacity.busy(false));
+    }
+  }
+
+  /** Sends calls that a block has postponed, and that are therefore in no other request. */
+  private void resend(Flight<R> settled, List<Call<R>> postponed) {
+    Flight<R> next = new Flight<>(postponed, settled.expiry, settled.dueNanos);
+    next.rank = settled.rank;
+    check(next, () -> {});
+  }
+
+  /** Gives a flight a place, if necessary that of less deserving ones. */
+  private boolean place(Flight<R> flight) {
+    while (!places.tryAdd(flight)) {
+      Optional<Flight<R>> victim = places.below(flight.rank, false);
+      if (victim.isEmpty()) {
+        return false;
+      }
+      evict(victim.get());
+    }
+    return true;
+  }
+
+  /** Submits a barrier that nobody waits for. Any thread. */
+  CompletionStage<SubmitResult> submitBarrier(Envelope barrier) {
+    return CompletableFuture.completedStage(barrier)
+        .thenComposeAsync(request -> offer(request, Rank.FIRST), node.scheduler()::execute);
+  }
+
+  /** Submits a request, and evicts less deserving ones while the pool is full. */
+  private CompletableFuture<SubmitResult> offer(Envelope request, Rank rank) {
+    while (true) {
+      var answer = node.engine().submit(request.encoded()).toCompletableFuture();
+      // The pool answers at once, so no other request takes the space that is freed here.
+      boolean isFull =
+          !answer.isCompletedExceptionally()
+              && answer.getNow(SubmitResult.ACCEPTED) == SubmitResult.POOL_FULL;
+      Optional<Flight<R>> victim = isFull ? places.below(rank, true) : Optional.empty();
+      if (victim.isEmpty()) {
+        return answer;
+      }
+      evict(victim.get());
+    }
+  }
+
+  private void evict(Flight<R> flight) {
+    fail(
+        flight,
+        Reason.BUSY,
+        flight.mayBeElsewhere(),
+        "this node is full, and has evicted the request for a more urgent one");
   }
 
   private Flight<R> flight(List<Call<R>> calls, long expiry) {
@@ -75,22 +181,57 @@ final class Flights<R> {
                     "cannot sign a request: " + failure.getCause());
               } else if (open.contains(flight)) {
                 track(flight, request);
-                submit(flight, request, false);
+                submit(flight, request);
               }
             },
             node.scheduler()::execute);
   }
 
-  /** Follows a request that the caller has signed, and that other nodes may have too. */
-  void follow(Call<R> call, Envelope request) {
-    Flight<R> flight = flight(List.of(call), request.expiry());
-    open.add(flight);
+  /**
+   * Follows requests that their callers have signed, and that other nodes may have too.
+   *
+   * @param onChecked given each call, on any thread, once it has left the queue of unchecked ones
+   */
+  void follow(List<Signed<R>> requests, Consumer<Call<R>> onChecked) {
+    for (Signed<R> each : requests) {
+      Flight<R> flight = flight(List.of(each.call()), each.request().expiry());
+      flight.isShared = true;
+      open.add(flight);
+      checks.addRequest(flight, each.request(), () -> onChecked.accept(each.call()));
+    }
+    checks.startRequests();
+  }
+
+  /** A request that its caller has signed. */
+  record Signed<R>(Call<R> call, Envelope request) {}
+
+  void onVerified(Flight<R> flight, Envelope request, long priority) {
+    if (!open.contains(flight)) {
+      return;
+    }
     track(flight, request);
+    // A copy has nothing more to offer than the first, so it takes only a free place.
+    boolean isCopy = byRequest.getOrDefault(request.id(), Set.of()).size() > 1;
+    flight.rank = isCopy ? Rank.LAST : Rank.of(flight, admissions.isPostponed(request), priority);
     lookUp(flight, request, Long.MAX_VALUE);
     if (flight.isUnobserved) {
       expire(flight);
-    } else if (open.contains(flight)) {
-      submit(flight, request, true);
+    } else if (open.contains(flight) && place(flight)) {
+      submit(flight, request);
+    } else {
+      fail(flight, Capacity.busy(true));
+    }
+  }
+
+  void onRechecked(Flight<R> flight, long priority) {
+    places.rerank(flight, Rank.of(flight, flight.rank.isPostponed(), priority));
+  }
+
+  /** A request that has been admitted before stays. */
+  void onCheckFailed(Flight<R> flight, RuntimeException failure) {
+    if (flight.request == null) {
+      String message = "cannot check the transaction: " + failure.getMessage();
+      fail(flight, Reason.UNAVAILABLE, flight.isShared, message);
     }
   }
 
@@ -99,23 +240,57 @@ final class Flights<R> {
     byRequest.computeIfAbsent(request.id(), first -> new LinkedHashSet<>()).add(flight);
   }
 
-  private void submit(Flight<R> flight, Envelope request, boolean isShared) {
-    // A stopped engine and an expired request fail the stage. Both are reported in other ways.
-    node.engine()
-        .submit(request.encoded())
-        .whenCompleteAsync(
-            (result, failure) -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              if (cause instanceof NotAdmittedException) {
-                fail(flight, Reason.UNAVAILABLE, isShared, String.valueOf(cause.getMessage()));
-              } else if (result == SubmitResult.POOL_FULL) {
-                fail(flight, Capacity.busy(isShared));
-              } else if (result == SubmitResult.TOO_LARGE) {
-                fail(flight, Reason.INVALID, isShared, "the request exceeds the pool's size limit");
-              }
-            },
-            node.scheduler()::execute);
+  private void submit(Flight<R> flight, Envelope request) {
+    flight.submittedNanos = node.scheduler().nanoTime();
+    flight.submittedHeight = seen.height().value();
+    if (!isFollowedByOthers(flight, request)) {
+      CompletableFuture<SubmitResult> answer = offer(request, flight.rank);
+      answer.whenCompleteAsync(
+          (result, failure) -> onSubmitted(flight, request, result, failure),
+          answer.isDone() ? Runnable::run : node.scheduler()::execute);
+    }
+  }
+
+  /** A stopped engine and an expired request are failures, but are reported in other ways. */
+  private void onSubmitted(
+      Flight<R> flight,
+      Envelope request,
+      @Nullable SubmitResult result,
+      @Nullable Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof NotAdmittedException) {
+      fail(flight, Reason.UNAVAILABLE, flight.isShared, String.valueOf(cause.getMessage()));
+    } else if (result == SubmitResult.TOO_LARGE) {
+      fail(flight, Reason.INVALID, flight.isShared, "the request exceeds the pool's size limit");
+    } else if (result != SubmitResult.POOL_FULL) {
+      admissions.prioritize(request, flight.rank.priority());
+    } else if (open.contains(flight)) {
+      onPoolFull(flight, request);
+    }
+  }
+
+  private void onPoolFull(Flight<R> flight, Envelope request) {
+    if (flight.isBarrier) {
+      node.scheduler()
+          .schedule(
+              RESUBMIT_MILLIS,
+              () -> {
+                if (open.contains(flight)) {
+                  submit(flight, request);
+                }
+              });
+    } else {
+      fail(flight, Capacity.busy(flight.isShared));
+    }
+  }
+
+  /** Copies of a request can differ in their signatures, and then have a place each. */
+  private boolean isFollowedByOthers(Flight<R> flight, Envelope request) {
+    return byRequest.getOrDefault(request.id(), Set.of()).stream()
+        .anyMatch(
+            other ->
+                !other.equals(flight)
+                    && Objects.requireNonNull(other.request).encoded().equals(request.encoded()));
   }
 
   /** Settles a flight if the state remembers its request from a block up to this height. */
@@ -135,6 +310,7 @@ final class Flights<R> {
 
   void onApplied(Block block, List<Executed<R>> executed) {
     seen = block;
+    idleSince = node.scheduler().nanoTime();
     for (Executed<R> each : executed) {
       for (Flight<R> flight : List.copyOf(byRequest.getOrDefault(each.request(), Set.of()))) {
         settle(flight, each);
@@ -163,8 +339,6 @@ final class Flights<R> {
     for (int i = 0; i < calls.size(); i++) {
       if (results.get(i).status() == CallResult.Status.LATER) {
         postponed.add(calls.get(i));
-      } else {
-        capacity.release(calls.get(i).length());
       }
     }
     answerEach(calls, i -> calls.get(i).settle(executed.height(), results.get(i)));
@@ -173,27 +347,53 @@ final class Flights<R> {
     for (var part :
         List.of(postponed.subList(0, half), postponed.subList(half, postponed.size()))) {
       if (!part.isEmpty()) {
-        Flight<R> next = new Flight<>(List.copyOf(part), flight.expiry, flight.dueNanos);
-        sign(next, next.transactions());
+        resend(flight, List.copyOf(part));
       }
     }
   }
 
-  /** Fails the requests whose time is up. */
+  /** Fails the requests whose time is up, and updates the ranks of the others. */
   void tick() {
     long now = node.scheduler().nanoTime();
     for (Flight<R> flight : List.copyOf(open)) {
-      if (seen.header().timestampMillis() >= flight.expiry) {
+      boolean isLookedUp = !flight.isShared || flight.request != null;
+      if (isLookedUp && seen.header().timestampMillis() >= flight.expiry) {
         expire(flight);
       } else if (now - flight.dueNanos >= GRACE_NANOS) {
         String why = quarantined(flight).orElseGet(() -> node.engine().readiness().detail());
         String message = "the request was not decided in time: " + why;
-        fail(flight, Reason.UNAVAILABLE, flight.request != null, message);
+        fail(flight, Reason.UNAVAILABLE, flight.mayBeElsewhere(), message);
+      } else if (flight.request != null && !flight.isBarrier) {
+        demote(flight, flight.request, now);
       }
     }
+    checks.recheck(open, seen.height());
+    remind(now);
     if (!open.isEmpty()) {
       // A request may wait for block time, which stands still on an idle network.
       node.engine().requestBlock();
+    }
+  }
+
+  /** An observer never tries a request itself, so it goes by the time. */
+  private void demote(Flight<R> flight, Envelope request, long now) {
+    if (flight.calls.stream().allMatch(call -> call.answer().isDone())) {
+      places.rerank(flight, Rank.LAST);
+    } else if (!flight.rank.isPostponed()
+        && (admissions.isPostponed(request)
+            || now - flight.submittedNanos >= OVERDUE_NANOS
+                && seen.height().value() - flight.submittedHeight >= OVERDUE_BLOCKS)) {
+      places.rerank(flight, Rank.of(flight, true, flight.rank.priority()));
+    }
+  }
+
+  /** An observer cannot ask for a block in any other way. */
+  private void remind(long now) {
+    if (places.isEmpty()) {
+      idleSince = now;
+    } else if (now - idleSince >= IDLE_NANOS && (reminder == null || !open.contains(reminder))) {
+      idleSince = now;
+      reminder = sendBarrier(List.of());
     }
   }
 
@@ -215,23 +415,31 @@ final class Flights<R> {
 
   void onStopped(String why) {
     for (Flight<R> flight : List.copyOf(open)) {
-      fail(flight, Reason.UNAVAILABLE, flight.request != null, why);
+      fail(flight, Reason.UNAVAILABLE, flight.mayBeElsewhere(), why);
     }
   }
 
-  private void fail(Flight<R> flight, Reason reason, boolean inDoubt, String message) {
-    boolean isBarrier = flight.request != null && flight.request.calls().isEmpty();
-    fail(flight, new RequestException(reason, inDoubt && !isBarrier, message));
+  void fail(Flight<R> flight, Reason reason, boolean inDoubt, String message) {
+    fail(flight, new RequestException(reason, inDoubt && !flight.isBarrier, message));
   }
 
-  private void fail(Flight<R> flight, RequestException failure) {
-    if (close(flight)) {
+  void fail(Flight<R> flight, RequestException failure) {
+    if (abandon(flight)) {
       fail(flight.calls, failure);
     }
   }
 
+  /** Closes a flight, and takes its request out of the pool unless another caller waits for it. */
+  boolean abandon(Flight<R> flight) {
+    boolean wasOpen = close(flight);
+    Envelope request = flight.request;
+    if (wasOpen && request != null && !isFollowedByOthers(flight, request)) {
+      node.engine().withdraw(request.encoded());
+    }
+    return wasOpen;
+  }
+
   void fail(List<Call<R>> calls, RequestException failure) {
-    calls.forEach(call -> capacity.release(call.length()));
     answerEach(calls, i -> calls.get(i).settle(failure));
   }
 
@@ -242,7 +450,9 @@ final class Flights<R> {
     scheduler.callBack(() -> calls.forEach(call -> scheduler.callBack(call.answer()::deliver)));
   }
 
-  private boolean close(Flight<R> flight) {
+  /** Stops following a flight, and returns whether it was open. */
+  boolean close(Flight<R> flight) {
+    places.remove(flight);
     if (flight.request != null) {
       byRequest.computeIfPresent(
           flight.request.id(), (id, all) -> all.remove(flight) && all.isEmpty() ? null : all);

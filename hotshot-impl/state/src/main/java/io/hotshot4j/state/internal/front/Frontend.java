@@ -36,7 +36,11 @@ public final class Frontend<R> implements StateApplication.Host<R> {
 
   private final Setting<R> node;
   private final Scheduler scheduler;
-  private final Capacity capacity = new Capacity();
+
+  // What waits for its check. The two kinds cannot crowd out each other, or admitted requests.
+  private final Capacity uncheckedCalls = new Capacity();
+  private final Capacity uncheckedRequests = new Capacity();
+
   private final Flights<R> flights;
   private final Reads reads;
   private final Declarations declarations;
@@ -44,6 +48,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   // Guarded by this.
   private final List<Call<R>> calls = new ArrayList<>();
   private final List<Call<R>> barriers = new ArrayList<>();
+  private final List<Flights.Signed<R>> requests = new ArrayList<>();
   private boolean isFlushing;
   private @Nullable String stopped;
   private Supplier<Optional<String>> obstacle = Optional::empty;
@@ -52,9 +57,9 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private Frontend(Setting<R> node) {
     this.node = node;
     this.scheduler = node.scheduler();
-    this.declarations = new Declarations(node);
-    this.flights = new Flights<>(node, capacity);
-    this.reads = new Reads(node, capacity, this);
+    this.flights = new Flights<>(node);
+    this.declarations = new Declarations(node, flights);
+    this.reads = new Reads(node, new Capacity(), this);
   }
 
   /** Starts to serve callers, until the engine stops. */
@@ -91,13 +96,12 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     return admit(transaction, false, call -> enqueue(calls, call));
   }
 
-  /** Executes a request unless it has run before. Verifies its signature on the calling thread. */
+  /** Executes a request unless it has run before. */
   public CompletableFuture<Applied<R>> execute(Request signed) {
     Envelope request;
     try {
-      request = node.application().signatures().open(Transaction.of(signed.encoded()));
+      request = Envelope.decode(Transaction.of(signed.encoded()));
     } catch (DecodeException e) {
-      // An intact copy may have run.
       return failed(Reason.INVALID, true, String.valueOf(e.getMessage()));
     }
     if (request.isPrematureAt(node.now())) {
@@ -105,7 +109,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
       return failed(Reason.INVALID, true, why.formatted(signed.expiry()));
     }
     return admit(
-        signed.transaction(), true, call -> scheduler.execute(() -> flights.follow(call, request)));
+        signed.transaction(), true, call -> enqueue(requests, new Flights.Signed<>(call, request)));
   }
 
   public Reads reads() {
@@ -113,8 +117,14 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   }
 
   /** Completes once a barrier that is signed after this call has been applied. */
-  CompletableFuture<?> barrier() {
-    return admit(Transaction.of(Bytes.EMPTY), false, call -> enqueue(barriers, call));
+  synchronized CompletableFuture<?> barrier() {
+    Optional<String> unavailable = unavailable();
+    if (unavailable.isPresent()) {
+      return failed(Reason.UNAVAILABLE, false, unavailable.get());
+    }
+    Call<R> read = new Call<>(Transaction.of(Bytes.EMPTY), new Answer<>());
+    enqueue(barriers, read);
+    return read.answer();
   }
 
   private synchronized CompletableFuture<Applied<R>> admit(
@@ -128,7 +138,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     if (tooLarge.isPresent()) {
       return failed(Reason.INVALID, isShared, tooLarge.get());
     }
-    if (!capacity.tryAcquire(call.length())) {
+    if (!(isShared ? uncheckedRequests : uncheckedCalls).tryAcquire(call.length())) {
       return CompletableFuture.failedFuture(Capacity.busy(isShared));
     }
     next.accept(call);
@@ -152,7 +162,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     obstacle = reason;
   }
 
-  private void enqueue(List<Call<R>> queue, Call<R> call) {
+  private <T> void enqueue(List<T> queue, T call) {
     queue.add(call);
     if (!isFlushing) {
       isFlushing = true;
@@ -163,20 +173,24 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private void flush() {
     List<Call<R>> writes;
     List<Call<R>> waiting;
+    List<Flights.Signed<R>> signed;
     synchronized (this) {
       writes = drain(calls);
       waiting = drain(barriers);
-      isFlushing = !writes.isEmpty() || !waiting.isEmpty();
+      signed = drain(requests);
+      isFlushing = !writes.isEmpty() || !waiting.isEmpty() || !signed.isEmpty();
       if (isFlushing) {
         scheduler.schedule(LINGER_MILLIS, this::flush);
       }
     }
     for (int from = 0, until; from < writes.size(); from = until) {
       until = endOfBatch(writes, from);
-      flights.send(List.copyOf(writes.subList(from, until)), false);
+      List<Call<R>> batch = List.copyOf(writes.subList(from, until));
+      flights.send(batch, () -> batch.forEach(call -> uncheckedCalls.release(call.length())));
     }
+    flights.follow(signed, call -> uncheckedRequests.release(call.length()));
     if (!waiting.isEmpty()) {
-      flights.send(waiting, true);
+      flights.sendBarrier(waiting);
     }
   }
 
@@ -190,8 +204,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     return until;
   }
 
-  private List<Call<R>> drain(List<Call<R>> queue) {
-    List<Call<R>> all = List.copyOf(queue);
+  private static <T> List<T> drain(List<T> queue) {
+    List<T> all = List.copyOf(queue);
     queue.clear();
     return all;
   }
@@ -216,9 +230,11 @@ public final class Frontend<R> implements StateApplication.Host<R> {
       failure = cause;
       calls.addAll(drain(barriers));
       List<Call<R>> unsent = drain(calls);
+      List<Call<R>> signed = drain(requests).stream().map(Flights.Signed::call).toList();
       scheduler.execute(
           () -> {
             flights.fail(unsent, new RequestException(Reason.UNAVAILABLE, false, why));
+            flights.fail(signed, new RequestException(Reason.UNAVAILABLE, true, why));
             flights.onStopped(why);
             reads.onStopped(why);
           });

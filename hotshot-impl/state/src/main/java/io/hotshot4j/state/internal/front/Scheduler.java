@@ -16,6 +16,16 @@ public interface Scheduler {
     callBack(task);
   }
 
+  /** Runs the state machine's check or verifies signatures, on another thread. */
+  default void check(Runnable task) {
+    callBack(task);
+  }
+
+  /** Returns how many tasks of {@link #check} can run at once. */
+  default int checkingThreads() {
+    return 1;
+  }
+
   /** Returns the time since 1970. */
   long wallMillis();
 

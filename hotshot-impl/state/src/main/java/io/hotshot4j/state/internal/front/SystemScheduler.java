@@ -21,6 +21,8 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
 
   private static final int QUERY_THREADS = 16;
   private static final long IDLE_SECONDS = 60;
+  private static final int CHECKING_THREADS =
+      Math.max(2, Math.min(8, Runtime.getRuntime().availableProcessors()));
   private static final long CLOSE_SECONDS = 5;
 
   private final SecureRandom random = new SecureRandom();
@@ -29,6 +31,7 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   private final ExecutorService callbacks;
   private final ThreadPoolExecutor queries;
   private volatile @Nullable Thread mainThread;
+  private final ThreadPoolExecutor checks;
 
   /** Creates daemon threads on demand, whose names end with that of the node. */
   public SystemScheduler(String node) {
@@ -38,6 +41,15 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
             task -> mainThread = adopt(new Thread(task), "hotshot-requests-" + node),
             new ThreadPoolExecutor.DiscardPolicy());
     main.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    checks =
+        new ThreadPoolExecutor(
+            CHECKING_THREADS,
+            CHECKING_THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            task -> adopt(new Thread(task), "hotshot-checks-" + node),
+            new ThreadPoolExecutor.DiscardPolicy());
     callbacks =
         new ForkJoinPool(
             CALLBACK_THREADS,
@@ -112,6 +124,16 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   }
 
   @Override
+  public void check(Runnable task) {
+    checks.execute(task);
+  }
+
+  @Override
+  public int checkingThreads() {
+    return CHECKING_THREADS;
+  }
+
+  @Override
   public long wallMillis() {
     return System.currentTimeMillis();
   }
@@ -131,6 +153,8 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   public void close() {
     long deadline = nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
     main.execute(queries::shutdown);
+    checks.shutdown();
+    checks.getQueue().clear();
     main.execute(callbacks::shutdown);
     main.shutdown();
     if (threads.ownsCurrent()) {

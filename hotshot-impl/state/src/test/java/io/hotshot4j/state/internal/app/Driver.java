@@ -32,11 +32,13 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.machine.StateMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -69,12 +71,25 @@ public final class Driver {
   }
 
   Driver(int member, TestBackend backend, Genesis genesis) {
+    this(member, backend, genesis, script -> script);
+  }
+
+  /** Runs a machine that is built on the script. */
+  public Driver(int member, Function<Script, StateMachine<String>> wrap) {
+    this(member, new TestBackend(), GENESIS, wrap);
+  }
+
+  private Driver(
+      int member,
+      TestBackend backend,
+      Genesis genesis,
+      Function<Script, StateMachine<String>> wrap) {
     this.machine = new Script(member);
     this.backend = backend;
     CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(member));
     this.application =
         new StateApplication<>(
-            machine,
+            wrap.apply(machine),
             backend,
             genesis,
             crypto,

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** An engine that only collects submissions, and a scheduler whose time the test advances. */
 final class ManualNode implements HotShotNode, Scheduler {
@@ -25,6 +26,13 @@ final class ManualNode implements HotShotNode, Scheduler {
   final CompletableFuture<Termination> termination = new CompletableFuture<>();
   SubmitResult answer = SubmitResult.ACCEPTED;
   boolean wantsBlock;
+  boolean runsChecks = true;
+
+  /** Sees each transaction that enters the pool. */
+  Consumer<Transaction> application = any -> {};
+
+  /** The most transactions in the pool. Without a limit, it also keeps those that are withdrawn. */
+  int limit = Integer.MAX_VALUE;
 
   private final PriorityQueue<Task> tasks =
       new PriorityQueue<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::number));
@@ -80,8 +88,24 @@ final class ManualNode implements HotShotNode, Scheduler {
 
   @Override
   public CompletionStage<SubmitResult> submit(Transaction transaction) {
+    if (pool.size() >= limit) {
+      return CompletableFuture.completedStage(SubmitResult.POOL_FULL);
+    }
+    application.accept(transaction);
     pool.add(transaction);
     return CompletableFuture.completedStage(answer);
+  }
+
+  @Override
+  public void withdraw(Transaction transaction) {
+    pool.removeIf(each -> limit < Integer.MAX_VALUE && each.equals(transaction));
+  }
+
+  @Override
+  public void check(Runnable task) {
+    if (runsChecks) {
+      execute(task);
+    }
   }
 
   @Override

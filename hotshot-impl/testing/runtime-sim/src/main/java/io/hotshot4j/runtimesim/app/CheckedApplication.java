@@ -6,6 +6,7 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
@@ -129,6 +130,11 @@ class CheckedApplication implements Application {
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return objection("objectionTo", transaction, application::objectionTo);
+  }
+
+  @Override
+  public Optional<Screening> screening() {
+    return application.screening();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.linear;
 
+import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.types.BlockHeight;
@@ -56,6 +57,11 @@ abstract class ForwardingApplication implements StreamingSnapshotApplication {
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return real.objectionTo(transaction);
+  }
+
+  @Override
+  public Optional<Screening> screening() {
+    return real.screening();
   }
 
   @Override

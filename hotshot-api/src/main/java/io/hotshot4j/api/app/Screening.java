@@ -1,0 +1,40 @@
+package io.hotshot4j.api.app;
+
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import java.util.List;
+
+/**
+ * Expensive checks of transactions from other nodes, such as verifying their signatures. The node
+ * runs them on separate threads, so that they delay neither votes nor the application thread. Must
+ * be thread-safe.
+ */
+public interface Screening {
+  /**
+   * Returns whether the pool should hold a transaction that another node has forwarded. It replaces
+   * {@link Application#objectionTo} for these. A refusal need not be permanent, because the sender
+   * keeps the transaction and forwards it again. An exception counts as a refusal.
+   *
+   * <p>An admitted copy is dropped once this node has skipped it in 8 of its own blocks.
+   */
+  boolean admits(Transaction forwarded);
+
+  /**
+   * Returns how urgent a pending transaction is. If the pool exceeds a block, {@link
+   * Application#build} is offered higher priorities first. One that it skips comes last for a
+   * while, and {@link Long#MAX_VALUE} counts as 0 beyond 256 transactions of one sending node.
+   * Called on the application thread for the whole pool, so it must be fast. If it throws, the node
+   * stops.
+   */
+  default long priority(Transaction pending) {
+    return 0;
+  }
+
+  /**
+   * Returns tasks to run before a payload is {@linkplain Application#validate validated}, for
+   * example to fill a cache. They run concurrently, may be skipped, and their failures are ignored,
+   * so the verdict must not depend on them. Called on the application thread, and only if payloads
+   * are not dispersed.
+   */
+  List<Runnable> prepare(Payload payload);
+}

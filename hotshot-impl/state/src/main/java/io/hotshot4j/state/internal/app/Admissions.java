@@ -1,0 +1,178 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.app.Screening;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.exec.Reading;
+import io.hotshot4j.state.internal.exec.Regime;
+import io.hotshot4j.state.internal.store.Version;
+import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.machine.Admission;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Asks {@link StateMachine#check} about requests, on the decided state. No answer affects the
+ * validity of a block. Any thread except the replica's.
+ */
+public final class Admissions implements Screening {
+  private final StateMachine<?> machine;
+  private final Versions versions;
+  private final Signatures signatures;
+  private final Function<Transaction, Optional<String>> objections;
+  private final boolean isChecking;
+
+  private record Ranked(Transaction request, int group, long priority) {}
+
+  /**
+   * Creates the checks of one node.
+   *
+   * @param objections returns why a request can never run, and verifies its signature
+   */
+  Admissions(
+      StateMachine<?> machine,
+      Versions versions,
+      Signatures signatures,
+      Function<Transaction, Optional<String>> objections) {
+    this.machine = machine;
+    this.versions = versions;
+    this.signatures = signatures;
+    this.objections = objections;
+    this.isChecking = hasCheck(machine);
+  }
+
+  private static boolean hasCheck(StateMachine<?> machine) {
+    try {
+      return machine
+              .getClass()
+              .getMethod("check", StateView.class, Transaction.class, PublicKey.class)
+              .getDeclaringClass()
+          != StateMachine.class;
+    } catch (NoSuchMethodException | LinkageError e) {
+      return true; // Reflection is unavailable, so the machine has to be asked.
+    }
+  }
+
+  /** Returns whether the machine has a check of its own. */
+  public boolean isChecking() {
+    return isChecking;
+  }
+
+  /** Returns the answer for each call. Throws if the backend fails. */
+  public List<Admission> check(PublicKey client, List<Transaction> calls) {
+    if (isChecking) {
+      try (Versions.Pin pin = versions.pin()) {
+        Version state = pin.version();
+        // No version of the machine can read a state that is half migrated.
+        if (!Regime.of(state.trie()).isMigrating()) {
+          return calls.stream()
+              .map(call -> Reading.check(machine, state.trie(), state.height(), call, client))
+              .toList();
+        }
+      }
+    }
+    return Collections.nCopies(calls.size(), Admission.accept());
+  }
+
+  /** Returns the priority of a request, which is that of its lowest call. */
+  public static long priority(List<Admission> answers) {
+    return answers.stream().mapToLong(Admission::priority).min().orElse(Long.MAX_VALUE);
+  }
+
+  @Override
+  public long priority(Transaction pending) {
+    Signatures.Standing standing = signatures.standing(pending);
+    return standing == null ? 0 : standing.priority;
+  }
+
+  /** Returns whether a request has calls, and all of them are refused. */
+  public static boolean isRefused(List<Admission> answers) {
+    return !answers.isEmpty() && answers.stream().noneMatch(Admission::isAccepted);
+  }
+
+  /** Sets the place of a verified request in this node's blocks. */
+  public void prioritize(Envelope request, long priority) {
+    Signatures.Standing standing =
+        isChecking && !request.calls().isEmpty() ? signatures.standing(request.encoded()) : null;
+    if (standing != null) {
+      standing.priority = priority;
+    }
+  }
+
+  /** Checks before it verifies the signature, so that a refusal costs little. */
+  @Override
+  public boolean admits(Transaction forwarded) {
+    if (!isChecking) {
+      return objections.apply(forwarded).isEmpty();
+    }
+    try {
+      Envelope request = Envelope.decode(forwarded);
+      List<Admission> answers = check(request.client(), request.calls());
+      if (isRefused(answers) || objections.apply(forwarded).isPresent()) {
+        return false;
+      }
+      prioritize(request, priority(answers));
+      return true;
+    } catch (DecodeException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public List<Runnable> prepare(Payload payload) {
+    return signatures.verifications(payload.transactions());
+  }
+
+  /**
+   * Returns new requests, then postponed ones, each by last known priority and age. Those with a
+   * refused call come last, because a request that skips a call ends its block.
+   */
+  List<Transaction> inOrder(List<Transaction> pending, Predicate<Transaction> isNew) {
+    List<Ranked> all = new ArrayList<>(pending.size());
+    for (Transaction each : pending) {
+      long priority = priority(each);
+      all.add(
+          new Ranked(each, priority == Long.MIN_VALUE ? 2 : isNew.test(each) ? 0 : 1, priority));
+    }
+    all.sort(
+        Comparator.comparingInt(Ranked::group)
+            .thenComparing(Comparator.comparingLong(Ranked::priority).reversed()));
+    return all.stream().map(Ranked::request).toList();
+  }
+
+  /** Returns whether a leader must skip a call, because it is refused by now. */
+  boolean refuses(Envelope request, int call) {
+    if (!isChecking) {
+      return false;
+    }
+    Admission answer = check(request.client(), List.of(request.calls().get(call))).get(0);
+    if (call == 0 || answer.priority() < priority(request.encoded())) {
+      prioritize(request, answer.priority());
+    }
+    return !answer.isAccepted();
+  }
+
+  /** Notes that this node has tried a request as a leader, and it could not run. */
+  void onPostponed(Envelope request) {
+    Signatures.Standing standing = signatures.standing(request.encoded());
+    if (standing != null) {
+      standing.isPostponed = true;
+    }
+  }
+
+  /** Returns whether this node has tried a request as a leader, and it could not run. */
+  public boolean isPostponed(Envelope request) {
+    Signatures.Standing standing = signatures.standing(request.encoded());
+    return standing != null && standing.isPostponed;
+  }
+}

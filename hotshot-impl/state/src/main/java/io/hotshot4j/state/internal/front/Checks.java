@@ -1,0 +1,190 @@
+package io.hotshot4j.state.internal.front;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.state.internal.app.Admissions;
+import io.hotshot4j.state.internal.app.DecidedState;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.machine.Admission;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.request.RequestException.Reason;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Runs the state machine's check and verifies signatures on the checking threads. Each job returns
+ * what is then done on the scheduler's thread, on which this class is used.
+ */
+final class Checks<R> {
+  private static final int JOBS_PER_TASK = 32;
+
+  private final Setting<R> node;
+  private final Admissions admissions;
+  private final Flights<R> flights;
+
+  // Separate queues, so that a flood of one kind does not delay the others.
+  private final Backlog calls = new Backlog(1);
+  private final Backlog requests = new Backlog(JOBS_PER_TASK);
+  private final Backlog rechecks = new Backlog(JOBS_PER_TASK);
+
+  private BlockHeight rechecked = BlockHeight.GENESIS;
+
+  /** Jobs that are passed to the checking threads a few at a time. */
+  private final class Backlog {
+    private final ArrayDeque<Supplier<Runnable>> jobs = new ArrayDeque<>();
+    private final int perTask;
+    private int tasks;
+
+    Backlog(int perTask) {
+      this.perTask = perTask;
+    }
+
+    void add(Flight<R> flight, Runnable onEnd, Supplier<Runnable> job) {
+      jobs.add(
+          () -> {
+            try {
+              return job.get();
+            } catch (RuntimeException e) {
+              // Failure policy: a backend that cannot be read fails only this caller.
+              return () -> flights.onCheckFailed(flight, e);
+            } finally {
+              onEnd.run();
+            }
+          });
+    }
+
+    void start() {
+      while (tasks < 2 * node.scheduler().checkingThreads() && !jobs.isEmpty()) {
+        List<Supplier<Runnable>> some = new ArrayList<>();
+        while (some.size() < perTask && !jobs.isEmpty()) {
+          some.add(jobs.remove());
+        }
+        tasks++;
+        node.scheduler().check(() -> finish(some.stream().map(Supplier::get).toList()));
+      }
+    }
+
+    private void finish(List<Runnable> results) {
+      node.scheduler()
+          .execute(
+              () -> {
+                tasks--;
+                start();
+                results.forEach(Runnable::run);
+              });
+    }
+  }
+
+  Checks(Setting<R> node, Flights<R> flights) {
+    this.node = node;
+    this.admissions = node.application().admissions();
+    this.flights = flights;
+  }
+
+  /**
+   * Checks calls that are not signed yet. Only those of equal priority stay together.
+   *
+   * @param onEnd run on any thread once they are no longer queued
+   */
+  void addCalls(Flight<R> flight, Runnable onEnd) {
+    calls.add(
+        flight,
+        onEnd,
+        () -> {
+          List<Admission> all = admissions.check(node.signer().publicKey(), flight.transactions());
+          return () -> onChecked(flight, all);
+        });
+    calls.start();
+  }
+
+  private void onChecked(Flight<R> flight, List<Admission> answers) {
+    if (!flights.close(flight)) {
+      return;
+    }
+    Map<Long, List<Call<R>>> byPriority = new TreeMap<>();
+    for (int i = 0; i < answers.size(); i++) {
+      Call<R> call = flight.calls.get(i);
+      if (answers.get(i).isAccepted()) {
+        byPriority.computeIfAbsent(answers.get(i).priority(), any -> new ArrayList<>()).add(call);
+      } else {
+        flights.fail(List.of(call), refusal(answers.get(i), false));
+      }
+    }
+    byPriority.forEach((priority, accepted) -> flights.sendPart(flight, accepted, priority));
+  }
+
+  /** Queues a request that its caller has signed, until {@link #startRequests}. */
+  void addRequest(Flight<R> flight, Envelope request, Runnable onEnd) {
+    requests.add(flight, onEnd, () -> examine(flight, request));
+  }
+
+  void startRequests() {
+    requests.start();
+  }
+
+  private Runnable examine(Flight<R> flight, Envelope request) {
+    List<Admission> answers = admissions.check(request.client(), request.calls());
+    if (isRefused(request, answers)) {
+      return () -> flights.fail(flight, refusal(answers.get(0), true));
+    }
+    try {
+      node.application().signatures().verify(request);
+    } catch (DecodeException e) {
+      // An intact copy may have run.
+      return () -> flights.fail(flight, Reason.INVALID, true, String.valueOf(e.getMessage()));
+    }
+    return () -> flights.onVerified(flight, request, Admissions.priority(answers));
+  }
+
+  /** The state is looked up after the check, which may have refused a request because it ran. */
+  private boolean isRefused(Envelope request, List<Admission> answers) {
+    if (!Admissions.isRefused(answers)) {
+      return false;
+    }
+    DecidedState.Trace<R> trace = node.application().decided().trace(request);
+    return trace.executed().isEmpty() && !trace.isExpired();
+  }
+
+  /** Checks the submitted requests again if the state has changed and the last round has ended. */
+  void recheck(Iterable<Flight<R>> open, BlockHeight height) {
+    if (!admissions.isChecking() || rechecks.tasks > 0 || height.equals(rechecked)) {
+      return;
+    }
+    rechecked = height;
+    for (Flight<R> flight : open) {
+      Envelope request = flight.request;
+      if (request != null && !flight.isBarrier && flight.submittedHeight < height.value()) {
+        rechecks.add(flight, () -> {}, () -> recheck(flight, request));
+      }
+    }
+    rechecks.start();
+  }
+
+  /** A batch stays while any call is accepted. A leader skips the others, which then come back. */
+  private Runnable recheck(Flight<R> flight, Envelope request) {
+    List<Admission> answers = admissions.check(request.client(), request.calls());
+    if (!isRefused(request, answers)) {
+      admissions.prioritize(request, Admissions.priority(answers));
+      List<Admission> accepted = answers.stream().filter(Admission::isAccepted).toList();
+      return () -> flights.onRechecked(flight, Admissions.priority(accepted));
+    }
+    return () -> {
+      if (flights.abandon(flight)) {
+        for (int i = 0; i < answers.size(); i++) {
+          flights.fail(List.of(flight.calls.get(i)), refusal(answers.get(i), true));
+        }
+      }
+    };
+  }
+
+  private static RequestException refusal(Admission answer, boolean inDoubt) {
+    return new RequestException(
+        Reason.NOT_ADMITTED,
+        inDoubt,
+        "the state machine does not admit the transaction: " + answer.reason());
+  }
+}

@@ -1,0 +1,31 @@
+package io.hotshot4j.state.internal.front;
+
+import java.util.Comparator;
+
+/**
+ * How much a request deserves its place in a full node. The least deserving sorts first.
+ *
+ * @param isPostponed whether it has been tried, and could not run
+ * @param callBytes the average length of its calls, so that a batch does not count as large
+ */
+record Rank(boolean isPostponed, long priority, long callBytes) implements Comparable<Rank> {
+  /** The rank of a barrier, which is above that of any call. */
+  static final Rank FIRST = new Rank(false, Long.MAX_VALUE, -1);
+
+  /** The rank of a request whose callers have all cancelled, and of a further copy of one. */
+  static final Rank LAST = new Rank(true, Long.MIN_VALUE, Long.MAX_VALUE);
+
+  private static final Comparator<Rank> ORDER =
+      Comparator.comparing((Rank rank) -> !rank.isPostponed)
+          .thenComparingLong(Rank::priority)
+          .thenComparingLong(rank -> -rank.callBytes);
+
+  static Rank of(Flight<?> flight, boolean isPostponed, long priority) {
+    return new Rank(isPostponed, priority, flight.length() / flight.calls.size());
+  }
+
+  @Override
+  public int compareTo(Rank other) {
+    return ORDER.compare(this, other);
+  }
+}
