@@ -205,6 +205,7 @@ final class Clients {
 
   private void onApplied(Operation write, Applied<Long> applied) {
     boolean isFirst = write.status == Status.IN_DOUBT;
+    cluster.upgrades.onWritten(applied.height());
     answer(
         write,
         Status.DONE,
@@ -251,7 +252,11 @@ final class Clients {
     if (failure instanceof RequestException known) {
       Event event =
           switch (known.reason()) {
-            case REFUSED -> Event.REFUSED;
+            // Under the second rules, the state does not tell an exception from a refusal.
+            case REFUSED ->
+                operation.kind == Kind.THROW && cluster.upgrades.hasSecondRules()
+                    ? Event.THREW
+                    : Event.REFUSED;
             case THREW -> Event.THREW;
             case EXPIRED -> known.isInDoubt() ? Event.EXPIRED_IN_DOUBT : Event.EXPIRED;
             case UNAVAILABLE -> known.isInDoubt() ? Event.UNAVAILABLE_IN_DOUBT : Event.UNAVAILABLE;

@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.FakeSigner;
 import io.hotshot4j.runtimesim.kit.Fault;
@@ -18,9 +17,6 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
-import io.hotshot4j.state.machine.BlockInfo;
-import io.hotshot4j.state.machine.Outcome;
-import io.hotshot4j.state.machine.Store;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -37,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * One seed. Nodes 0 to 2 are honest members with stake 3. Node 3 has stake 1 and may lose its disk.
  * Nodes 5 and 6 are Byzantine twins that share a key with stake 3, so 4 of 13 are at risk. Later,
  * node 4 replaces one of the first three. Seeds take turns at protocol version 2, version 1, and
- * the switch between them.
+ * the switch between them. {@link Upgrades} changes the rules and the machine meanwhile.
  */
 final class Cluster {
   static final long SECOND = 1_000 * VirtualTime.MILLI;
@@ -77,11 +73,12 @@ final class Cluster {
   final PublicKey byzantineKey;
   final List<Server> honest;
   final Clients clients;
+  final Upgrades upgrades;
   final Attacks attacks = new Attacks();
   final Map<BlockHeight, Hash> chain = new HashMap<>();
   private final int leaver;
   private final List<Server> servers = new ArrayList<>();
-  private final Registers registers;
+  private final Committee nextCommittee;
   private final Dice dice;
 
   Cluster(long seed, Clients.Variant variant, @Nullable Consumer<String> log) {
@@ -93,11 +90,14 @@ final class Cluster {
     for (int i = 0; i <= BYZANTINE; i++) {
       keys.add(crypto.createKey(i, dice));
     }
+    upgrades = new Upgrades(this, seed, dice.split());
     genesis =
-        Genesis.of(committeeWithout(NEWCOMER, keys)).withProtocolVersion(seed % 3 == 0 ? 2 : 1);
+        upgrades.withFirstRules(
+            Genesis.of(committeeWithout(NEWCOMER, keys))
+                .withProtocolVersion(seed % 3 == 0 ? 2 : 1));
     laterVersion = seed % 3 == 1 ? 1 : 2;
     leaver = dice.below(LIGHT);
-    registers = new Registers(committeeWithout(leaver, keys));
+    nextCommittee = committeeWithout(leaver, keys);
     byzantineKey = keys.get(BYZANTINE);
     keys.add(byzantineKey);
     net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
@@ -125,7 +125,10 @@ final class Cluster {
       await("the start", () -> honest.stream().allMatch(Server::hasJoined));
       clients.run();
       universe.time.after(dice.between(0, 15 * SECOND), this::approve);
+      universe.time.after(dice.between(0, 10 * SECOND), () -> upgrades.run(servers));
       injectFaults();
+      await("the upgrades", upgrades::isComplete);
+      clients.stop();
       await("the change of members", () -> honest.stream().allMatch(Server::hasNewMembers));
       await("recovery", () -> honest.stream().allMatch(Server::hasJoined));
       // No request can take effect after the audit.
@@ -140,6 +143,7 @@ final class Cluster {
       pass(1);
       Linearizability.counterexample(clients.history).ifPresent(Cluster::reject);
       audits.forEach(runs -> runs.forEach(Cluster::requireRuns));
+      upgrades.verify();
     } finally {
       servers.forEach(Server::kill);
     }
@@ -161,7 +165,6 @@ final class Cluster {
     net.heal();
     honest.forEach(server -> server.backend.failOnce(null));
     pass(2 * SECOND);
-    clients.stop();
   }
 
   private void isolateWithATwin(int... nodes) {
@@ -250,12 +253,8 @@ final class Cluster {
     Violation.unless(isRight, "exactly once", () -> write + " took effect " + runs + " times");
   }
 
-  Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
-    Outcome<Long> outcome = registers.execute(state, transaction, block);
-    if (outcome instanceof Outcome.Later<Long>) {
-      count(Event.POSTPONED);
-    }
-    return outcome;
+  Registers machine(int version) {
+    return new Registers(nextCommittee, version, () -> count(Event.POSTPONED));
   }
 
   void count(Event event) {

@@ -99,7 +99,15 @@ final class HonestApplication extends ForwardingApplication {
     } else if (!first.equals(leaf)) {
       cluster.universe.found("agreement", server + " has another block at " + block.height(), null);
     }
-    return real.onDecide(block);
+    // An outdated node applies the block that switches, and then fails.
+    return real.onDecide(block).whenComplete((done, failure) -> reportRegime(block.height()));
+  }
+
+  private void reportRegime(BlockHeight height) {
+    // A state that is ahead of the chain skips blocks.
+    if (real.decided().height().equals(height)) {
+      cluster.upgrades.onApplied(server, height, real.regime());
+    }
   }
 
   @Override

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Histories of whole nodes under crashes, partitions, a Byzantine member and a change of epoch.
- * {@code -Dlinear.seeds} and {@code -Dlinear.first} choose the seeds of {@link #freshSeeds}, and
- * {@code -Dlinear.log=true} prints each step.
+ * Histories of whole nodes under crashes, partitions, a Byzantine member, a change of epoch and
+ * upgrades. {@code -Dlinear.seeds} and {@code -Dlinear.first} choose the seeds of {@link
+ * #freshSeeds}, and {@code -Dlinear.log=true} prints each step.
  */
 class LinearizableStateTest {
   /** Further seeds run while an event is missing, so that a change of timing fails no test. */

@@ -18,17 +18,21 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.internal.app.StateApplication;
+import io.hotshot4j.state.internal.exec.OutdatedMachine;
+import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Setting;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One machine: its disk, its backend, and the engine and frontend that run on them. */
@@ -52,9 +56,14 @@ final class Server {
 
   Platter platter = new Platter();
   FaultyBackend backend;
+
+  /** The version of the machine in its next process. */
+  int machineVersion = 1;
+
   private @Nullable SimProcess process;
   private @Nullable HotShotNode engine;
   private @Nullable Frontend<Long> frontend;
+  private @Nullable StateApplication<Long> running;
   private String lastStop = "";
   private int starts;
 
@@ -91,7 +100,7 @@ final class Server {
     try {
       var state =
           new StateApplication<>(
-              cluster::execute,
+              cluster.machine(machineVersion),
               backend,
               cluster.genesis,
               crypto,
@@ -108,6 +117,7 @@ final class Server {
             new VirtualScheduler(
                 universe.time, dice.split(), own.scheduling, () -> own.equals(process));
         engine = node;
+        running = state;
         frontend =
             Frontend.start(
                 new Setting<>(
@@ -132,7 +142,13 @@ final class Server {
     }
     lastStop = cause.map(Throwable::toString).orElse("closed");
     log(() -> "stops: " + lastStop);
-    if (isHonest
+    if (Stream.iterate(cause.orElse(null), Objects::nonNull, Throwable::getCause)
+            .anyMatch(OutdatedMachine.class::isInstance)
+        && machineVersion == 1
+        && cluster.upgrades.hasNewVersion()) {
+      cluster.count(Event.STOPPED_AS_OUTDATED);
+      machineVersion = 2;
+    } else if (isHonest
         && cause.isPresent()
         && (!backend.hasFailed() || cause.get() instanceof DivergenceException)) {
       universe.found("no failure", this + " stopped: " + lastStop, cause.get());
@@ -201,6 +217,23 @@ final class Server {
     open.add(answer);
     universe.time.after(ANSWER_NANOS, () -> requireAnswer(answer));
     return answer.whenComplete((value, failure) -> open.remove(answer));
+  }
+
+  /** Approves the switch after a regime, if this member has that regime and the code. */
+  void approveEndOf(Regime regime) {
+    if (frontend != null
+        && engine != null
+        && running != null
+        && running.regime().equals(regime)
+        && running.implementsNext(regime)
+        && engine
+            .epochStatus()
+            .membership()
+            .committee()
+            .indexOf(crypto.signer().publicKey())
+            .isPresent()) {
+      frontend.approveUpgrade();
+    }
   }
 
   private void requireAnswer(CompletableFuture<?> answer) {
