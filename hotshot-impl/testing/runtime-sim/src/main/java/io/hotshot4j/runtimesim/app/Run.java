@@ -13,6 +13,7 @@ import io.hotshot4j.runtimesim.net.SimNet;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.VirtualTime;
+import io.hotshot4j.state.StateRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -50,10 +51,15 @@ final class Run<A extends Application> {
     FakeCrypto crypto = new FakeCrypto();
     List<PublicKey> keys =
         IntStream.range(0, settings.nodes).mapToObj(i -> crypto.createKey(i, dice)).toList();
-    genesis =
+    Genesis plain =
         Genesis.of(Committee.ofEqualStake(keys))
             .withInitialState(settings.initialState)
             .withProtocolVersion(settings.protocolVersion);
+    genesis =
+        settings
+            .machine
+            .map(it -> StateRules.second(plain, it.get().machineVersion()))
+            .orElse(plain);
     net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
     for (PublicKey key : keys) {
       CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);

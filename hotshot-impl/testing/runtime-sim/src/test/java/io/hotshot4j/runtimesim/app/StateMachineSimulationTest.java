@@ -12,6 +12,7 @@ import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.machine.WorkLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,18 @@ class StateMachineSimulationTest {
     assertTrue(log.stream().anyMatch(line -> line.endsWith("is downloading a snapshot")));
     assertEquals(
         results.subList(0, 1), ApplicationSimulation.ofStateMachine(machine).seed(3).run());
+  }
+
+  @Test
+  void workIsLimitedAsInANewNetwork() {
+    assertBreaks(
+        Rule.PROGRESS,
+        "",
+        ApplicationSimulation.ofStateMachine(
+            (state, transaction, block) -> {
+              state.charge(WorkLimits.DEFAULT.perCall());
+              return Outcome.done(0L);
+            }));
   }
 
   @Test
