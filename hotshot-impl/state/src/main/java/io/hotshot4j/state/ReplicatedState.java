@@ -3,12 +3,16 @@ package io.hotshot4j.state;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.state.internal.trie.ChunkReader;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.ReceiptHandler;
+import io.hotshot4j.state.receipt.ReceiptUnavailableException;
+import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
@@ -83,6 +87,30 @@ public interface ReplicatedState<R> extends AutoCloseable {
    */
   default void approveUpgrade() {
     throw new UnsupportedOperationException("approveUpgrade");
+  }
+
+  /**
+   * Passes the receipt of each decided block to a handler, from a height on, in order and without
+   * gaps. Empty blocks are included. Each subscription has its own thread, so a slow handler delays
+   * nothing else. It continues when the node leaves the network and returns.
+   *
+   * <p>To resume after a restart, store the height of each block together with what you derive from
+   * it, and subscribe from the next height, at any node. To begin without history, {@link #read}
+   * the state, and subscribe from the height after {@link StateView#height}.
+   *
+   * <p>A node keeps a {@linkplain StateBuilder#retainedReceiptBytes limited size} of receipts in
+   * its backend. It loses them when it restores a snapshot: after a long absence, and at each start
+   * with {@link Backend#memory}. A subscription that needs a lost receipt {@linkplain
+   * Subscription#ended fails}; it never skips one.
+   *
+   * @param from the first height, which may be in the future. The genesis has no receipt, so 0
+   *     means 1
+   * @throws ReceiptUnavailableException if the node no longer has that height's receipt
+   * @throws RequestException if the node has stopped
+   * @throws IllegalStateException if the node is configured to keep no receipts
+   */
+  default Subscription subscribe(BlockHeight from, ReceiptHandler handler) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no receipts");
   }
 
   /** Returns whether the node is fit to serve clients and, if not, why. */

@@ -13,6 +13,7 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.state.internal.backend.JdbcBackend;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.storage.GenesisFile;
@@ -52,6 +53,7 @@ public final class StateBuilder<R> {
   StateBuilder(StateMachine<R> machine, StateBackend backend) {
     this.machine = Objects.requireNonNull(machine, "machine");
     this.backend = Objects.requireNonNull(backend, "backend");
+    retainedReceiptBytes(backend instanceof JdbcBackend ? 256 << 20 : 16 << 20);
     node.own(new BackendCloser(backend))
         .own(() -> takeStorage().ifPresent(ConsensusStorage::close))
         .options(it -> it.withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(SNAPSHOT_BLOCKS))
@@ -174,6 +176,22 @@ public final class StateBuilder<R> {
       throw new IllegalArgumentException("cache size must not be negative: " + bytes);
     }
     cacheBytes = bytes;
+    return this;
+  }
+
+  /**
+   * Sets how much of the backend holds receipts for {@linkplain ReplicatedState#subscribe
+   * subscribers} (default 256 MiB for {@link Backend#jdbc}, otherwise 16 MiB). A receipt is pruned
+   * once the later ones have this size. Each counts its block's requests, events and reasons for
+   * refusals, and 180 bytes more.
+   *
+   * @param bytes 0 to keep no receipts, and to delete those that are stored
+   */
+  public StateBuilder<R> retainedReceiptBytes(long bytes) {
+    if (bytes < 0) {
+      throw new IllegalArgumentException("retained receipt bytes must not be negative: " + bytes);
+    }
+    runs.receiptBytes = bytes;
     return this;
   }
 

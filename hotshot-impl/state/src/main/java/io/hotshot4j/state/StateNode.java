@@ -13,6 +13,8 @@ import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.ReceiptHandler;
+import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import java.time.Duration;
@@ -41,6 +43,7 @@ final class StateNode<R> implements ReplicatedState<R> {
   StateNode(Node node, StateRuns<R> runs) {
     this.node = node;
     this.runs = runs;
+    node.ended().whenComplete((none, failure) -> runs.subscriptions.stop(failure));
   }
 
   private Frontend<R> frontend() {
@@ -73,6 +76,17 @@ final class StateNode<R> implements ReplicatedState<R> {
   @Override
   public CompletionStage<Void> ended() {
     return node.ended();
+  }
+
+  @Override
+  public Subscription subscribe(BlockHeight from, ReceiptHandler handler) {
+    Objects.requireNonNull(from, "from");
+    Objects.requireNonNull(handler, "handler");
+    if (runs.receiptBytes == 0) {
+      throw new IllegalStateException("this node keeps no receipts; set retainedReceiptBytes");
+    }
+    return runs.subscriptions.add(
+        () -> runs.latest().application().confirmedReceipts(), from, handler);
   }
 
   @Override
@@ -135,7 +149,9 @@ final class StateNode<R> implements ReplicatedState<R> {
       // This may be a callback that the first call waits for.
       engine().close();
     } else {
+      runs.subscriptions.stop(null);
       node.close();
+      runs.subscriptions.awaitEnd();
     }
   }
 }

@@ -15,6 +15,7 @@ import io.hotshot4j.state.internal.backend.PatientBackend;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Setting;
 import io.hotshot4j.state.internal.front.SystemScheduler;
+import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateMachine;
 import java.time.Duration;
@@ -41,12 +42,14 @@ final class StateRuns<R> implements NodeExtension {
   /** The engine's {@code close} waits for its callbacks, so they must stop waiting before that. */
   private static final class Waiter implements Outage.Waiter, AutoCloseable {
     private final Duration lifetime;
+    private final Subscriptions subscriptions;
     private volatile Optional<HotShotNode> engine = Optional.empty();
     private volatile Optional<SystemScheduler> scheduler = Optional.empty();
     private volatile boolean isClosed;
 
-    Waiter(Duration lifetime) {
+    Waiter(Duration lifetime, Subscriptions subscriptions) {
       this.lifetime = lifetime;
+      this.subscriptions = subscriptions;
     }
 
     @Override
@@ -54,9 +57,15 @@ final class StateRuns<R> implements NodeExtension {
       return isClosed || engine.filter(it -> it.status().state() != NodeState.RUNNING).isPresent();
     }
 
-    /** The thread that times the requests out must not wait, and a query must give up. */
+    /**
+     * The thread that times the requests out and the readers of receipts must not wait, and a query
+     * must give up.
+     */
     @Override
     public long patienceNanos() {
+      if (subscriptions.isReading()) {
+        return 0;
+      }
       return scheduler
           .filter(SystemScheduler::ownsCurrentThread)
           .map(own -> own.isMainThread() ? 0 : lifetime.toNanos())
@@ -74,6 +83,9 @@ final class StateRuns<R> implements NodeExtension {
 
   final Outage outage = new Outage();
 
+  final Subscriptions subscriptions = new Subscriptions();
+  volatile long receiptBytes;
+
   private volatile PatientBackend.@Nullable Shared shared;
   private volatile @Nullable Opened<R> opened;
   private volatile @Nullable Started<R> started;
@@ -89,12 +101,13 @@ final class StateRuns<R> implements NodeExtension {
           "The genesis has a DA committee, but a state machine needs every payload on every node."
               + " Remove 'daCommittee' from the genesis, or implement DispersedApplication");
     }
-    Waiter waiter = run.own(new Waiter(lifetime));
+    Waiter waiter = run.own(new Waiter(lifetime, subscriptions));
     PatientBackend patient = patient(run, backend, waiter);
     StateApplication<R> application =
         new StateApplication<>(
             machine, patient, run.genesis(), run.crypto(), cacheBytes, System::nanoTime);
     run.own(application::close);
+    application.keepReceipts(receiptBytes, subscriptions::wake);
     members.ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
     patient.onOpened();
     SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));

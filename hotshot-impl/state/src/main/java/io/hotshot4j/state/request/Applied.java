@@ -1,6 +1,8 @@
 package io.hotshot4j.state.request;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.state.machine.Event;
+import java.util.List;
 
 /**
  * A transaction that has taken effect, and whose block is final and applied on this node.
@@ -23,4 +25,14 @@ public interface Applied<R> {
    * @throws java.util.NoSuchElementException unless {@link #hasResult}
    */
   R result();
+
+  /**
+   * Returns the events that the transaction has emitted, in order.
+   *
+   * @throws java.util.NoSuchElementException unless {@link #hasResult}. The block's receipt may
+   *     still have them
+   */
+  default List<Event> events() {
+    return List.of();
+  }
 }

@@ -37,6 +37,7 @@ import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.exec.Slot;
+import io.hotshot4j.state.internal.receipt.ReceiptLog;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.trie.ChunkReader;
@@ -88,6 +89,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   final Speculation<R> speculation;
   private final StateMachine<R> machine;
   private final Versions versions;
+  private final ReceiptLog receipts;
   private final Signatures signatures;
   private final Admissions admissions;
   private final DecidedState<R> decided;
@@ -118,6 +120,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
     this.genesisCheck = new GenesisCheck(genesis);
+    this.receipts = new ReceiptLog(backend, decided.height());
     this.nanoTime = nanoTime;
     if (decided.height().equals(BlockHeight.GENESIS)) {
       Trie initial = initialState(machine, genesis);
@@ -141,6 +144,16 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Sets how to find this application's data in a header that has more. Before the start. */
   public void readHeadersWith(Function<BlockHeader, Bytes> ownData) {
     speculation.ownData = ownData;
+  }
+
+  /** Keeps receipts of this total size, and tells a listener of new ones. Before the start. */
+  public void keepReceipts(long bytes, Runnable listener) {
+    receipts.open(bytes, listener);
+  }
+
+  /** Returns the receipts, unless the stored state may be that of another chain. Any thread. */
+  public Optional<ReceiptLog> confirmedReceipts() {
+    return isAhead ? Optional.empty() : Optional.of(receipts);
   }
 
   /** Starts to report to a node. Any thread. */
@@ -178,6 +191,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Writes nothing more to the backend. Any thread. */
   public void close() {
     versions.close();
+    receipts.close();
   }
 
   /** Returns why the chain has not confirmed the stored state yet, if so. Any thread. */
@@ -381,7 +395,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       throw diverged(block, "computes " + computed, Optional.of(computed));
     }
     decided.remember(layer.executed());
-    versions.commit(block, layer.trie(), layer.replaced());
+    receipts.append(
+        payload, layer, records -> versions.commit(block, layer.trie(), layer.replaced(), records));
     speculation.prune();
     enter(layer.regime());
     onProgress(node -> node.onApplied(block, layer.executed()));
@@ -431,6 +446,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     try {
       if (at.height().isAfter(decided.height())) {
         versions.restore(at, chunks);
+        receipts.skipTo(at.height());
         enter(Regime.of(versions.current().trie()));
         speculation.clear();
         isAhead = false;

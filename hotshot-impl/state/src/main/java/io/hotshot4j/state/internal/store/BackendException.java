@@ -14,7 +14,7 @@ public final class BackendException extends HotShotException {
     super(message);
   }
 
-  BackendException(String message, Throwable cause) {
+  public BackendException(String message, Throwable cause) {
     super(message, cause);
   }
 }

@@ -40,6 +40,7 @@ public final class Versions {
   private boolean mayHaveLeftovers = true;
 
   private boolean restoring;
+  private RecordChanges alongside = RecordChanges.NONE;
 
   /** Keeps a version readable until it is closed. Any thread. */
   public final class Pin implements AutoCloseable {
@@ -120,9 +121,17 @@ public final class Versions {
     }
   }
 
-  /** Stores a trie that was derived from the current one by replacing these nodes. */
-  public void commit(Block block, Trie trie, List<Ref> replaced) {
-    save(block, trie, Stale.ranges(replaced));
+  /**
+   * Stores a trie that was derived from the current one by replacing these nodes, and changes other
+   * records in the same write.
+   */
+  public void commit(Block block, Trie trie, List<Ref> replaced, RecordChanges others) {
+    alongside = others;
+    try {
+      save(block, trie, Stale.ranges(replaced));
+    } finally {
+      alongside = RecordChanges.NONE;
+    }
     replaced.forEach(ref -> nodes.cache.remove(ref.id()));
   }
 
@@ -209,6 +218,8 @@ public final class Versions {
     if (mayHaveLeftovers) {
       removed.add(new Range(head.nextId(), Long.MAX_VALUE));
     }
+    removed.addAll(alongside.removed());
+    added.putAll(alongside.added());
     Bytes encoded = next.encoded();
     Version version = next.version();
     try {

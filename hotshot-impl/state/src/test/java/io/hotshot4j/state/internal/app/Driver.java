@@ -70,7 +70,7 @@ public final class Driver {
     this(member, new TestBackend(), GENESIS);
   }
 
-  Driver(int member, TestBackend backend, Genesis genesis) {
+  public Driver(int member, TestBackend backend, Genesis genesis) {
     this(member, backend, genesis, script -> script);
   }
 

@@ -70,6 +70,18 @@ public final class Script implements StateMachine<String> {
         state.put(words[1], Bytes.wrap(new byte[Integer.parseInt(words[2])]));
         yield "";
       }
+      case "emit" -> {
+        state.emit(words[1], Bytes.ofUtf8(words[2]));
+        yield "";
+      }
+      case "keep" -> {
+        state.keep();
+        yield "";
+      }
+      case "flood" -> {
+        state.emit("", Bytes.wrap(new byte[1_000_000]));
+        yield "";
+      }
       case "clear" -> {
         state.scan(words[1]).forEach(entry -> state.delete(entry.getKey()));
         yield "";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.internal.backend.PermanentFailure;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +16,10 @@ import java.util.function.Predicate;
 
 /** A backend whose content a test can inspect and damage, and which fails on demand. */
 public final class TestBackend implements StateBackend {
-  final TreeMap<Long, Bytes> records = new TreeMap<>();
+  public final TreeMap<Long, Bytes> records = new TreeMap<>();
   Optional<Bytes> head = Optional.empty();
-  int writesLeft = Integer.MAX_VALUE;
+  public int writesLeft = Integer.MAX_VALUE;
+  public long corrupt;
   Predicate<Bytes> unreadable = record -> false;
 
   @Override
@@ -27,6 +29,9 @@ public final class TestBackend implements StateBackend {
 
   @Override
   public Map<Long, Bytes> read(List<Long> ids) throws IOException {
+    if (ids.contains(corrupt)) {
+      throw new PermanentFailure("the file is corrupt");
+    }
     Map<Long, Bytes> found = new HashMap<>();
     ids.forEach(id -> found.computeIfAbsent(id, records::get));
     if (found.values().stream().anyMatch(unreadable)) {

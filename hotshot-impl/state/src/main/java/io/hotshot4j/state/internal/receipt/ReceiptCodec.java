@@ -1,0 +1,172 @@
+package io.hotshot4j.state.internal.receipt;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.exec.CallResult;
+import io.hotshot4j.state.internal.exec.Executed;
+import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.machine.Event;
+import io.hotshot4j.state.receipt.BlockReceipt;
+import io.hotshot4j.state.receipt.CallReceipt;
+import io.hotshot4j.state.receipt.CallReceipt.Status;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The stored form of a receipt. Requests are copied whole, and a call that is done without events
+ * adds nothing, so that encoding costs almost nothing per call.
+ */
+final class ReceiptCodec {
+  /** A decided block must be applied however much it has emitted. */
+  static final int MAX_BYTES = 64 << 20;
+
+  private static final int MAX_REASON_CHARS = 1024;
+  private static final int END_OF_OUTCOMES = -1;
+  private static final Ending PLAIN = new Ending(Status.DONE, Optional.empty(), List.of());
+
+  private record OfBlock(
+      BlockHeight height,
+      Instant time,
+      List<Event> beginEvents,
+      List<CallReceipt> calls,
+      List<Event> endEvents)
+      implements BlockReceipt {}
+
+  private record OfCall(
+      PublicKey client,
+      long sequence,
+      Transaction transaction,
+      Status status,
+      Optional<String> reason,
+      List<Event> events)
+      implements CallReceipt {}
+
+  private record Ending(Status status, Optional<String> reason, List<Event> events) {}
+
+  private record Listed(int index, CallResult<?> result) {}
+
+  private ReceiptCodec() {}
+
+  /** Returns the receipt, or no bytes if it would exceed {@link #MAX_BYTES}. */
+  static <R> Bytes encode(Payload payload, Layer<R> layer) {
+    List<Transaction> requests = payload.transactions();
+    long length =
+        Long.BYTES + length(layer.beginEvents()) + length(layer.endEvents()) + Integer.BYTES;
+    length += requests.stream().mapToLong(Payload::encodedLength).sum();
+    List<Listed> listed = new ArrayList<>();
+    int index = 0;
+    for (Executed<R> request : layer.executed()) {
+      for (CallResult<R> result : request.results()) {
+        if (result.status() != CallResult.Status.DONE || !result.events().isEmpty()) {
+          listed.add(new Listed(index, result));
+          length += 2 * Integer.BYTES + 1 + reason(result).length() + length(result.events());
+        }
+        index++;
+      }
+    }
+    if (length > MAX_BYTES) {
+      return Bytes.EMPTY;
+    }
+    // The exact size, because a backend on the heap keeps the whole array.
+    CanonicalWriter writer = new CanonicalWriter((int) length).i64(layer.slot().millis());
+    write(writer, layer.beginEvents());
+    write(writer, layer.endEvents());
+    for (Listed call : listed) {
+      writer.i32(call.index()).u8(status(call.result()).ordinal()).bytes(reason(call.result()));
+      write(writer, call.result().events());
+    }
+    writer.i32(END_OF_OUTCOMES);
+    requests.forEach(request -> writer.bytes(request.bytes()));
+    return writer.toBytes();
+  }
+
+  private static long length(List<Event> events) {
+    long length = Integer.BYTES;
+    for (Event event : events) {
+      length += 2L * Integer.BYTES + Bytes.ofUtf8(event.type()).length() + event.data().length();
+    }
+    return length;
+  }
+
+  private static Status status(CallResult<?> result) {
+    return switch (result.status()) {
+      case DONE -> Status.DONE;
+      case LATER -> Status.POSTPONED;
+      case REFUSED -> Status.REFUSED;
+      case THREW -> Status.THREW;
+    };
+  }
+
+  private static Bytes reason(CallResult<?> result) {
+    String reason = Objects.requireNonNullElse(result.reason(), "");
+    return Bytes.ofUtf8(reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)));
+  }
+
+  private static void write(CanonicalWriter writer, List<Event> events) {
+    writer.i32(events.size());
+    for (Event event : events) {
+      writer.bytes(Bytes.ofUtf8(event.type())).bytes(event.data());
+    }
+  }
+
+  static BlockReceipt decode(BlockHeight height, Bytes encoded) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(encoded);
+    Instant time = Instant.ofEpochMilli(reader.i64());
+    List<Event> begin = events(reader);
+    List<Event> end = events(reader);
+    Map<Integer, Ending> endings = new HashMap<>();
+    for (int index = reader.i32(); index != END_OF_OUTCOMES; index = reader.i32()) {
+      endings.put(index, ending(reader));
+    }
+    List<CallReceipt> calls = new ArrayList<>();
+    while (reader.remaining() > 0) {
+      Envelope request = Envelope.decode(Transaction.of(bytes(reader)));
+      for (Transaction call : request.calls()) {
+        Ending how = endings.getOrDefault(calls.size(), PLAIN);
+        calls.add(
+            new OfCall(
+                request.client(),
+                request.sequence(),
+                // A copy, so that a subscriber that keeps one call does not keep the whole block.
+                Transaction.of(Bytes.wrap(call.bytes().toByteArray())),
+                how.status(),
+                how.reason(),
+                how.events()));
+      }
+    }
+    return new OfBlock(height, time, begin, List.copyOf(calls), end);
+  }
+
+  private static Ending ending(CanonicalReader reader) throws DecodeException {
+    int status = reader.u8();
+    if (status >= Status.values().length) {
+      throw new DecodeException("unknown status " + status);
+    }
+    Optional<String> reason = Optional.of(bytes(reader).utf8()).filter(text -> !text.isEmpty());
+    return new Ending(Status.values()[status], reason, events(reader));
+  }
+
+  private static List<Event> events(CanonicalReader reader) throws DecodeException {
+    List<Event> events = new ArrayList<>();
+    for (int left = reader.count(reader.remaining(), "number of events"); left > 0; left--) {
+      events.add(new Event(bytes(reader).utf8(), Bytes.wrap(bytes(reader).toByteArray())));
+    }
+    return List.copyOf(events);
+  }
+
+  private static Bytes bytes(CanonicalReader reader) throws DecodeException {
+    return reader.bytes(reader.remaining(), "length of a field");
+  }
+}

@@ -1,0 +1,180 @@
+package io.hotshot4j.state.internal.receipt;
+
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.storage.StateBackend.Range;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.state.internal.backend.PermanentFailure;
+import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.store.RecordChanges;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/**
+ * The receipts of the latest blocks, without gaps. Each is written together with its block's state,
+ * so a crash cannot separate them. One thread writes, and never waits for a reader.
+ */
+public final class ReceiptLog {
+  /** The most ids that a backend reads at once. */
+  static final int BATCH = 32;
+
+  final StateBackend backend;
+
+  /** The oldest entries, read ahead for pruning. */
+  private final Map<Long, Optional<Entry>> ahead = new HashMap<>();
+
+  private volatile long limit;
+  private volatile Runnable onChange = () -> {};
+  private volatile Entry latest;
+
+  /** Rises before a write deletes, so that a reader can tell pruning from damage. */
+  private volatile long oldest;
+
+  private volatile boolean isClosed;
+
+  /** Whether the backend may hold receipts from before a gap. */
+  private boolean mayHaveLeftovers = true;
+
+  /** Returns a log for the state at this height, which keeps nothing until it is opened. */
+  public ReceiptLog(StateBackend backend, BlockHeight height) {
+    this.backend = backend;
+    this.latest = Entry.empty(height.value());
+    this.oldest = latest.oldest();
+  }
+
+  /**
+   * Finds the stored receipts, before the first block.
+   *
+   * @param bytes the size from which old receipts are pruned; 0 keeps none
+   * @param listener is told of each change, and must not block
+   */
+  public void open(long bytes, Runnable listener) {
+    limit = bytes;
+    onChange = listener;
+    if (bytes > 0) {
+      // A release without receipts, or a snapshot, leaves a state whose block has no entry.
+      Optional<Entry> stored = entry(latest.height());
+      latest = stored.orElse(latest);
+      oldest = latest.oldest();
+      mayHaveLeftovers = stored.isEmpty();
+    }
+  }
+
+  /**
+   * Adds the next block's receipt. If the write throws, this can be repeated.
+   *
+   * @param write stores the block's state together with these changes
+   */
+  public void append(Payload payload, Layer<?> layer, Consumer<RecordChanges> write) {
+    List<Range> removed = new ArrayList<>(mayHaveLeftovers ? List.of(Entry.ALL) : List.of());
+    Entry next = Entry.empty(layer.slot().height().value());
+    Map<Long, Bytes> added = Map.of();
+    if (limit > 0) {
+      Bytes receipt = ReceiptCodec.encode(payload, layer);
+      next = pruneFor(receipt, removed);
+      added = next.records(receipt);
+    }
+    oldest = Math.max(oldest, next.oldest());
+    write.accept(new RecordChanges(removed, added));
+    mayHaveLeftovers = false;
+    latest = next;
+    onChange.run();
+  }
+
+  /** Prunes each receipt whose successors fill the limit, and returns the new one's entry. */
+  private Entry pruneFor(Bytes receipt, List<Range> removed) {
+    long total = latest.totalBytes() + Entry.cost(receipt);
+    long height = latest.oldest();
+    long part = latest.firstPart();
+    // This frees more than is added, but spreads the work after the limit has been lowered.
+    long last = Math.min(latest.height(), height + BATCH + Entry.cost(receipt) / Entry.OVERHEAD);
+    for (; total > limit && height <= last; height++) {
+      // A damaged entry is pruned at once, and its parts with those of the next one.
+      Optional<Entry> entry = entry(height);
+      if (entry.isPresent() && total - entry.get().totalBytes() < limit) {
+        break;
+      }
+      part = entry.map(Entry::nextPart).orElse(part);
+    }
+    if (height > latest.oldest()) {
+      removed.add(new Range(Entry.id(latest.oldest()), Entry.id(height - 1)));
+    }
+    if (part > latest.firstPart()) {
+      removed.add(new Range(Entry.partId(latest.firstPart()), Entry.partId(part - 1)));
+    }
+    return latest.next(receipt, height, part);
+  }
+
+  private Optional<Entry> entry(long height) {
+    if (!ahead.containsKey(height)) {
+      ahead.clear();
+      long last = Math.min(latest.height(), height + BATCH - 1);
+      Map<Long, Bytes> records;
+      try {
+        records = readEntries(height, last);
+      } catch (IOException e) {
+        throw new BackendException("cannot read from " + backend + ": " + e.getMessage(), e);
+      }
+      for (long each = height; each <= last; each++) {
+        ahead.put(each, Entry.decode(each, records.get(Entry.id(each))));
+      }
+    }
+    return ahead.getOrDefault(height, Optional.empty());
+  }
+
+  Map<Long, Bytes> readEntries(long first, long last) throws IOException {
+    return read(LongStream.rangeClosed(first, last).map(Entry::id).boxed().toList());
+  }
+
+  /** Treats a corrupt record as missing, so that it costs its own receipt and nothing else. */
+  Map<Long, Bytes> read(List<Long> ids) throws IOException {
+    try {
+      return backend.read(ids);
+    } catch (PermanentFailure e) {
+      Map<Long, Bytes> intact = new HashMap<>();
+      if (ids.size() > 1) {
+        for (Long id : ids) {
+          intact.putAll(read(List.of(id)));
+        }
+      }
+      return intact;
+    }
+  }
+
+  /** Drops all receipts, because the state has skipped to this height with a snapshot. */
+  public void skipTo(BlockHeight height) {
+    oldest = height.value() + 1;
+    latest = Entry.empty(height.value());
+    mayHaveLeftovers = true;
+    onChange.run();
+  }
+
+  /** Tells readers that another log may take over the backend. Any thread. */
+  public void close() {
+    isClosed = true;
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  long limit() {
+    return limit;
+  }
+
+  long oldest() {
+    return oldest;
+  }
+
+  long newest() {
+    return latest.height();
+  }
+}

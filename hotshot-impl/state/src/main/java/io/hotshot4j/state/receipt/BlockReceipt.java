@@ -1,0 +1,39 @@
+package io.hotshot4j.state.receipt;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.state.machine.Event;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The calls, outcomes and events of one decided block. Immutable.
+ *
+ * <p>Each node computes its receipts when it executes the block. No commitment covers them, so they
+ * cannot be proven, and are equal only on nodes whose state machines emit the same events. A block
+ * whose requests, events and reasons exceed 64 MiB has none, and fails its subscribers.
+ */
+public interface BlockReceipt {
+  /** Returns the block's height. */
+  BlockHeight height();
+
+  /** Returns the time in the block's header. */
+  Instant time();
+
+  /** Returns the events that were emitted before the first call. */
+  List<Event> beginEvents();
+
+  /** Returns the block's calls in the order of their execution. There may be none. */
+  List<CallReceipt> calls();
+
+  /** Returns the events that were emitted after the last call. */
+  List<Event> endEvents();
+
+  /** Returns all of the block's events in the order in which they were emitted. */
+  default List<Event> events() {
+    List<Event> all = new ArrayList<>(beginEvents());
+    calls().forEach(call -> all.addAll(call.events()));
+    all.addAll(endEvents());
+    return List.copyOf(all);
+  }
+}
