@@ -10,7 +10,7 @@
 
   <artifactId>hotshot-light</artifactId>
   <name>hotshot-light</name>
-  <description>Light-client proofs of finality, transactions, complete namespaces and ancestor blocks.</description>
+  <description>Light-client proofs of finality, transactions, complete namespaces, ancestor blocks and state.</description>
 
   <dependencies>
     <dependency>

@@ -3,6 +3,7 @@
 module io.hotshot4j.state {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.crypto;
+  requires transitive io.hotshot4j.light;
   requires transitive io.hotshot4j.runtime;
   requires transitive java.sql;
   requires transitive io.hotshot4j.storage;

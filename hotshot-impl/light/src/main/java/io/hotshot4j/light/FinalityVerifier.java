@@ -76,6 +76,15 @@ public final class FinalityVerifier {
     return checkpoint.filter(wanted -> !wanted.names(root(wanted)));
   }
 
+  /** Verifies another copy of a known end, of which {@link EpochFollower} compares the block. */
+  Optional<String> objectionToCopy(EpochEnd end) {
+    return epochs
+        .end(end.epoch())
+        .filter(known -> !known.equals(end))
+        .flatMap(known -> epochs.objectionTo(epochs.membership(end.epoch()).orElseThrow(), end))
+        .map(reason -> "the " + end + " is refused: " + reason);
+  }
+
   /** The block at the checkpoint's height if it is a known end, otherwise an earlier one. */
   private Block root(Checkpoint wanted) {
     return epochs.at(wanted.height().next()).root();

@@ -1,38 +1,27 @@
 package io.hotshot4j.light;
 
+import static io.hotshot4j.light.SampleEpochs.GENESIS;
+import static io.hotshot4j.light.SampleEpochs.PLAIN;
+import static io.hotshot4j.light.SampleEpochs.child;
+import static io.hotshot4j.light.SampleEpochs.end;
+import static io.hotshot4j.light.SampleEpochs.ending;
+import static io.hotshot4j.light.SampleEpochs.proof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.BlockHeader;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
-import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.api.types.NextEpoch;
-import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Signature;
-import io.hotshot4j.api.types.SignerSet;
-import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.crypto.Ed25519;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Committees of one member, who is key 0, then 1, then 2. Key 3 belongs to a forger. */
 class CheckpointTest {
-  private static final Genesis GENESIS = Genesis.of(committee(0));
-  private static final BlockHeader PLAIN =
-      new BlockHeader(Hash.ZERO, 0, 0, Hash.ZERO, 1, Hash.ZERO, Bytes.EMPTY);
-
   private final Block old = child(GENESIS.block(), 1, PLAIN);
   private final EpochEnd first = end(ending(old, 1, 1), 0);
   private final EpochEnd second = end(ending(first.block(), 2, 2), 1);
@@ -112,35 +101,5 @@ class CheckpointTest {
 
   private static void assertRefused(String expected, Optional<String> objection) {
     assertTrue(objection.orElse("").contains(expected), objection::toString);
-  }
-
-  private static Committee committee(int key) {
-    return Committee.ofEqualStake(List.of(SampleBlocks.KEYS.get(key).publicKey()));
-  }
-
-  private static Block child(Block parent, long epoch, BlockHeader header) {
-    return Block.extending(parent.leaf(), parent.view().next(), new Epoch(epoch), header);
-  }
-
-  private static Block ending(Block parent, long epoch, int nextKey) {
-    return child(parent, epoch, PLAIN.ending(NextEpoch.of(1, committee(nextKey))));
-  }
-
-  private static EpochEnd end(Block block, int key) {
-    return EpochEnd.of(block, proof(block, key)).orElseThrow();
-  }
-
-  private static CommitProof proof(Block block, int key) {
-    Epoch epoch = block.leaf().epoch();
-    Leaf child = child(block, epoch.value(), BlockHeader.closing()).leaf();
-    Statement vote = Statement.vote(GENESIS.domain(), epoch, child.view(), child.commitment());
-    Signature signature =
-        Ed25519.signer(SampleBlocks.KEYS.get(key)).sign(vote).toCompletableFuture().join();
-    Bytes signed =
-        Ed25519.quorumScheme().assemble(committee(key), vote, new TreeMap<>(Map.of(0, signature)));
-    return new CommitProof(
-        List.of(block.leaf()),
-        child,
-        new QuorumCertificate(child.commitment(), child.view(), epoch, SignerSet.of(0), signed));
   }
 }

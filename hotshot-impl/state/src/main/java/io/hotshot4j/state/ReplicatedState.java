@@ -4,7 +4,9 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.state.internal.trie.ChunkReader;
@@ -111,6 +113,24 @@ public interface ReplicatedState<R> extends AutoCloseable {
    */
   default Subscription subscribe(BlockHeight from, ReceiptHandler handler) {
     throw new UnsupportedOperationException(getClass().getName() + " has no receipts");
+  }
+
+  /**
+   * Proves the value of a key, or that it is absent, to a wallet that has only the genesis and
+   * {@code hotshot-light}. The proof of an absent key may contain another key and its value.
+   *
+   * <p>A state cannot be proved at height 0 or during a migration, and one that this node has
+   * restored from a snapshot may lack its commit proof. {@link Consistency#at} then fails with
+   * {@link RequestException.Reason#NOT_RETAINED}; any other consistency waits for a later block.
+   */
+  default CompletableFuture<CertifiedStateProof> prove(Consistency consistency, Bytes key) {
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException(getClass().getName() + " does not support proofs"));
+  }
+
+  /** Like {@link #prove(Consistency, Bytes)}, for the UTF-8 encoding of a key. */
+  default CompletableFuture<CertifiedStateProof> prove(Consistency consistency, String key) {
+    return prove(consistency, Bytes.ofUtf8(key));
   }
 
   /** Returns whether the node is fit to serve clients and, if not, why. */

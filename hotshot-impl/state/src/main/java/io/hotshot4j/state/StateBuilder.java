@@ -14,6 +14,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.state.internal.backend.JdbcBackend;
+import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.storage.GenesisFile;
@@ -39,6 +40,8 @@ public final class StateBuilder<R> {
   private static final Duration SHORTEST_LIFETIME = Duration.ofSeconds(1);
   private static final Duration LONGEST_LIFETIME = Request.MAX_LIFETIME.dividedBy(2);
 
+  private static final long HISTORY_HEIGHTS = 1_000;
+
   private final StateMachine<R> machine;
   private final StateBackend backend;
   private final Node.Builder node = Node.builder();
@@ -53,7 +56,9 @@ public final class StateBuilder<R> {
   StateBuilder(StateMachine<R> machine, StateBackend backend) {
     this.machine = Objects.requireNonNull(machine, "machine");
     this.backend = Objects.requireNonNull(backend, "backend");
-    retainedReceiptBytes(backend instanceof JdbcBackend ? 256 << 20 : 16 << 20);
+    long retained = backend instanceof JdbcBackend ? 256 << 20 : 16 << 20;
+    retainedReceiptBytes(retained);
+    history(HISTORY_HEIGHTS, retained);
     node.own(new BackendCloser(backend))
         .own(() -> takeStorage().ifPresent(ConsensusStorage::close))
         .options(it -> it.withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(SNAPSHOT_BLOCKS))
@@ -192,6 +197,21 @@ public final class StateBuilder<R> {
       throw new IllegalArgumentException("retained receipt bytes must not be negative: " + bytes);
     }
     runs.receiptBytes = bytes;
+    return this;
+  }
+
+  /**
+   * Sets how many heights below the latest remain available to {@link Consistency#at}. The node
+   * drops the oldest as soon as either limit is exceeded. The history is stored in the backend, so
+   * it survives a restart; it begins anew when the node restores a snapshot.
+   *
+   * @param heights the most heights (default 1,000)
+   * @param bytes the most space that they may take in addition to the latest state, which is about
+   *     what their blocks have written (default 256 MiB for {@link Backend#jdbc}, otherwise 16 MiB)
+   * @throws IllegalArgumentException if a limit is negative
+   */
+  public StateBuilder<R> history(long heights, long bytes) {
+    runs.history = new Retention(heights, bytes);
     return this;
   }
 

@@ -4,13 +4,16 @@ import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.state.internal.app.GenesisCheck;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
+import io.hotshot4j.state.internal.front.Reads;
 import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.receipt.ReceiptHandler;
@@ -68,9 +71,25 @@ final class StateNode<R> implements ReplicatedState<R> {
   @Override
   public <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query) {
     Objects.requireNonNull(query, "query");
-    return consistency.needsBarrier
-        ? frontend().reads().linearizable(query)
-        : frontend().reads().atLeast(consistency.height, query);
+    Reads reads = frontend().reads();
+    if (consistency.needsBarrier) {
+      return reads.linearizable(query);
+    }
+    return consistency.isExact
+        ? reads.at(consistency.height, query)
+        : reads.atLeast(consistency.height, query);
+  }
+
+  @Override
+  public CompletableFuture<CertifiedStateProof> prove(Consistency consistency, Bytes key) {
+    Objects.requireNonNull(key, "key");
+    Reads reads = frontend().reads();
+    if (consistency.needsBarrier) {
+      return reads.proveLinearizable(key);
+    }
+    return consistency.isExact
+        ? reads.proveAt(consistency.height, key)
+        : reads.proveAtLeast(consistency.height, key);
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Setting;
 import io.hotshot4j.state.internal.front.SystemScheduler;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
+import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateMachine;
 import java.time.Duration;
@@ -81,6 +82,8 @@ final class StateRuns<R> implements NodeExtension {
   /** The extension with which the application shares its part of headers. */
   volatile Optional<Members> members = Optional.empty();
 
+  volatile Retention history = Retention.NONE;
+
   final Outage outage = new Outage();
 
   final Subscriptions subscriptions = new Subscriptions();
@@ -108,6 +111,7 @@ final class StateRuns<R> implements NodeExtension {
             machine, patient, run.genesis(), run.crypto(), cacheBytes, System::nanoTime);
     run.own(application::close);
     application.keepReceipts(receiptBytes, subscriptions::wake);
+    application.decided().retain(history);
     members.ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
     patient.onOpened();
     SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));

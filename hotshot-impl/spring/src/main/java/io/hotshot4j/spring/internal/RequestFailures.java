@@ -14,6 +14,7 @@ final class RequestFailures {
         switch (failure.reason()) {
           case INVALID -> 400;
           case REFUSED, THREW, NOT_ADMITTED -> 422;
+          case NOT_RETAINED -> 410;
           default -> 503;
         };
     // Clients and proxies may repeat a request after a 503, which could then run twice.

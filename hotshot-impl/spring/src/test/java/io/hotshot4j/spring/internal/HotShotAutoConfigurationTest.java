@@ -167,6 +167,7 @@ class HotShotAutoConfigurationTest {
     "INVALID, false, 400",
     "INVALID, true, 400",
     "BUSY, true, 500",
+    "NOT_RETAINED, false, 410",
     "REFUSED, false, 422",
     "THREW, false, 422",
     "BUSY, false, 503",

@@ -25,7 +25,10 @@ public final class RequestException extends HotShotException {
      * The state machine's check has refused the transaction at this node. It is in doubt if the
      * caller has signed it or it was admitted before, because another node may still admit it.
      */
-    NOT_ADMITTED
+    NOT_ADMITTED,
+
+    /** This node does not keep the requested height, or cannot serve it. Ask for a later one. */
+    NOT_RETAINED
   }
 
   private final Reason reason;

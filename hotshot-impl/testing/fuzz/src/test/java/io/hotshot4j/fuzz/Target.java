@@ -49,6 +49,7 @@ enum Target {
   PROOFS(ProofsFuzz.class, ProofsFuzz::fuzzerTestOneInput, ProofsFuzz::seeds),
   DOCUMENTS(DocumentsFuzz.class, DocumentsFuzz::fuzzerTestOneInput, DocumentsFuzz::seeds),
   STATE(StateFuzz.class, StateFuzz::fuzzerTestOneInput, StateFuzz::seeds),
+  STATE_PROOFS(StateProofsFuzz.class, StateProofsFuzz::fuzzerTestOneInput, StateProofsFuzz::seeds),
   EXECUTION_BLOCKS(
       ExecutionBlocksFuzz.class,
       ExecutionBlocksFuzz::fuzzerTestOneInput,

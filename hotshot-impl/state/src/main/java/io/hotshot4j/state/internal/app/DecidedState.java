@@ -9,6 +9,7 @@ import io.hotshot4j.state.internal.exec.Reading;
 import io.hotshot4j.state.internal.exec.RequestTable;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.Lru;
+import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.trie.ChunkWriter;
@@ -56,11 +57,26 @@ public final class DecidedState<R> {
     return versions.current();
   }
 
+  /** Retains past versions. Call it before the start. */
+  public void retain(Retention limits) {
+    versions.retain(limits);
+  }
+
   /** Runs a query on the latest version. */
   public <T> T read(Function<StateView, T> query) {
-    try (Versions.Pin pin = versions.pin()) {
+    return read(Optional.empty(), query);
+  }
+
+  /** Runs a query on the version at an applied height, or else on the latest. */
+  public <T> T read(Optional<BlockHeight> height, Function<StateView, T> query) {
+    try (Versions.Pin pin = versions.pin(height)) {
       return Reading.run(pin.version().trie(), pin.version().height(), query);
     }
+  }
+
+  /** Pins the version at an applied height, or else the latest. */
+  public Versions.Pin pin(Optional<BlockHeight> height) {
+    return versions.pin(height);
   }
 
   /** Looks a request up. */

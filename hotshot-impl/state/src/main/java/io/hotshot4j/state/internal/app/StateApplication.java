@@ -355,7 +355,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     Block block = decision.block();
     try {
       if (block.height().isAfter(decided.height())) {
-        apply(block, decision.payload());
+        apply(decision);
       } else if (block.height().equals(decided.height())) {
         confirm(block.commitment());
       }
@@ -382,11 +382,12 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     isAhead = false;
   }
 
-  private void apply(Block block, Payload payload) {
+  private void apply(DecidedBlock decision) {
+    Block block = decision.block();
     confirm(block.leaf().parent());
     Layer<R> layer;
     try {
-      layer = execute(block, payload, Optional.empty());
+      layer = execute(block, decision.payload(), Optional.empty());
     } catch (DecodeException e) {
       throw diverged(block, "rejects the block: " + e.getMessage(), Optional.empty());
     }
@@ -396,7 +397,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     }
     decided.remember(layer.executed());
     receipts.append(
-        payload, layer, records -> versions.commit(block, layer.trie(), layer.replaced(), records));
+        decision.payload(),
+        layer,
+        records -> versions.commit(decision, layer.trie(), layer.replaced(), records));
     speculation.prune();
     enter(layer.regime());
     onProgress(node -> node.onApplied(block, layer.executed()));

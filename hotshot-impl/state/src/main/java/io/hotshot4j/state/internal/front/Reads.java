@@ -1,8 +1,12 @@
 package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.state.internal.exec.Reading;
+import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
@@ -49,6 +53,54 @@ public final class Reads {
   /** Runs a query once this node has applied a height. */
   public <T> CompletableFuture<T> atLeast(BlockHeight height, Function<StateView, T> query) {
     return read(() -> reach(height), () -> node.application().decided().read(migrated(query)));
+  }
+
+  /** Runs a query on the state at a height, once this node has applied it. */
+  public <T> CompletableFuture<T> at(BlockHeight height, Function<StateView, T> query) {
+    return exactly(
+        height, () -> node.application().decided().read(Optional.of(height), migrated(query)));
+  }
+
+  /** Proves a key as {@link #linearizable} would read it. */
+  public CompletableFuture<CertifiedStateProof> proveLinearizable(Bytes key) {
+    return read(frontend::barrier, () -> prove(Optional.empty(), key));
+  }
+
+  /** Proves a key as {@link #atLeast} would read it. */
+  public CompletableFuture<CertifiedStateProof> proveAtLeast(BlockHeight height, Bytes key) {
+    return read(() -> reach(height), () -> prove(Optional.empty(), key));
+  }
+
+  /** Proves a key as {@link #at} would read it. */
+  public CompletableFuture<CertifiedStateProof> proveAt(BlockHeight height, Bytes key) {
+    return exactly(height, () -> prove(Optional.of(height), key));
+  }
+
+  private CertifiedStateProof prove(Optional<BlockHeight> height, Bytes key) {
+    try (Versions.Pin pin = node.application().decided().pin(height)) {
+      if (Regime.of(pin.version().trie()).isMigrating()) {
+        throw new Migrating(pin.version().height());
+      }
+      return new Proving(pin, node.engine()).prove(key);
+    }
+  }
+
+  /** Fails where another read would wait for a later block. */
+  private <T> CompletableFuture<T> exactly(BlockHeight height, Supplier<T> work) {
+    return read(
+        () -> reach(height),
+        () -> {
+          try {
+            return work.get();
+          } catch (Migrating | Proving.Unprovable e) {
+            String why = e instanceof Migrating ? "it is half migrated" : e.getMessage();
+            throw new RequestException(
+                Reason.NOT_RETAINED,
+                false,
+                "cannot serve the state at height %s: %s; ask for a later height"
+                    .formatted(height, why));
+          }
+        });
   }
 
   private CompletableFuture<Void> reach(BlockHeight height) {
@@ -150,6 +202,10 @@ public final class Reads {
       } catch (Migrating e) {
         phase = Phase.MIGRATING;
         runAfter(reach(new BlockHeight(e.height).next()));
+        return;
+      } catch (Proving.Unprovable e) {
+        phase = Phase.WAITING;
+        runAfter(frontend.barrier());
         return;
       } catch (Throwable e) {
         // Failure policy: whatever a query throws goes to its caller.

@@ -1,6 +1,5 @@
 package io.hotshot4j.state.internal.store;
 
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -8,10 +7,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.internal.trie.Nodes;
-import io.hotshot4j.state.internal.trie.Ref;
-import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.transport.PeerId;
-import java.util.Objects;
 
 /**
  * The head of a backend.
@@ -42,11 +38,9 @@ record Head(
   }
 
   Bytes encoded() {
-    Ref root = Objects.requireNonNullElse(version.trie().root(), new Ref(Hash.ZERO, 0, 0));
     CanonicalWriter writer = new CanonicalWriter(256).u8(FORMAT);
     writer.hash(genesis).bytes(owner.encoded()).i64(revision);
-    root.write(writer).i64(root.id());
-    writer.i64(version.height().value()).hash(version.leaf()).i64(version.millis());
+    version.write(writer);
     return Checksum.seal(writer.i64(nextId).i64(firstStale).i64(nextStale));
   }
 
@@ -59,11 +53,7 @@ record Head(
     Hash genesis = reader.hash();
     PublicKey owner = new PublicKey(reader.bytes(PeerId.MAX_LENGTH, "length of a key"));
     long revision = reader.i64();
-    Ref root = Ref.read(reader);
-    root.assign(reader.i64());
-    Trie trie = new Trie(nodes, root.id() == 0 ? null : root);
-    Version version =
-        new Version(new BlockHeight(reader.counter("height")), reader.hash(), reader.i64(), trie);
+    Version version = Version.read(reader, nodes);
     return new Head(genesis, owner, revision, version, reader.i64(), reader.i64(), reader.i64());
   }
 }

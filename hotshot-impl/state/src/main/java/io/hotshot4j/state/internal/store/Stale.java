@@ -9,6 +9,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.internal.trie.Ref;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 
 /**
  * Lists of the records that a version has replaced. Readers of older versions still need those, so
@@ -43,17 +45,26 @@ final class Stale {
     return lists;
   }
 
-  /** Returns the ranges in a stored list, and the list's own record. */
-  static List<Range> read(StoredNodes records, long list) {
-    List<Range> ranges = new ArrayList<>(List.of(new Range(-list, -list)));
-    try {
-      CanonicalReader reader =
-          Checksum.open(records.read(List.of(-list)).getOrDefault(-list, Bytes.EMPTY));
-      while (reader.remaining() > 0) {
-        ranges.add(new Range(reader.i64(), reader.i64()));
+  /**
+   * Returns the ranges in the stored lists from one number up to another, and their own records.
+   */
+  static List<Range> read(StoredNodes records, long from, long until) {
+    List<Range> ranges = new ArrayList<>();
+    for (long first = from; first < until; first += StoredNodes.BATCH) {
+      long end = Math.min(until, first + StoredNodes.BATCH);
+      List<Long> ids = LongStream.range(first, end).mapToObj(list -> -list).toList();
+      Map<Long, Bytes> lists = records.read(ids);
+      for (long id : ids) {
+        ranges.add(new Range(id, id));
+        try {
+          CanonicalReader reader = Checksum.open(lists.getOrDefault(id, Bytes.EMPTY));
+          while (reader.remaining() > 0) {
+            ranges.add(new Range(reader.i64(), reader.i64()));
+          }
+        } catch (DecodeException e) {
+          throw records.damaged("record " + id + ": " + e.getMessage());
+        }
       }
-    } catch (DecodeException e) {
-      throw records.damaged("record " + -list + ": " + e.getMessage());
     }
     return ranges;
   }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads nodes from the backend through a cache, and checks each against its hash. */
 final class StoredNodes implements Nodes {
+  /** The most records that one call may read from a backend. */
+  static final int BATCH = 32;
+
   final Lru<Long, Node> cache;
   private final StateBackend backend;
 

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.internal.store;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.storage.StateBackend.Range;
@@ -9,10 +10,12 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.internal.trie.Node;
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.request.RequestException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,13 +28,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decided state. Records are never changed, and those of a pinned version are not deleted, so
- * readers and the writer do not wait for each other.
+ * The decided state. Records are never changed, and those of a pinned or retained version are not
+ * deleted, so readers and the writer do not wait for each other.
  */
 public final class Versions {
   private final StateBackend backend;
   private final StoredNodes nodes;
   private final Set<Pin> pins = new HashSet<>();
+
+  /** Guarded by {@link #pins}. */
+  private final History history;
+
   private volatile Head head;
   private volatile boolean closed;
   private Optional<Bytes> stored;
@@ -42,14 +49,37 @@ public final class Versions {
   private boolean restoring;
   private RecordChanges alongside = RecordChanges.NONE;
 
-  /** Keeps a version readable until it is closed. Any thread. */
+  /** Keeps a version, and the records of all later ones, until it is closed. Any thread. */
   public final class Pin implements AutoCloseable {
-    private final Head pinned = head;
+    private final Version version;
+    private final long firstList;
+    private final Version latest;
 
-    private Pin() {}
+    private Pin(Version version, long firstList, Version latest) {
+      this.version = version;
+      this.firstList = firstList;
+      this.latest = latest;
+    }
 
     public Version version() {
-      return pinned.version();
+      return version;
+    }
+
+    /** Returns the version that was the latest when this one was pinned. */
+    public Version latest() {
+      return latest;
+    }
+
+    /** Returns the leaf at a past height, if it is known without reading the backend. */
+    public Optional<Leaf> leaf(long height) {
+      synchronized (pins) {
+        return history.at(height).flatMap(History.Entry::leaf);
+      }
+    }
+
+    /** Returns the decision at a height from the pinned version to the latest, if it is kept. */
+    public Optional<Decision> decision(long height) {
+      return height == latest.height().value() ? latest.decision() : history.decision(height);
     }
 
     @Override
@@ -68,7 +98,8 @@ public final class Versions {
   public Versions(StateBackend backend, Genesis genesis, PublicKey owner, long cacheBytes) {
     this.backend = backend;
     this.nodes = new StoredNodes(backend, cacheBytes);
-    Version empty = Version.after(genesis.block(), new Trie(nodes, null));
+    this.history = new History(nodes);
+    Version empty = Version.after(genesis.block(), new Trie(nodes, null), Optional.empty());
     try {
       stored = backend.head();
       head =
@@ -112,23 +143,57 @@ public final class Versions {
     return head.version();
   }
 
+  /** Retains past versions, including those that are stored. Call it before the first commit. */
+  public void retain(Retention limits) {
+    synchronized (pins) {
+      history.open(limits, current().height().value());
+    }
+  }
+
   /** Pins the latest version. */
   public Pin pin() {
+    return pin(Optional.empty());
+  }
+
+  /**
+   * Pins the version at a height that has been applied, or else the latest.
+   *
+   * @throws RequestException if it is not retained
+   */
+  public Pin pin(Optional<BlockHeight> height) {
     synchronized (pins) {
-      Pin pin = new Pin();
+      Head now = head;
+      Pin pin =
+          height
+              .filter(past -> !past.equals(now.version().height()))
+              .map(past -> history.at(past.value()).orElseThrow(() -> notRetained(past)))
+              .map(entry -> new Pin(entry.version(), entry.firstList(), now.version()))
+              .orElseGet(() -> new Pin(now.version(), now.nextStale(), now.version()));
       pins.add(pin);
       return pin;
     }
+  }
+
+  private RequestException notRetained(BlockHeight height) {
+    BlockHeight oldest = history.oldest().map(History.Entry::version).orElse(current()).height();
+    return new RequestException(
+        RequestException.Reason.NOT_RETAINED,
+        false,
+        ("the state at height %s is not retained: the oldest height at this node is %s, and the"
+                + " latest %s. StateBuilder.history sets how much is kept")
+            .formatted(height, oldest, current().height()));
   }
 
   /**
    * Stores a trie that was derived from the current one by replacing these nodes, and changes other
    * records in the same write.
    */
-  public void commit(Block block, Trie trie, List<Ref> replaced, RecordChanges others) {
+  public void commit(DecidedBlock decided, Trie trie, List<Ref> replaced, RecordChanges others) {
     alongside = others;
     try {
-      save(block, trie, Stale.ranges(replaced));
+      save(
+          Version.after(decided.block(), trie, Optional.of(Decision.of(decided))),
+          Stale.ranges(replaced));
     } finally {
       alongside = RecordChanges.NONE;
     }
@@ -137,19 +202,19 @@ public final class Versions {
 
   /** Stores a trie that shares nothing with the current one. */
   public void replace(Block block, Trie trie) {
-    save(block, trie, everything());
+    save(Version.after(block, trie, Optional.empty()), everything());
   }
 
   private List<Range> everything() {
     return List.of(new Range(0, head.nextId() - 1));
   }
 
-  private void save(Block block, Trie trie, List<Range> stale) {
+  private void save(Version version, List<Range> stale) {
     Map<Ref, Node> unsaved = new LinkedHashMap<>();
-    collect(trie.root(), unsaved);
+    collect(version.trie().root(), unsaved);
     Map<Long, Bytes> added = new LinkedHashMap<>();
     unsaved.forEach((ref, node) -> added.put(ref.id(), node.record()));
-    publish(Version.after(block, trie), head.nextId() + added.size(), added, stale);
+    publish(version, head.nextId() + added.size(), added, stale);
     unsaved.forEach(
         (ref, node) -> {
           nodes.cache.put(ref.id(), node);
@@ -177,7 +242,7 @@ public final class Versions {
         Head same = head.next(current(), head.nextId(), head.firstStale(), head.nextStale());
         write(same, new ArrayList<>(), staging.take());
       }
-      Version restored = Version.after(at, new Trie(nodes, staging.root()));
+      Version restored = Version.after(at, new Trie(nodes, staging.root()), Optional.empty());
       publish(restored, staging.nextId(), staging.take(), everything());
     } finally {
       restoring = false;
@@ -186,26 +251,41 @@ public final class Versions {
   }
 
   private void publish(Version version, long nextId, Map<Long, Bytes> added, List<Range> stale) {
+    long released = advanceHistory(version, added, stale);
     long nextStale = head.nextStale();
     for (Bytes list : Stale.encode(stale)) {
       added.put(-nextStale++, list);
     }
     // Deleting more lists than were added works off a backlog without a long pause.
-    long firstStale =
-        Math.min(firstNeeded(), head.firstStale() + 2 * (nextStale - head.nextStale()) + 2);
-    List<Range> removed = new ArrayList<>();
-    for (long list = head.firstStale(); list < firstStale; list++) {
-      removed.addAll(Stale.read(nodes, list));
-    }
+    long lists = released + 2 * (nextStale - head.nextStale()) + 2;
+    long firstStale = Math.min(firstNeeded(), head.firstStale() + lists);
+    List<Range> removed = Stale.read(nodes, head.firstStale(), firstStale);
     write(head.next(version, nextId, firstStale, nextStale), removed, added);
   }
 
-  /** The current version counts as pinned, because a reader may pin it during the write. */
+  /** Returns how many lists the history no longer needs. One large block can release many. */
+  private long advanceHistory(Version next, Map<Long, Bytes> added, List<Range> stale) {
+    synchronized (pins) {
+      long before = firstRetained();
+      if (next.decision().isPresent()) {
+        history.supersede(head, next, added, stale);
+      } else {
+        history.clear();
+      }
+      return firstRetained() - before;
+    }
+  }
+
+  /** The current version counts as retained, because a reader may pin it during the write. */
+  private long firstRetained() {
+    return history.oldest().map(History.Entry::firstList).orElse(head.nextStale());
+  }
+
   private long firstNeeded() {
     synchronized (pins) {
-      long first = head.nextStale();
+      long first = firstRetained();
       for (Pin pin : pins) {
-        first = Math.min(first, pin.pinned.nextStale());
+        first = Math.min(first, pin.firstList);
       }
       return first;
     }

@@ -32,8 +32,20 @@ public record Trie(Nodes nodes, @Nullable Ref root) {
 
   /** Returns the value of a key. */
   public Optional<Bytes> get(Bytes key) {
+    return lookUp(key, visited -> {});
+  }
+
+  /** Returns the canonical forms of the nodes that {@link #get} visits, which prove its result. */
+  public List<Bytes> path(Bytes key) {
+    List<Bytes> path = new ArrayList<>();
+    lookUp(key, node -> path.add(node.write(new CanonicalWriter(node.length())).toBytes()));
+    return path;
+  }
+
+  private Optional<Bytes> lookUp(Bytes key, Consumer<Node> visited) {
     for (Ref next = root; next != null; ) {
       Node node = nodes.load(next);
+      visited.accept(node);
       if (node.isLeaf()) {
         return node.path.equals(key) ? Optional.of(node.value) : Optional.empty();
       }

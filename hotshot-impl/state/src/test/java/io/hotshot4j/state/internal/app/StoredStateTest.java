@@ -42,7 +42,7 @@ class StoredStateTest {
   }
 
   /** After some empty blocks, a backend has exactly one record for each node of the trie. */
-  private static void requireNoGarbage(Driver driver) throws Exception {
+  static void requireNoGarbage(Driver driver) throws Exception {
     for (int i = 0; i < 20; i++) {
       driver.next();
     }

@@ -7,8 +7,12 @@ import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.state.internal.app.Driver;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -131,6 +135,11 @@ final class ManualNode implements HotShotNode, Scheduler {
   @Override
   public NodeStatus status() {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public EpochHistory epochs() {
+    return new Epochs(Driver.GENESIS, Ed25519.quorumScheme());
   }
 
   @Override

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.exec.Declaration;
 import io.hotshot4j.state.internal.wire.Envelope;
@@ -81,6 +83,35 @@ class MigrationReadsTest {
     var read = reads.atLeast(BlockHeight.GENESIS, state -> 0);
     engine.advance(0);
     Driver.failure(read, "version 2");
+  }
+
+  @Test
+  void aProofWaitsForTheEndAndAnExactHeightFails() throws Exception {
+    var unused = readAndBeginMigration();
+    Bytes key = Bytes.ofUtf8("migrated");
+    BlockHeight height = node.tip.height();
+    var latest = reads.proveAtLeast(height, key);
+    var exact = List.of(reads.proveAt(height, key), reads.at(height, state -> 0));
+    engine.advance(0);
+    exact.forEach(answer -> Driver.failure(answer, "half migrated"));
+    while (node.application.regime().isMigrating()) {
+      assertFalse(latest.isDone());
+      node.next();
+      engine.advance(0);
+    }
+    assertTrue(latest.isDone());
+    StateProof proof = latest.join().state();
+    assertEquals(3, proof.verify(node.tip.header(), key).orElseThrow().toLong());
+    assertEquals(2, proof.machineVersion(node.tip.header()));
+  }
+
+  @Test
+  void aProofOfTheInitialStateWaitsForABlock() {
+    var proof = reads.proveAtLeast(BlockHeight.GENESIS, Bytes.ofUtf8("initial"));
+    node.next(engine.sent());
+    engine.advance(0);
+    assertTrue(proof.isDone());
+    assertEquals(node.tip, proof.join().block());
   }
 
   @Test

@@ -1,0 +1,61 @@
+package io.hotshot4j.state.internal.front;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.light.CertifiedStateProof;
+import io.hotshot4j.light.StateProof;
+import io.hotshot4j.state.internal.exec.KeyProofs;
+import io.hotshot4j.state.internal.store.Decision;
+import io.hotshot4j.state.internal.store.Versions;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** Collects what proves a key in one version of the state to somebody who has only the genesis. */
+record Proving(Versions.Pin pin, HotShotNode engine) {
+  /** Signals that this version cannot be proved, although a later one can. */
+  static final class Unprovable extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Unprovable(String why) {
+      super(why, null, false, false);
+    }
+  }
+
+  CertifiedStateProof prove(Bytes key) {
+    long height = pin.version().height().value();
+    if (height == 0) {
+      throw new Unprovable("no header commits to the state before the first block");
+    }
+    Decision decision = decision(height);
+    // A node that is catching up knows ends to which it has no links yet.
+    List<EpochEnd> ends =
+        engine.epochs().ends(Epoch.FIRST, Integer.MAX_VALUE).stream()
+            .filter(end -> !end.block().height().isAfter(pin.latest().height()))
+            .toList();
+    long lastEnd = ends.isEmpty() ? 0 : ends.get(ends.size() - 1).block().height().value();
+    Optional<CommitProof> finality = Optional.of(decision.proof()).filter(any -> height > lastEnd);
+    if (finality.isPresent() && !finality.get().fits(decision.block())) {
+      throw new Unprovable("its block has no commit proof of its own");
+    }
+    List<Leaf> links =
+        LongStream.range(height + 1, lastEnd)
+            .mapToObj(at -> pin.leaf(at).orElseGet(() -> decision(at).block().leaf()))
+            .toList();
+    StateProof state = KeyProofs.of(pin.version().trie(), key);
+    return new CertifiedStateProof(ends, decision.block(), finality, links, state);
+  }
+
+  /** The state lacks the decisions of the heights at which this node started or restored it. */
+  private Decision decision(long height) {
+    return pin.decision(height)
+        .or(() -> engine.decided(new BlockHeight(height)).map(Decision::of))
+        .orElseThrow(
+            () -> new Unprovable("this node has pruned or skipped the block at height " + height));
+  }
+}
