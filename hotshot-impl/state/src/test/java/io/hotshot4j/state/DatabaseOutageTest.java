@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
@@ -21,15 +22,19 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,6 +167,45 @@ class DatabaseOutageTest {
       assertEquals(3, tick(node).join());
       assertNotSame(engine, node.engine());
       assertFalse(node.ended().toCompletableFuture().isDone());
+    }
+  }
+
+  @Test
+  void aSignedRequestWaitsForTheRecordsOfItsLookUp() throws InterruptedException {
+    StateBackend records = Backend.memory();
+    AtomicBoolean isDown = new AtomicBoolean();
+    Semaphore failures = new Semaphore(0);
+    StateBackend remote =
+        new StateBackend() {
+          @Override
+          public Optional<Bytes> head() throws IOException {
+            return records.head();
+          }
+
+          @Override
+          public Map<Long, Bytes> read(List<Long> ids) throws IOException {
+            if (isDown.get()) {
+              failures.release();
+              throw new IOException("connection refused");
+            }
+            return records.read(ids);
+          }
+
+          @Override
+          public void write(Update update) throws IOException {
+            records.write(update);
+          }
+        };
+    try (ReplicatedState<Long> node = builder(remote).start()) {
+      assertEquals(1, tick(node).join());
+    }
+    try (ReplicatedState<Long> node = builder(remote).cacheBytes(1 << 20).start()) {
+      isDown.set(true);
+      var call = node.execute(node.prepare(Transaction.ofUtf8("tick")));
+      var unused = call.whenComplete((applied, failure) -> failures.release(8));
+      failures.acquire(8);
+      isDown.set(false);
+      assertEquals(2, call.join().result());
     }
   }
 

@@ -137,6 +137,8 @@ final class Checks<R> {
       // An intact copy may have run.
       return () -> flights.fail(flight, Reason.INVALID, true, String.valueOf(e.getMessage()));
     }
+    // Fills the cache for the look-up on the scheduler's thread, which cannot wait for a backend.
+    node.application().decided().trace(request);
     return () -> flights.onVerified(flight, request, Admissions.priority(answers));
   }
 
