@@ -140,7 +140,6 @@ public final class State extends Program {
       try (WalletCost cost = new WalletCost(count)) {
         // The first half is the warm-up.
         for (int round = 1; round <= 2 * repeat; round++) {
-          Measurement.progress("wallets, round " + round);
           cost.round(requests, window, round > repeat);
         }
         cost.addRow(table);

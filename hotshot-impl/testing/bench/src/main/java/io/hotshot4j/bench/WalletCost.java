@@ -35,9 +35,6 @@ final class WalletCost implements AutoCloseable {
   private static final int NODES = 4;
   private static final int SIGNATURE_BYTES = 64;
 
-  /** Short, so that later rounds also pay for pruning the requests of earlier ones. */
-  private static final int LIFETIME_SECONDS = 20;
-
   private static final StateMachine<Long> COUNTER =
       (state, transaction, block) -> Outcome.done(state.add("count", 1));
 
@@ -50,6 +47,9 @@ final class WalletCost implements AutoCloseable {
   private final List<Double> bareMicros = new ArrayList<>();
   private final List<Double> ratios = new ArrayList<>();
   private long sent;
+
+  /** A few rounds' time, so that later rounds also pay for pruning the requests of earlier ones. */
+  private long lifetimeNanos = 600_000_000_000L;
 
   /** Starts a network for this many wallets, or for a new key in each request if that is 0. */
   WalletCost(int walletCount) throws IOException {
@@ -74,7 +74,7 @@ final class WalletCost implements AutoCloseable {
   private Request sign(long number) {
     Signer signer =
         wallets.isEmpty() ? wallet((int) number) : wallets.get((int) (number % wallets.size()));
-    Instant expiry = Instant.now().plusSeconds(LIFETIME_SECONDS);
+    Instant expiry = Instant.now().plusNanos(lifetimeNanos);
     return Request.sign(genesis, signer, number, expiry, Transaction.of(Bytes.ofLong(number)));
   }
 
@@ -88,12 +88,15 @@ final class WalletCost implements AutoCloseable {
     execute(requests, window);
     long between = cpuNanos();
     long nanos = System.nanoTime() - began;
+    lifetimeNanos = 5_000_000_000L + 2 * nanos;
     // On all cores, like the nodes, because hardware threads slow each other down.
     if (!requests.parallelStream().allMatch(this::isSigned)) {
       throw new IllegalStateException("a request has a wrong signature");
     }
     double bare = (cpuNanos() - between) / 1e3 / count;
     double call = (between - before) / 1e3 / count / NODES;
+    Measurement.progress(
+        "wallets: %.0f us per call and node, %.0f us per verification".formatted(call, bare));
     if (isMeasured) {
       rates.add(count * 1e9 / nanos);
       callMicros.add(call);

@@ -53,6 +53,9 @@ public final class Signatures {
   /** Throws unless the client has signed a request for this network. */
   public void verify(Envelope request) throws DecodeException {
     Hash hash = request.encoded().hash();
+    if (valid.get(hash) != null) {
+      return; // Without waiting for another request that shares the lock.
+    }
     synchronized (locks[Math.floorMod(hash.hashCode(), locks.length)]) {
       if (valid.get(hash) != null) {
         return;
