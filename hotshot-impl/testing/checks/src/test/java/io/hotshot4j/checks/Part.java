@@ -85,7 +85,7 @@ enum Part {
   STATE(
       "hotshot-impl/state",
       "state..",
-      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY, SUPPORT, NODE),
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY, SUPPORT, NODE, LIGHT),
       List.of("org.slf4j..")),
   SPRING(
       "hotshot-impl/spring",

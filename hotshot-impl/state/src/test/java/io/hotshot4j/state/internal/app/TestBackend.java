@@ -19,7 +19,7 @@ public final class TestBackend implements StateBackend {
   public final TreeMap<Long, Bytes> records = new TreeMap<>();
   Optional<Bytes> head = Optional.empty();
   public int writesLeft = Integer.MAX_VALUE;
-  public long corrupt;
+  public long corrupt = Long.MAX_VALUE;
   Predicate<Bytes> unreadable = record -> false;
 
   @Override
