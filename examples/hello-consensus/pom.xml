@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>hotshot-hello-consensus</artifactId>
-  <description>The smallest complete example, in which four nodes in one JVM agree on a greeting. Also contains an application with account balances and the code shown in the guides.</description>
+  <description>The smallest complete example, in which four nodes in one JVM agree on a greeting. Also contains an exchange for outside wallets, an application with account balances, and the code shown in the guides.</description>
 
   <dependencies>
     <dependency>
@@ -60,6 +60,11 @@
       <scope>test</scope>
     </dependency>
     <!-- end:simulator -->
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-process</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,0 +1,5 @@
+/** An exchange for outside wallets; see {@code doc/guide/state-wallets.md}. Any thread. */
+@NullMarked
+package io.hotshot4j.examples.exchange;
+
+import org.jspecify.annotations.NullMarked;
