@@ -15,6 +15,7 @@ import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Home;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.storage.FileStorage;
@@ -67,7 +68,8 @@ class StateStartTest {
     genesisFile = directory.resolve("genesis.json");
     List<PublicKey> keys = homes.stream().limit(4).map(StateStartTest::keyOf).toList();
     // snippet:genesis
-    GenesisFile.write(genesisFile, Genesis.of(Committee.ofEqualStake(keys)).withChainId(7));
+    Genesis genesis = Genesis.of(Committee.ofEqualStake(keys)).withChainId(7);
+    GenesisFile.write(genesisFile, StateRules.second(genesis));
     // end:genesis
     Committee next =
         Committee.ofEqualStake(homes.stream().skip(1).map(StateStartTest::keyOf).toList());
@@ -98,6 +100,7 @@ class StateStartTest {
     String page = Files.readString(Path.of("../../doc/guide/state-start.md"));
     Genesis genesis = GenesisFile.parse(page.split("```json")[1].split("```")[0]);
     assertEquals(3, genesis.committee().totalStake());
+    assertEquals(StateRules.second(genesis), genesis);
     genesis
         .committee()
         .members()

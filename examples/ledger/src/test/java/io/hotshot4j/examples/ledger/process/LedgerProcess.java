@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.ScenarioException;
+import io.hotshot4j.state.StateRules;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
@@ -67,7 +68,9 @@ final class LedgerProcess implements AutoCloseable {
       nodes.add(new LedgerProcess(directory.resolve("node" + i)));
     }
     List<PublicKey> keys = nodes.stream().limit(members).map(node -> node.key).toList();
-    GenesisFile.write(directory.resolve("genesis.json"), Genesis.of(Committee.ofEqualStake(keys)));
+    GenesisFile.write(
+        directory.resolve("genesis.json"),
+        StateRules.second(Genesis.of(Committee.ofEqualStake(keys))));
     return nodes;
   }
 
