@@ -10,6 +10,9 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
@@ -24,9 +27,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +80,9 @@ final class Run implements NodeRun, AutoCloseable {
   private volatile Optional<Timing> suggested = Optional.empty();
   private volatile @Nullable ConsensusStorage storage;
   private volatile @Nullable NodeOptions engineOptions;
-  private volatile boolean hasEngine;
+
+  /** Whether the engine has started, or has written to a storage outside the home. */
+  private volatile boolean isBound;
 
   /** The thread that waits in the transport factory. Guarded by this. */
   private @Nullable Thread connecting;
@@ -130,16 +137,17 @@ final class Run implements NodeRun, AutoCloseable {
     Optional<NodeHome> unbound = plan.home().filter(home -> !home.hasGenesis());
     unbound.filter(home -> !home.hasRun()).ifPresent(home -> home.store(network));
     try {
-      startEngine(network, connected, isRestart);
+      startEngine(network, connected, isRestart, unbound.isPresent());
     } catch (RuntimeException | Error e) {
       // Failure policy: the genesis may be the cause, so the next start may name another.
-      unbound.filter(home -> !hasEngine && !isClosed()).ifPresent(NodeHome::removeUnusedGenesis);
+      unbound.filter(home -> !isBound && !isClosed()).ifPresent(NodeHome::removeUnusedGenesis);
       throw e;
     }
   }
 
-  private void startEngine(Genesis network, Transport connected, boolean isRestart) {
-    ConsensusStorage stored = openStorage();
+  private void startEngine(
+      Genesis network, Transport connected, boolean isRestart, boolean isNewHome) {
+    ConsensusStorage stored = openStorage(isNewHome ? this::observed : UnaryOperator.identity());
     for (NodeExtension extension : plan.extensions()) {
       stored = replace(stored, extension.wrapStorage(this, stored));
     }
@@ -167,7 +175,7 @@ final class Run implements NodeRun, AutoCloseable {
     builder.crypto(crypto()).application(application).options(options);
     builder.storage(open.handOver(stored)).transport(open.handOver(frames));
     HotShotNode engine = own(builder.start());
-    hasEngine = true;
+    isBound = true;
     outcome.started(this, engine);
     plan.home().ifPresent(home -> home.store(network));
     managed.ifPresent(it -> it.attach(engine));
@@ -182,18 +190,28 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   /** Opens the home's storage in any case, because earlier releases know only its lock. */
-  private ConsensusStorage openStorage() {
+  private ConsensusStorage openStorage(UnaryOperator<ConsensusStorage> watch) {
     try {
       ConsensusStorage ofHome =
           plan.home().isPresent()
               ? own(new HomeStorage(plan.home().get(), genesis(), crypto().signer().publicKey()))
               : null;
       return plan.storage().isPresent()
-          ? own(plan.storage().get().get())
+          ? own(watch.apply(plan.storage().get().get()))
           : Objects.requireNonNull(ofHome);
     } catch (IOException e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private ConsensusStorage observed(ConsensusStorage given) {
+    return new ForwardingStorage(given) {
+      @Override
+      public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+        isBound = true;
+        return super.append(batch, durability);
+      }
+    };
   }
 
   private NodeOptions options(Optional<ManagedApplication> managed) {

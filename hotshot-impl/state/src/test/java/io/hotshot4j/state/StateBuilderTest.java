@@ -24,6 +24,7 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -171,6 +172,17 @@ class StateBuilderTest {
     assertEquals(1, tick(builder(backend).genesis(genesis)));
     assertRefused("transport", builder(backend).transport(node -> closed)::start);
     assertEquals(2, tick(builder(backend)));
+  }
+
+  @Test
+  void aStorageThatRefusesTheGenesisLeavesTheHomeUnbound() throws IOException {
+    Path elsewhere = directory.resolve("storage");
+    tick(builder().genesis(genesis).storage(FileStorage.open(elsewhere)));
+    Files.delete(home.resolve("genesis.json"));
+    assertRefused(
+        "genesis",
+        builder().genesis(genesis.withChainId(1)).storage(FileStorage.open(elsewhere))::start);
+    assertEquals(2, tick(builder().genesis(genesis).storage(FileStorage.open(elsewhere))));
   }
 
   @Test
