@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
 public final class Signatures {
-  /** More than a node's own requests, the forwarded ones and a few blocks. About 20 MB. */
+  /** More than a node's own requests, the forwarded ones and a few blocks. About 30 MB. */
   static final int REMEMBERED = 163_840;
 
   private static final int PER_TASK = 64;
@@ -33,8 +33,13 @@ public final class Signatures {
 
   /** What this node last found out about a request with a valid signature. */
   static final class Standing {
+    final Hash id;
     volatile long priority;
     volatile boolean isPostponed;
+
+    Standing(Hash id) {
+      this.id = id;
+    }
   }
 
   Signatures(Genesis genesis, Verifier verifier) {
@@ -45,6 +50,10 @@ public final class Signatures {
 
   /** Returns the request in a transaction, if its client has signed it for this network. */
   public Envelope open(Transaction transaction) throws DecodeException {
+    Standing known = standing(transaction);
+    if (known != null) {
+      return Envelope.decode(transaction, signed -> known.id);
+    }
     Envelope request = Envelope.decode(transaction);
     verify(request);
     return request;
@@ -64,7 +73,7 @@ public final class Signatures {
         throw new DecodeException(
             request + " is not signed by its client for the network " + domain.genesis());
       }
-      Standing standing = new Standing();
+      Standing standing = new Standing(request.id());
       standing.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
       valid.put(hash, standing);
     }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * A signed request, which is one transaction to the engine.
@@ -83,6 +84,12 @@ public record Envelope(
 
   /** Decodes a request without verifying it. The calls are slices of the input. */
   public static Envelope decode(Transaction encoded) throws DecodeException {
+    return decode(encoded, Sha256::hash);
+  }
+
+  /** The same, with a function from the signed bytes to the id, which the caller may know. */
+  public static Envelope decode(Transaction encoded, Function<Bytes, Hash> ids)
+      throws DecodeException {
     Bytes bytes = encoded.bytes();
     CanonicalReader reader = new CanonicalReader(bytes);
     int version = reader.u8();
@@ -99,7 +106,7 @@ public record Envelope(
     for (int left = reader.count(MAX_CALLS, "number of transactions"); left > 0; left--) {
       calls.add(Transaction.of(reader.bytes(bytes.length(), "length of a transaction")));
     }
-    Hash id = Sha256.hash(bytes.slice(0, bytes.length() - reader.remaining()));
+    Hash id = ids.apply(bytes.slice(0, bytes.length() - reader.remaining()));
     Signature signature = new Signature(reader.bytes(Signature.MAX_LENGTH, "signature length"));
     reader.end();
     // Verifiers cache keys, so a slice would keep its whole block in memory.
