@@ -1,0 +1,215 @@
+package io.hotshot4j.runtimesim.linear;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.kit.FakeSigner;
+import io.hotshot4j.runtimesim.kit.NodeClock;
+import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.net.SimNet;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.FakeCrypto;
+import io.hotshot4j.sim.kit.VirtualTime;
+import io.hotshot4j.state.StateRules;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.Request;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How long ordinary calls wait beside a faulty leader, and beside calls whose blocks fail. */
+class FailingBlocksTest {
+  private static final long MILLI = VirtualTime.MILLI;
+  private static final long SEED = Long.getLong("rtsim.seed", 1);
+
+  private final Dice dice = Dice.of(SEED);
+  private final Universe universe = new Universe(dice.split(), null);
+  private final FakeCrypto crypto = new FakeCrypto();
+  private final List<TimedNode> nodes = new ArrayList<>();
+  private final List<PublicKey> keys =
+      IntStream.range(0, 4).mapToObj(i -> crypto.createKey(i, dice)).toList();
+  private final List<CompletableFuture<Long>> waits = new ArrayList<>();
+  private Genesis genesis = Genesis.of(Committee.ofEqualStake(keys));
+  private Signer wallet = newWallet(4);
+  private long sequence;
+
+  private Signer newWallet(int index) {
+    return new FakeSigner(crypto, crypto.createKey(index, dice));
+  }
+
+  private void start(int protocol, int rules) {
+    genesis = (rules == 1 ? genesis : StateRules.second(genesis)).withProtocolVersion(protocol);
+    universe.faults.only(List.of(), dice);
+    SimNet net =
+        new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
+    for (PublicKey key : keys) {
+      CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);
+      nodes.add(new TimedNode(universe, dice.split(), net, nodes.size(), genesis, suite));
+    }
+    pass(3_000);
+  }
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(node -> node.process.kill());
+  }
+
+  private void pass(long millis) {
+    long end = universe.time.nowNanos() + millis * MILLI;
+    universe.time.at(end, () -> {});
+    while (universe.time.nowNanos() < end && universe.time.runNext()) {
+      assertEquals(Optional.empty(), universe.violation(), "seed " + SEED);
+    }
+  }
+
+  private long expiry() {
+    return NodeClock.EPOCH_MILLIS + universe.time.nowNanos() / MILLI + 600_000;
+  }
+
+  private CompletableFuture<Applied<Long>> call(int node, String text) {
+    return nodes.get(node).frontend().execute(Transaction.ofUtf8(text));
+  }
+
+  private void callAsWallet(int node, String text) {
+    nodes
+        .get(node)
+        .frontend()
+        .execute(
+            Request.sign(
+                genesis,
+                wallet,
+                sequence++,
+                Instant.ofEpochMilli(expiry()),
+                Transaction.ofUtf8(text)));
+  }
+
+  private void ordinaryCall(int node) {
+    timedCall(node, "plain");
+  }
+
+  private void timedCall(int node, String text) {
+    long start = universe.time.nowNanos();
+    waits.add(call(node, text).thenApply(done -> (universe.time.nowNanos() - start) / MILLI));
+  }
+
+  private void requireServedWithin(long millis) {
+    for (long left = millis;
+        left > 0 && !waits.stream().allMatch(CompletableFuture::isDone);
+        left -= 100) {
+      pass(100);
+    }
+    List<Long> taken =
+        waits.stream().map(each -> each.exceptionally(failure -> null).getNow(null)).toList();
+    assertTrue(
+        taken.stream().allMatch(each -> each != null && each <= millis),
+        "seed " + SEED + ", waits in ms: " + taken);
+  }
+
+  private void ordinaryCallsFor(int seconds) {
+    for (int i = 0; i < 2 * seconds; i++) {
+      ordinaryCall(1 + i % 3);
+      pass(dice.between(0, 1_000));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, costly, 1000", "2, 2, costly, 1000", "1, 1, trap, 1", "1, 2, wrong, 1"})
+  void aFaultyLeaderDelaysNoCallBy5Seconds(int protocol, int rules, String text, int calls) {
+    start(protocol, rules);
+    List<Transaction> batch = Collections.nCopies(calls, Transaction.ofUtf8(text));
+    nodes.get(0).additions =
+        () ->
+            List.of(
+                Envelope.sign(genesis.domain(), wallet, sequence++, expiry(), batch)
+                    .toCompletableFuture()
+                    .join()
+                    .encoded());
+    ordinaryCallsFor(10);
+    requireServedWithin(5_000);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"4000, 0", "0, 1000"})
+  void aBacklogOfOneClientsSlowCallsDelaysNoOther(int batched, int single) {
+    start(1, 1);
+    IntStream.range(0, batched).forEach(i -> call(0, "costly"));
+    IntStream.range(0, single).forEach(i -> callAsWallet(0, "costly"));
+    ordinaryCallsFor(8);
+    requireServedWithin(5_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, 1, true", "2, 2, 1, true", "1, 1, 20, false"})
+  void disputedRequestsDelayNoOthersBy5Seconds(
+      int protocol, int rules, int perSecond, boolean hasNewKeys) {
+    start(protocol, rules);
+    for (int i = 0; i < 15 * perSecond; i++) {
+      wallet = hasNewKeys ? newWallet(5 + i) : wallet;
+      callAsWallet(i % 4, "disputed");
+      // A flood delays the others until every leader has found its client.
+      if (i % perSecond == 0 && (hasNewKeys || i >= 3 * perSecond)) {
+        ordinaryCall(i / perSecond % 4);
+      }
+      pass(1_000 / perSecond);
+    }
+    requireServedWithin(5_000);
+  }
+
+  @Tag("slow")
+  @Test
+  void theOtherCallsOfADisputedBatchSurvive() {
+    start(1, 1);
+    List<CompletableFuture<?>> disputed = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      if (i % 100 == 0) {
+        disputed.add(call(1, "disputed"));
+      }
+      ordinaryCall(1);
+    }
+    requireServedWithin(20_000);
+    pass(35_000);
+    disputed.forEach(
+        each ->
+            assertTrue(
+                each.handle((none, failure) -> failure.getMessage())
+                    .getNow("")
+                    .contains("not deterministic")));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aSlowHonestCallIsDecided(int protocol) {
+    start(protocol, 1);
+    timedCall(1, "slow");
+    requireServedWithin(20_000);
+  }
+
+  @Tag("slow")
+  @Test
+  void anEndlessLoopOverTheStoreIsSurvivedUnderTheFirstRules() {
+    start(1, 1);
+    call(1, "endless");
+    pass(60_000);
+    ordinaryCallsFor(3);
+    requireServedWithin(5_000);
+  }
+}
