@@ -28,7 +28,7 @@ final class Allowance {
 
   private final VoteContext vote;
   private final LongSupplier nanoTime;
-  private final long startNanos;
+  private long startNanos;
   private final long nanos;
   private int callFactor = CALL_FACTOR;
   private boolean hasCalled;
@@ -40,6 +40,13 @@ final class Allowance {
     this.nanoTime = nanoTime;
     this.startNanos = nanoTime.getAsLong();
     this.nanos = BASE_NANOS << Math.min(vote.failedViews(), MOST_DOUBLINGS);
+  }
+
+  /** Runs the first hook, whose time does not count, because it is the same for every leader. */
+  void begin(BlockRun<?> run) {
+    long before = nanoTime.getAsLong();
+    run.begin();
+    startNanos += nanoTime.getAsLong() - before;
   }
 
   /** Gives the block's only call more time. */

@@ -115,10 +115,12 @@ final class Drafting<R> {
 
     Job(Function<BooleanSupplier, BlockRun<R>> begin, long nanosLeft) {
       this.begin = begin;
-      // The rest of the time is for the commitment.
+      this.run = begin.apply(this::interrupts);
+      run.begin();
+      // A slow hook must not take the time of the calls. The rest of the time is for the
+      // commitment.
       this.deadlineNanos = nanoTime.getAsLong() + Math.min(BUILD_NANOS, nanosLeft / 4);
       this.callNanos = Math.max(LEAST_CALL_NANOS, nanosLeft);
-      this.run = begin.apply(this::interrupts);
     }
 
     /** Takes up to so many of the requests that can run, and returns their number. */

@@ -142,6 +142,9 @@ final class Speculation<R> {
       Slot slot, List<Envelope> requests, BitSet skippedOfLast, @Nullable Allowance allowance)
       throws DecodeException {
     BlockRun<R> run = begin(slot, () -> allowance != null && allowance.interrupts());
+    if (allowance != null) {
+      allowance.begin(run);
+    }
     for (int i = 0; i < requests.size(); i++) {
       Envelope request = requests.get(i);
       IntPredicate skips = i == requests.size() - 1 ? skippedOfLast::get : call -> false;
