@@ -97,7 +97,7 @@ public interface Store extends StateView {
 
   /**
    * Emits an event for subscribers, which is discarded together with the writes. Events are not
-   * part of the state.
+   * part of the state, and those of {@link StateMachine#genesis} reach nobody.
    *
    * @throws IllegalArgumentException if the type is too long
    * @throws IllegalStateException if the call's events exceed 1 MiB, each counting 64 bytes more
