@@ -76,6 +76,7 @@ final class Drafting<R> {
     Job job = new Job(begin, timeLeft.toNanos());
     job.take(isBarrier.getOrDefault(true, List.of()), MOST_BARRIERS);
     for (var group : quarantine.groups(isBarrier.getOrDefault(false, List.of()))) {
+      quarantine.onTurn(group.getKey());
       if (job.take(group.getValue(), group.getKey().limit()) > 0 || job.isFull()) {
         break;
       }

@@ -75,7 +75,9 @@ final class Quarantine {
     /** Selects the call to try next. */
     long turn;
 
-    /** The leaders whose blocks have failed with only one of its calls. */
+    /** The call that has last failed in a block without others, and the leaders of such blocks. */
+    int loneCall;
+
     final Set<PublicKey> leaders = new HashSet<>();
 
     final BitSet excluded = new BitSet();
@@ -160,15 +162,18 @@ final class Quarantine {
   }
 
   /**
-   * Returns whether a block has only one call, and an honest leader has proposed its request so.
+   * Returns whether a block has only one call, which an honest leader has proposed so, and this one
+   * has not tried before.
    */
   boolean hasHonestLeader(Attempt block) {
     Standing standing = block.isLoneCall() ? standings.get(block.requests().get(0).id()) : null;
-    if (standing == null) {
+    PublicKey current = block.slot().proposer().key();
+    if (standing == null
+        || standing.loneCall != block.skipped().nextClearBit(0)
+        || standing.leaders.contains(current)) {
       return false;
     }
     Committee committee = block.slot().epoch().committee();
-    PublicKey current = block.slot().proposer().key();
     return committee.members().stream()
             .filter(
                 member -> member.key().equals(current) || standing.leaders.contains(member.key()))
@@ -191,8 +196,16 @@ final class Quarantine {
   void onAttempt(Attempt block) {
     if (!block.requests().isEmpty()) {
       latest = block;
-      lastTurnOfLane[group(block.requests().get(0)).lane().ordinal()] = ++turns;
+      onTurn(group(block.requests().get(0)));
     }
+  }
+
+  /**
+   * A lane also uses its turn if none of its requests can run, since they may have taken all the
+   * time.
+   */
+  void onTurn(Group tried) {
+    lastTurnOfLane[tried.lane().ordinal()] = ++turns;
   }
 
   /** A block that is not this node's draft is executed without a vote, and may replace one. */
@@ -222,6 +235,10 @@ final class Quarantine {
     }
     if (block.isLoneCall()) {
       Standing standing = standing(first);
+      if (standing.loneCall != block.skipped().nextClearBit(0)) {
+        standing.loneCall = block.skipped().nextClearBit(0);
+        standing.leaders.clear();
+      }
       standing.leaders.add(block.slot().proposer().key());
       standing.turn += block.isOwn() ? 0 : 1;
       if (standing.failuresAlone++ > 0 && block.isOwn()) {

@@ -2,14 +2,21 @@ package io.hotshot4j.state.internal.app;
 
 import static io.hotshot4j.state.internal.app.Driver.mentions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -98,5 +105,37 @@ class QuarantineTest {
     assertNotEquals(first, second.block().header().application());
     other.decide(second);
     assertEquals(1, other.get("a"));
+  }
+
+  @Test
+  void slowRequestsThatNeverRunCannotKeepTheTurn() {
+    Transaction[] pending =
+        Stream.generate(() -> node.request("await never")).limit(4).toArray(Transaction[]::new);
+    node.next(node.request(8, Driver.EXPIRY, "add a 1").encoded());
+    node.nanosPerCall = 150_000_000;
+    node.next(pending);
+    pending[0] = node.request(7, Driver.EXPIRY, "add b 1").encoded();
+    node.next(pending);
+    node.next(pending);
+    assertEquals(1, node.get("b"));
+  }
+
+  @Test
+  void longerAllowanceIsForTheSameCallAndOncePerLeader() {
+    Quarantine quarantine = new Quarantine(() -> 0);
+    Envelope batch = node.request(9, Driver.EXPIRY, "slow", "endless");
+    quarantine.onAttempt(lone(batch, 1, 0));
+    quarantine.onProposing(lone(batch, 2, 0).slot());
+    assertFalse(quarantine.hasHonestLeader(lone(batch, 2, 1)));
+    assertTrue(quarantine.hasHonestLeader(lone(batch, 2, 0)));
+    quarantine.onAttempt(lone(batch, 2, 0));
+    quarantine.onProposing(lone(batch, 3, 0).slot());
+    assertFalse(quarantine.hasHonestLeader(lone(batch, 6, 0)));
+  }
+
+  private static Attempt lone(Envelope batch, long view, int call) {
+    Slot slot =
+        new Slot(Hash.ZERO, new BlockHeight(1), 0, Membership.of(Driver.GENESIS), new View(view));
+    return new Attempt(slot, List.of(batch), BitSet.valueOf(new long[] {call == 0 ? 2 : 1}), false);
   }
 }
