@@ -130,7 +130,11 @@ public final class Admissions implements Screening {
 
   @Override
   public List<Runnable> prepare(Payload payload) {
-    return signatures.verifications(payload.transactions());
+    // A larger block is a faulty leader's, or one of release 3. A voter's allowance covers its
+    // rest.
+    List<Transaction> all = payload.transactions();
+    return signatures.verifications(
+        all.subList(0, Math.min(all.size(), Quarantine.MOST_REQUESTS + Drafting.MOST_BARRIERS)));
   }
 
   /**

@@ -138,4 +138,14 @@ class QuarantineTest {
         new Slot(Hash.ZERO, new BlockHeight(1), 0, Membership.of(Driver.GENESIS), new View(view));
     return new Attempt(slot, List.of(batch), BitSet.valueOf(new long[] {call == 0 ? 2 : 1}), false);
   }
+
+  @Test
+  void oversizedProposalGetsNoMorePreparationThanAnHonestOne() {
+    List<Transaction> junk =
+        IntStream.range(0, 10_000).mapToObj(i -> Transaction.of(Bytes.ofLong(i))).toList();
+    Admissions admissions = node.application.admissions();
+    int honest = admissions.prepare(Payload.of(junk.subList(0, 1_280))).size();
+    assertTrue(admissions.prepare(Payload.of(junk.subList(0, 1_000))).size() < honest);
+    assertEquals(honest, admissions.prepare(Payload.of(junk)).size());
+  }
 }
