@@ -164,12 +164,14 @@ class FailingBlocksTest {
     for (int i = 0; i < 15 * perSecond; i++) {
       wallet = hasNewKeys ? newWallet(5 + i) : wallet;
       callAsWallet(i % 4, "disputed");
-      // A flood delays the others until every leader has found its client.
-      if (i % perSecond == 0 && (hasNewKeys || i >= 3 * perSecond)) {
+      if (i % perSecond == 0) {
         ordinaryCall(i / perSecond % 4);
       }
       pass(1_000 / perSecond);
     }
+    // A flood delays the first calls for longer, until every leader has found its client.
+    requireServedWithin(8_000);
+    waits.subList(0, hasNewKeys ? 0 : 3).clear();
     requireServedWithin(5_000);
   }
 
