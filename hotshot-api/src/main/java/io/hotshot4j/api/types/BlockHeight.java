@@ -26,6 +26,17 @@ public record BlockHeight(long value) implements Comparable<BlockHeight> {
     return value > other.value;
   }
 
+  // The generated methods are slow until they are optimized, and every step calls them.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof BlockHeight that && value == that.value;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(value);
+  }
+
   @Override
   public int compareTo(BlockHeight other) {
     return Long.compare(value, other.value);

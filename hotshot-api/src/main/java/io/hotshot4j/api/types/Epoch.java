@@ -21,6 +21,17 @@ public record Epoch(long value) implements Comparable<Epoch> {
     return new Epoch(value + 1);
   }
 
+  // The generated methods are slow until they are optimized, and every step calls them.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Epoch that && value == that.value;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(value);
+  }
+
   @Override
   public int compareTo(Epoch other) {
     return Long.compare(value, other.value);

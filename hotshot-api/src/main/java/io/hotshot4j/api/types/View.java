@@ -44,6 +44,17 @@ public record View(long value) implements Comparable<View> {
     return left.value >= right.value ? left : right;
   }
 
+  // The generated methods are slow until they are optimized, and every step calls them.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof View that && value == that.value;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(value);
+  }
+
   @Override
   public int compareTo(View other) {
     return Long.compare(value, other.value);
