@@ -72,9 +72,14 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
   /** Which are valid; if {@code untilInvalid}, of those before the first that is not. */
   BitSet valid(List<Batch.Signed> all, boolean untilInvalid) {
     BitSet valid = new BitSet(all.size());
-    for (int from = 0; from < all.size(); from += Batch.SIZE) {
-      List<Batch.Signed> batch = all.subList(from, Math.min(all.size(), from + Batch.SIZE));
+    // Most clients sign too rarely to have a table.
+    int size = keys.isForClients ? CombinedCheck.MOST : Batch.SIZE;
+    for (int from = 0; from < all.size(); from += size) {
+      List<Batch.Signed> batch = all.subList(from, Math.min(all.size(), from + size));
       BitSet accepted = Batch.accepted(keys, batch);
+      if (keys.isForClients) {
+        accepted.or(CombinedCheck.accepted(keys, batch, accepted));
+      }
       for (int i = 0; i < batch.size(); i++) {
         Batch.Signed each = batch.get(i);
         if (accepted.get(i) || verify(each.key(), each.message(), each.signature())) {

@@ -1,5 +1,8 @@
 package io.hotshot4j.crypto;
 
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 /** The curve -x^2 + y^2 = 1 + d x^2 y^2, its base point, and points by their encodings. */
 final class Edwards25519 {
   /** d = -121665/121666. */
@@ -43,6 +46,18 @@ final class Edwards25519 {
     x.write(words);
     boolean isOdd = (words[0] & 1) != 0;
     return new EdwardsSum().set(isOdd == encoded[3] < 0 ? x : minus(x), y);
+  }
+
+  /** Returns the point with this encoding, or null unless it is the canonical one of a point. */
+  static @Nullable EdwardsSum decodeIfValid(long[] encoded) {
+    EdwardsSum point = decode(encoded);
+    FieldElement xx = new FieldElement().setSquare(point.x);
+    FieldElement yy = new FieldElement().setSquare(point.y);
+    FieldElement left = new FieldElement().setDifference(yy, xx);
+    FieldElement right = new FieldElement().setProduct(xx, yy);
+    right.setProduct(right, D).setSum(right, ONE);
+    boolean isOnCurve = left.setProduct(left, ONE).isSame(right.setProduct(right, ONE));
+    return isOnCurve && Arrays.equals(point.encoded(ONE), encoded) ? point : null;
   }
 
   /** The negative of a product. */

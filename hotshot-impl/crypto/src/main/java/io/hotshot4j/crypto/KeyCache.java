@@ -35,7 +35,7 @@ final class KeyCache {
   private int large;
   private int small;
 
-  private final boolean isForClients;
+  final boolean isForClients;
 
   KeyCache() {
     this(false);

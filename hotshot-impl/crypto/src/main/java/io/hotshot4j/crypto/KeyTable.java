@@ -58,25 +58,32 @@ final class KeyTable {
       return null;
     }
     EdwardsSum sum = new EdwardsSum().setNeutral();
-    ofNegative.addTo(sum, Scalars.reduce(challenge(both, message)));
+    ofNegative.addTo(sum, Scalars.reduce(challenge(both, key, message)));
     Base.MULTIPLES.addTo(sum, scalar);
     return sum;
   }
 
-  private byte[] challenge(byte[] signature, Bytes message) {
+  /** Returns the hash of which k is the remainder. */
+  static byte[] challenge(byte[] signature, Bytes key, Bytes message) {
+    MessageDigest digest = sha512();
+    digest.update(signature, 0, 32);
+    key.updateDigest(digest);
+    message.updateDigest(digest);
+    return digest.digest();
+  }
+
+  static MessageDigest sha512() {
     try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-512");
-      digest.update(signature, 0, 32);
-      key.updateDigest(digest);
-      message.updateDigest(digest);
-      return digest.digest();
+      return MessageDigest.getInstance("SHA-512");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("this Java platform lacks SHA-512", e);
     }
   }
 
   /** Made when the first key needs it; 492 KB. */
-  private static final class Base {
+  static final class Base {
     static final Multiples MULTIPLES = new Multiples(Edwards25519.base(), 8, 1);
+
+    private Base() {}
   }
 }

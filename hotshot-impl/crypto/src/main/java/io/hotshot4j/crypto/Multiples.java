@@ -41,6 +41,11 @@ final class Multiples {
         base.twice();
       }
     }
+    return terms(columns, perColumn);
+  }
+
+  /** Returns the terms of the first multiples of each point, point by point. */
+  static long[] terms(EdwardsSum[] columns, int perColumn) {
     long[] single = terms(columns);
     EdwardsSum[] all = new EdwardsSum[columns.length * perColumn];
     for (int i = 0; i < all.length; i++) {
@@ -80,7 +85,7 @@ final class Multiples {
    * @param scalar four words, the lowest first
    */
   void addTo(EdwardsSum sum, long[] scalar) {
-    byte[] written = write(scalar);
+    byte[] written = digits(scalar, width);
     sum.prefetched = prefetch(written);
     for (int place = spacing - 1; place >= 0; place--) {
       for (int at = place, column = 0; at < digits; at += spacing, column++) {
@@ -112,10 +117,11 @@ final class Multiples {
   }
 
   /** The digits, the lowest first. */
-  private byte[] write(long[] scalar) {
-    byte[] result = new byte[digits];
+  static byte[] digits(long[] scalar, int width) {
+    int perColumn = 1 << (width - 1);
+    byte[] result = new byte[SCALAR_BITS / width + 1];
     int carry = 0;
-    for (int i = 0; i < digits; i++) {
+    for (int i = 0; i < result.length; i++) {
       int bit = i * width;
       int word = bit >>> 6;
       long bits = scalar[word] >>> bit;

@@ -2,7 +2,9 @@ package io.hotshot4j.crypto;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.math.BigInteger;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Numbers modulo the order of the base point, L = 2^252 + c. For public data only. They are four
@@ -15,6 +17,9 @@ final class Scalars {
   private static final long[] ORDER = {
     0x5812631a5cf5d3edL, 0x14def9dea2f79cd6L, 0, 0x1000000000000000L
   };
+
+  private static final BigInteger L =
+      BigInteger.TWO.pow(252).add(new BigInteger("14def9dea2f79cd65812631a5cf5d3ed", 16));
 
   /** Nine of them are 252 bits. */
   private static final int LIMB_BITS = 28;
@@ -36,6 +41,15 @@ final class Scalars {
     return words;
   }
 
+  /** Reads a number of any length. */
+  static BigInteger number(byte[] bytes) {
+    byte[] reversed = new byte[bytes.length];
+    for (int i = 0; i < bytes.length; i++) {
+      reversed[i] = bytes[bytes.length - 1 - i];
+    }
+    return new BigInteger(1, reversed);
+  }
+
   /** Whether the number is below L. */
   static boolean isReduced(long[] scalar) {
     for (int i = 3; i >= 0; i--) {
@@ -45,6 +59,14 @@ final class Scalars {
       }
     }
     return false;
+  }
+
+  /** Returns a number modulo L. */
+  static long[] reduce(BigInteger number) {
+    BigInteger rest = number.mod(L);
+    long[] words = new long[4];
+    Arrays.setAll(words, i -> rest.shiftRight(Long.SIZE * i).longValue());
+    return words;
   }
 
   /** What is left of 64 bytes; below 2^253, though perhaps not below L. */
