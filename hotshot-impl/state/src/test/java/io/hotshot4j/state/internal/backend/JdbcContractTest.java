@@ -12,13 +12,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.Consistency;
+import io.hotshot4j.state.Home;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.receipt.BlockReceipt;
+import io.hotshot4j.state.receipt.ReceiptUnavailableException;
 import io.hotshot4j.testkit.StateBackendTck;
+import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -27,10 +41,14 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -189,6 +207,36 @@ abstract class JdbcContractTest extends StateBackendTck {
               "INSERT INTO " + table + " VALUES (1, 7)"));
       assertFails(error, backend::head);
       assertEquals("7", value(host, "SELECT " + column + " FROM " + table));
+    }
+  }
+
+  private ReplicatedState<Long> startNode(Home home) {
+    StateMachine<Long> counter = (state, call, block) -> Outcome.done(state.add("n", 1));
+    return ReplicatedState.builder(counter, open())
+        .home(home)
+        .genesis(Genesis.of(Committee.ofEqualStake(List.of(home.publicKey()))))
+        .transport(node -> MemoryNetwork.create().endpoint(node.id()))
+        .retainedReceiptBytes(250_000)
+        .start();
+  }
+
+  /** Their records have ids far below zero, and a large receipt has several. */
+  @Test
+  @Timeout(60)
+  void keepsReceiptsAndPastHeightsThroughPruningAndARestart(@TempDir Path directory) {
+    Transaction large = Transaction.of(Bytes.wrap(new byte[100_000]));
+    List<BlockHeight> heights = new ArrayList<>();
+    try (ReplicatedState<Long> node = startNode(Home.of(directory))) {
+      IntStream.range(0, 5).forEach(i -> heights.add(node.execute(large).join().height()));
+    }
+    try (ReplicatedState<Long> node = startNode(Home.of(directory))) {
+      assertEquals(6, node.execute(large).join().result());
+      assertEquals(2, node.read(Consistency.at(heights.get(1)), it -> it.getLong("n")).join());
+      CompletableFuture<BlockReceipt> first = new CompletableFuture<>();
+      node.subscribe(heights.get(4), first::complete);
+      assertEquals(large, first.join().calls().get(0).transaction());
+      assertThrows(
+          ReceiptUnavailableException.class, () -> node.subscribe(heights.get(0), first::complete));
     }
   }
 
