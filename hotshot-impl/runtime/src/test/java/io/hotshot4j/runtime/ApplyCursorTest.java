@@ -54,7 +54,8 @@ class ApplyCursorTest {
             new WholeSnapshots(
                 storage, ledger, NodeOptions.defaults(), 1024, lane, lane, () -> 5, text -> {}),
             new States(history.block(LENGTH), BlockHeight.GENESIS),
-            lane),
+            lane,
+            Optional.empty()),
         new BlockLog(storage, history.block(LENGTH)),
         (height, again, why) -> {
           asked.add(height.value());

@@ -30,11 +30,6 @@ public record WholeBlocks(
     Lane lane,
     Optional<Preparations> preparations)
     implements Execution {
-  /** For an application without screening. */
-  public WholeBlocks(Application application, Snapshots snapshots, States states, Lane lane) {
-    this(application, snapshots, states, lane, Optional.empty());
-  }
-
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {
     return prepared(

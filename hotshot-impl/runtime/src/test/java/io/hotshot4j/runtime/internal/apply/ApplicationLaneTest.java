@@ -136,7 +136,8 @@ class ApplicationLaneTest {
                       () -> 0,
                       troubles::add),
                   states,
-                  tasks),
+                  tasks,
+                  Optional.empty()),
               states,
               tasks,
               new DivergenceCheck.Setting(

@@ -101,7 +101,7 @@ class RestoreTest {
   private final ApplicationLane lane =
       new ApplicationLane(
           new ApplicationContext(application, tasks, pool, new Receipts(), text -> {}, () -> {}),
-          new WholeBlocks(application, snapshots, states, tasks),
+          new WholeBlocks(application, snapshots, states, tasks, Optional.empty()),
           Membership.of(genesis),
           new OneEpoch(genesis),
           new SystemScheduling("test"),

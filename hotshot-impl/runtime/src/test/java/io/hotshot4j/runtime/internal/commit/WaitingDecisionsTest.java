@@ -38,6 +38,7 @@ import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,7 @@ class WaitingDecisionsTest {
                 new Receipts(),
                 trouble -> {},
                 () -> {}),
-            new WholeBlocks(none, null, null, null),
+            new WholeBlocks(none, null, null, null, Optional.empty()),
             Membership.of(GENESIS),
             new OneEpoch(GENESIS),
             node.scheduling(),

@@ -74,10 +74,6 @@ public final class BlockRun<R> {
     Outcome<T> run(BlockInfo block) throws Exception;
   }
 
-  public BlockRun(StateMachine<R> machine, Verifier keys, Trie parent, Slot slot) {
-    this(machine, keys, parent, slot, () -> false);
-  }
-
   /**
    * Prepares a block, without executing anything yet.
    *

@@ -41,7 +41,7 @@ final class Writing extends Reading implements Store {
   /** Ends it, discards what its status does not keep, and returns the remaining events. */
   List<Event> end(CallResult.Status status) {
     if (status == CallResult.Status.DONE) {
-      return List.copyOf(events);
+      return events.isEmpty() ? List.of() : List.copyOf(events);
     }
     boolean runsAgain = status == CallResult.Status.LATER;
     overlay.rollBack(runsAgain);

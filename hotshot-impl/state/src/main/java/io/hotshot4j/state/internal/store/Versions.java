@@ -47,7 +47,6 @@ public final class Versions {
   private boolean mayHaveLeftovers = true;
 
   private boolean restoring;
-  private RecordChanges alongside = RecordChanges.NONE;
 
   /** Keeps a version, and the records of all later ones, until it is closed. Any thread. */
   public final class Pin implements AutoCloseable {
@@ -189,32 +188,26 @@ public final class Versions {
    * records in the same write.
    */
   public void commit(DecidedBlock decided, Trie trie, List<Ref> replaced, RecordChanges others) {
-    alongside = others;
-    try {
-      save(
-          Version.after(decided.block(), trie, Optional.of(Decision.of(decided))),
-          Stale.ranges(replaced));
-    } finally {
-      alongside = RecordChanges.NONE;
-    }
+    Version next = Version.after(decided.block(), trie, Optional.of(Decision.of(decided)));
+    save(next, Stale.ranges(replaced), others);
     replaced.forEach(ref -> nodes.cache.remove(ref.id()));
   }
 
   /** Stores a trie that shares nothing with the current one. */
   public void replace(Block block, Trie trie) {
-    save(Version.after(block, trie, Optional.empty()), everything());
+    save(Version.after(block, trie, Optional.empty()), everything(), RecordChanges.NONE);
   }
 
   private List<Range> everything() {
     return List.of(new Range(0, head.nextId() - 1));
   }
 
-  private void save(Version version, List<Range> stale) {
+  private void save(Version version, List<Range> stale, RecordChanges others) {
     Map<Ref, Node> unsaved = new LinkedHashMap<>();
     collect(version.trie().root(), unsaved);
     Map<Long, Bytes> added = new LinkedHashMap<>();
     unsaved.forEach((ref, node) -> added.put(ref.id(), node.record()));
-    publish(version, head.nextId() + added.size(), added, stale);
+    publish(version, head.nextId() + added.size(), added, stale, others);
     unsaved.forEach(
         (ref, node) -> {
           nodes.cache.put(ref.id(), node);
@@ -243,14 +236,19 @@ public final class Versions {
         write(same, new ArrayList<>(), staging.take());
       }
       Version restored = Version.after(at, new Trie(nodes, staging.root()), Optional.empty());
-      publish(restored, staging.nextId(), staging.take(), everything());
+      publish(restored, staging.nextId(), staging.take(), everything(), RecordChanges.NONE);
     } finally {
       restoring = false;
       mayHaveLeftovers = true;
     }
   }
 
-  private void publish(Version version, long nextId, Map<Long, Bytes> added, List<Range> stale) {
+  private void publish(
+      Version version,
+      long nextId,
+      Map<Long, Bytes> added,
+      List<Range> stale,
+      RecordChanges others) {
     long released = advanceHistory(version, added, stale);
     long nextStale = head.nextStale();
     for (Bytes list : Stale.encode(stale)) {
@@ -260,6 +258,8 @@ public final class Versions {
     long lists = released + 2 * (nextStale - head.nextStale()) + 2;
     long firstStale = Math.min(firstNeeded(), head.firstStale() + lists);
     List<Range> removed = Stale.read(nodes, head.firstStale(), firstStale);
+    removed.addAll(others.removed());
+    added.putAll(others.added());
     write(head.next(version, nextId, firstStale, nextStale), removed, added);
   }
 
@@ -298,8 +298,7 @@ public final class Versions {
     if (mayHaveLeftovers) {
       removed.add(new Range(head.nextId(), Long.MAX_VALUE));
     }
-    removed.addAll(alongside.removed());
-    added.putAll(alongside.added());
+
     Bytes encoded = next.encoded();
     Version version = next.version();
     try {
