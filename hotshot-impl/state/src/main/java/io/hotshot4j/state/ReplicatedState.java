@@ -79,15 +79,17 @@ public interface ReplicatedState<R> extends AutoCloseable {
   <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query);
 
   /**
-   * Consents, for this member, to the next switch: to the {@linkplain StateRules second rules}, or
-   * under those to the next version of the machine without waiting for all members. The network
+   * Consents, for this member, to the next switch, without waiting for all members. The network
    * switches once members with more than two thirds of the stake consent, and nodes without the new
    * code then stop. The consent lasts until a minute after this node stops. {@link #summary} shows
-   * the switch.
+   * the switch. Does nothing if the switch has been made.
    *
-   * @throws IllegalStateException if this node is not a member, or has no later version
+   * @param machineVersion the version after the switch; 1 for the switch to the {@linkplain
+   *     StateRules second rules}
+   * @throws IllegalStateException if this node is not a member or lacks that version, or if an
+   *     earlier switch or migration must come first
    */
-  default void approveUpgrade() {
+  default void approveUpgrade(int machineVersion) {
     throw new UnsupportedOperationException("approveUpgrade");
   }
 

@@ -153,8 +153,8 @@ final class StateNode<R> implements ReplicatedState<R> {
   }
 
   @Override
-  public void approveUpgrade() {
-    frontend().approveUpgrade();
+  public void approveUpgrade(int machineVersion) {
+    frontend().approveUpgrade(machineVersion);
   }
 
   @Override

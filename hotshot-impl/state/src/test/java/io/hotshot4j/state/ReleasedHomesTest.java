@@ -55,12 +55,12 @@ class ReleasedHomesTest {
     }
     assertEquals(78, pay(0));
 
-    nodes.get(0).approveUpgrade();
-    nodes.get(1).approveUpgrade();
+    nodes.get(0).approveUpgrade(1);
+    nodes.get(1).approveUpgrade(1);
     assertEquals(79, pay(1));
     assertEquals(1, nodes.get(1).summary().rules(), "two of four are no quorum");
 
-    nodes.get(2).approveUpgrade();
+    nodes.get(2).approveUpgrade(1);
     long paid = 79;
     do {
       assertEquals(++paid, pay(3));

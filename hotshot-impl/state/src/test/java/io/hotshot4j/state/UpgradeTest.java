@@ -83,15 +83,22 @@ class UpgradeTest {
     assertEquals(1, versionOfACall());
     assertEquals(1, nodes.get(0).summary().rules());
     Driver.mentions(
-        assertThrows(IllegalStateException.class, nodes.get(4)::approveUpgrade), "observer");
+        assertThrows(IllegalStateException.class, () -> nodes.get(4).approveUpgrade(1)),
+        "observer");
+    Driver.mentions(
+        assertThrows(IllegalStateException.class, () -> nodes.get(0).approveUpgrade(2)),
+        "the next switch is to version 1");
+    assertThrows(IllegalArgumentException.class, () -> nodes.get(0).approveUpgrade(0));
 
-    nodes.subList(1, 4).forEach(ReplicatedState::approveUpgrade);
+    nodes.subList(1, 4).forEach(node -> node.approveUpgrade(1));
     await(3);
     assertEquals(3, versionOfACall());
     assertEquals(
         10, nodes.get(4).read(Consistency.LINEARIZABLE, state -> state.getLong("steps")).join());
+    nodes.get(0).approveUpgrade(3); // A repeated approval is not one of the next version.
     Driver.mentions(
-        assertThrows(IllegalStateException.class, nodes.get(0)::approveUpgrade), "no upgrade");
+        assertThrows(IllegalStateException.class, () -> nodes.get(0).approveUpgrade(4)),
+        "does not have version 4");
   }
 
   @Test
@@ -100,7 +107,7 @@ class UpgradeTest {
     startAll(genesis, 2, 2, 2, 1);
     assertEquals(1, versionOfACall());
 
-    nodes.subList(0, 3).forEach(ReplicatedState::approveUpgrade);
+    nodes.subList(0, 3).forEach(node -> node.approveUpgrade(2));
     await(2);
     assertEquals(2, versionOfACall());
     while (nodes.get(3).readiness().reason() != NodeReadiness.Reason.VERSION_UNKNOWN) {

@@ -34,17 +34,28 @@ final class Declarations {
     this.flights = flights;
   }
 
-  /** Approves the next switch. Any thread. */
-  void approve() {
+  /** Approves the switch to a version, unless it has been made. Any thread. */
+  void approve(int machineVersion) {
+    if (machineVersion < 1) {
+      throw new IllegalArgumentException("the version must be at least 1, not " + machineVersion);
+    }
     Regime current = node.application().regime();
+    if (machineVersion < current.next().machineVersion()) {
+      return;
+    }
     if (!isMember()) {
       throw new IllegalStateException(
           "only a member can approve an upgrade, and this node is an observer");
     }
-    if (current.isMigrating() || !node.application().implementsNext(current)) {
+    if (current.isMigrating() || machineVersion > current.next().machineVersion()) {
       throw new IllegalStateException(
-          "there is no upgrade to approve (%s); start this node with a later version of the state machine, and let any migration end"
-              .formatted(current));
+          "cannot approve version %s yet (%s); the next switch is to version %s, after any migration"
+              .formatted(machineVersion, current, current.next().machineVersion()));
+    }
+    if (!node.application().implementsNext(current)) {
+      throw new IllegalStateException(
+          "this node does not have version %s of the state machine; start it with that version"
+              .formatted(machineVersion));
     }
     approved = current;
   }

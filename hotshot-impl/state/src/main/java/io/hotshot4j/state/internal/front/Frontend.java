@@ -71,9 +71,9 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     return frontend;
   }
 
-  /** Approves the next switch of the rules or the machine's version. */
-  public void approveUpgrade() {
-    declarations.approve();
+  /** Approves the switch to this version of the machine, under the second rules. */
+  public void approveUpgrade(int machineVersion) {
+    declarations.approve(machineVersion);
   }
 
   /** Keeps the operator's approval from the node's previous run. */

@@ -232,7 +232,7 @@ final class Server {
             .committee()
             .indexOf(crypto.signer().publicKey())
             .isPresent()) {
-      frontend.approveUpgrade();
+      frontend.approveUpgrade(regime.next().machineVersion());
     }
   }
 
