@@ -11,13 +11,14 @@ import java.util.List;
  */
 public interface Screening {
   /**
-   * Returns whether the pool should hold a transaction that another node has forwarded. It replaces
-   * {@link Application#objectionTo} for these. A refusal need not be permanent, because the sender
-   * keeps the transaction and forwards it again. An exception counts as a refusal.
+   * Returns those transactions of another node's forward that the pool should hold, in their order.
+   * It replaces {@link Application#objectionTo} for these. A refusal need not be permanent, because
+   * the sender keeps the transaction and forwards it again. If this throws, it is called with each
+   * transaction alone, and an exception then counts as a refusal.
    *
    * <p>An admitted copy is dropped once this node has skipped it in 8 of its own blocks.
    */
-  boolean admits(Transaction forwarded);
+  List<Transaction> admitted(List<Transaction> forwarded);
 
   /**
    * Returns how urgent a pending transaction is. If the pool exceeds a block, {@link

@@ -10,6 +10,7 @@ import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class CounterReplica implements LocalCluster.Replica {
     transport = parts.transport();
     node =
         ReplicatedState.builder(COUNTER, Backend.memory())
-            .genesis(parts.genesis())
+            .genesis(StateRules.second(parts.genesis()))
             .crypto(parts.crypto())
             .storage(ReplicaUnderTest.storage(parts.directory()))
             .transport(local -> transport)

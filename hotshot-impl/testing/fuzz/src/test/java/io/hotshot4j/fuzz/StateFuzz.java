@@ -54,7 +54,7 @@ public final class StateFuzz {
 
   private static Hash signed(Bytes encoded) throws DecodeException {
     Envelope request = Envelope.decode(Transaction.of(encoded));
-    if (!request.isSigned(DOMAIN, VERIFIER)) {
+    if (VERIFIER.verifyAll(List.of(request.claim(DOMAIN))).isEmpty()) {
       throw new DecodeException("the signature is wrong");
     }
     return request.id();

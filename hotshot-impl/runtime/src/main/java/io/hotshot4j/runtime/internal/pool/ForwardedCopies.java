@@ -84,7 +84,7 @@ public final class ForwardedCopies {
     synchronized (this) {
       next = Objects.requireNonNull(waiting.get(from)).remove();
     }
-    pool.addForwarded(from, next.payload().transactions(), screening::admits);
+    pool.addForwarded(from, next.payload().transactions(), this::admitted);
     onPoolChanged.run();
     synchronized (this) {
       count(from, next.quota(), -next.bytes());
@@ -94,6 +94,15 @@ public final class ForwardedCopies {
       }
     }
     lane.execute(() -> screenNext(from));
+  }
+
+  private List<Transaction> admitted(List<Transaction> forwarded) {
+    try {
+      return List.copyOf(screening.admitted(forwarded));
+    } catch (RuntimeException e) {
+      // Failure policy: one transaction must not keep out the others.
+      return passing(each -> !screening.admitted(List.of(each)).isEmpty(), forwarded);
+    }
   }
 
   private synchronized void count(PeerId from, Quota quota, long bytes) {
@@ -107,8 +116,12 @@ public final class ForwardedCopies {
     return pool.skipsOfCopy(transaction.hash()) >= MOST_SKIPS;
   }
 
+  static List<Transaction> passing(Predicate<Transaction> check, List<Transaction> forwarded) {
+    return forwarded.stream().filter(each -> passes(check, each)).toList();
+  }
+
   /** Whoever forwarded a transaction must not be able to stop this node with it. */
-  static boolean passes(Predicate<Transaction> check, Transaction transaction) {
+  private static boolean passes(Predicate<Transaction> check, Transaction transaction) {
     try {
       return check.test(transaction);
     } catch (RuntimeException e) {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,14 +176,14 @@ public final class TransactionPool {
 
   /** Takes what a peer forwarded, as far as its share allows. */
   public void addForwarded(PeerId from, List<Transaction> transactions) {
-    addForwarded(from, transactions, each -> objections.apply(each).isEmpty());
+    Predicate<Transaction> check = each -> objections.apply(each).isEmpty();
+    addForwarded(from, transactions, all -> ForwardedCopies.passing(check, all));
   }
 
-  void addForwarded(PeerId from, List<Transaction> transactions, Predicate<Transaction> check) {
+  void addForwarded(
+      PeerId from, List<Transaction> transactions, UnaryOperator<List<Transaction>> wanted) {
     // The application is asked outside of the lock, and not about what would not be taken anyway.
-    List<Transaction> wanted = unknown(transactions);
-    wanted.removeIf(each -> !ForwardedCopies.passes(check, each));
-    addWanted(from, wanted);
+    addWanted(from, wanted.apply(unknown(transactions)));
   }
 
   private synchronized List<Transaction> unknown(List<Transaction> transactions) {

@@ -62,7 +62,11 @@ class ScreeningTest {
     }
 
     @Override
-    public boolean admits(Transaction forwarded) {
+    public List<Transaction> admitted(List<Transaction> all) {
+      return all.stream().filter(this::admits).toList();
+    }
+
+    private boolean admits(Transaction forwarded) {
       if (forwarded.utf8().equals("fail")) {
         throw new IllegalStateException("as asked");
       }

@@ -32,6 +32,8 @@ public final class Admissions implements Screening {
   private final Function<Transaction, Optional<String>> objections;
   private final boolean isChecking;
 
+  private record Checked(Envelope request, long priority) {}
+
   private record Ranked(Transaction request, int group, long priority) {}
 
   /**
@@ -109,22 +111,31 @@ public final class Admissions implements Screening {
     }
   }
 
-  /** Checks before it verifies the signature, so that a refusal costs little. */
+  /** Checks before it verifies the signatures, so that a refusal costs little. */
   @Override
-  public boolean admits(Transaction forwarded) {
-    if (!isChecking) {
-      return objections.apply(forwarded).isEmpty();
+  public List<Transaction> admitted(List<Transaction> forwarded) {
+    List<Checked> accepted =
+        forwarded.stream().map(this::accepted).flatMap(Optional::stream).toList();
+    signatures.verifyAll(accepted.stream().map(Checked::request).toList());
+    List<Transaction> admitted = new ArrayList<>();
+    for (Checked each : accepted) {
+      if (objections.apply(each.request().encoded()).isEmpty()) {
+        prioritize(each.request(), each.priority());
+        admitted.add(each.request().encoded());
+      }
     }
+    return admitted;
+  }
+
+  private Optional<Checked> accepted(Transaction forwarded) {
     try {
       Envelope request = Envelope.decode(forwarded);
-      List<Admission> answers = check(request.client(), request.calls());
-      if (isRefused(answers) || objections.apply(forwarded).isPresent()) {
-        return false;
-      }
-      prioritize(request, priority(answers));
-      return true;
+      List<Admission> answers = isChecking ? check(request.client(), request.calls()) : List.of();
+      return isRefused(answers)
+          ? Optional.empty()
+          : Optional.of(new Checked(request, priority(answers)));
     } catch (DecodeException e) {
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -9,9 +9,12 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.Envelope;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
@@ -28,8 +31,8 @@ public final class Signatures {
   private final SigningDomain domain;
   private final Lru<Hash, Standing> valid = new Lru<>(REMEMBERED, any -> 1);
 
-  /** A second thread that gets the same request waits for the first one's result. */
-  private final Object[] locks = Stream.generate(Object::new).limit(256).toArray();
+  /** The requests that are being verified. A second thread waits for the first one's result. */
+  private final Map<Hash, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
   /** What this node last found out about a request with a valid signature. */
   static final class Standing {
@@ -61,22 +64,43 @@ public final class Signatures {
 
   /** Throws unless the client has signed a request for this network. */
   public void verify(Envelope request) throws DecodeException {
-    Hash hash = request.encoded().hash();
-    if (valid.get(hash) != null) {
-      return; // Without waiting for another request that shares the lock.
+    if (standing(request.encoded()) == null && !verifyAll(List.of(request))) {
+      throw new DecodeException(
+          request + " is not signed by its client for the network " + domain.genesis());
     }
-    synchronized (locks[Math.floorMod(hash.hashCode(), locks.length)]) {
-      if (valid.get(hash) != null) {
-        return;
+  }
+
+  /** Verifies requests together, which is faster, and returns whether all are signed. */
+  public boolean verifyAll(List<Envelope> requests) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    List<Envelope> own = new ArrayList<>();
+    List<Envelope> elsewhere = new ArrayList<>();
+    boolean areSigned;
+    try {
+      for (Envelope each : requests) {
+        if (standing(each.encoded()) == null) {
+          (running.putIfAbsent(each.encoded().hash(), done) == null ? own : elsewhere).add(each);
+        }
       }
-      if (!request.isSigned(domain, clients)) {
-        throw new DecodeException(
-            request + " is not signed by its client for the network " + domain.genesis());
-      }
+      // Another thread may have finished one of them in between.
+      areSigned = verifyNew(own.stream().filter(each -> standing(each.encoded()) == null).toList());
+    } finally {
+      own.forEach(each -> running.remove(each.encoded().hash()));
+      done.complete(null);
+    }
+    elsewhere.forEach(each -> running.getOrDefault(each.encoded().hash(), done).join());
+    return areSigned && (elsewhere.isEmpty() || verifyAll(elsewhere));
+  }
+
+  private boolean verifyNew(List<Envelope> requests) {
+    BitSet signed = clients.verifyAll(requests.stream().map(each -> each.claim(domain)).toList());
+    for (int i = signed.nextSetBit(0); i >= 0; i = signed.nextSetBit(i + 1)) {
+      Envelope request = requests.get(i);
       Standing standing = new Standing(request.id());
       standing.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
-      valid.put(hash, standing);
+      valid.put(request.encoded().hash(), standing);
     }
+    return signed.cardinality() == requests.size();
   }
 
   /** Returns the standing of a request, unless its signature has yet to be verified. */
@@ -98,8 +122,12 @@ public final class Signatures {
 
   private void openAll(List<Transaction> requests, AtomicBoolean isInvalid) {
     try {
+      List<Envelope> decoded = new ArrayList<>();
       for (int i = 0; i < requests.size() && !isInvalid.get(); i++) {
-        open(requests.get(i));
+        decoded.add(Envelope.decode(requests.get(i)));
+      }
+      if (!verifyAll(decoded)) {
+        isInvalid.set(true);
       }
     } catch (DecodeException e) {
       isInvalid.set(true); // The validation reports it.

@@ -33,9 +33,14 @@ final class Checks<R> {
 
   private BlockHeight rechecked = BlockHeight.GENESIS;
 
+  /** The first half of a job. It may add a request to those that are then verified together. */
+  private interface Job {
+    Supplier<Runnable> begin(List<Envelope> toVerify);
+  }
+
   /** Jobs that are passed to the checking threads a few at a time. */
   private final class Backlog {
-    private final ArrayDeque<Supplier<Runnable>> jobs = new ArrayDeque<>();
+    private final ArrayDeque<Job> jobs = new ArrayDeque<>();
     private final int perTask;
     private int tasks;
 
@@ -43,28 +48,53 @@ final class Checks<R> {
       this.perTask = perTask;
     }
 
-    void add(Flight<R> flight, Runnable onEnd, Supplier<Runnable> job) {
+    void add(Flight<R> flight, Runnable onEnd, Job job) {
       jobs.add(
-          () -> {
-            try {
-              return job.get();
-            } catch (RuntimeException e) {
-              // Failure policy: a backend that cannot be read fails only this caller.
-              return () -> flights.onCheckFailed(flight, e);
-            } finally {
-              onEnd.run();
-            }
+          toVerify -> {
+            Supplier<Runnable> rest = begin(job, toVerify);
+            return () -> {
+              try {
+                return rest.get();
+              } catch (RuntimeException e) {
+                // Failure policy: a backend that cannot be read fails only this caller.
+                return () -> flights.onCheckFailed(flight, e);
+              } finally {
+                onEnd.run();
+              }
+            };
           });
+    }
+
+    private Supplier<Runnable> begin(Job job, List<Envelope> toVerify) {
+      try {
+        return job.begin(toVerify);
+      } catch (RuntimeException e) {
+        // Failure policy: the second half reports it.
+        return () -> {
+          throw e;
+        };
+      }
+    }
+
+    private List<Runnable> run(List<Job> some) {
+      List<Envelope> toVerify = new ArrayList<>();
+      List<Supplier<Runnable>> begun = some.stream().map(job -> job.begin(toVerify)).toList();
+      try {
+        node.application().signatures().verifyAll(toVerify);
+      } catch (RuntimeException e) {
+        // Failure policy: each job verifies its request again, and reports its own failure.
+      }
+      return begun.stream().map(Supplier::get).toList();
     }
 
     void start() {
       while (tasks < 2 * node.scheduler().checkingThreads() && !jobs.isEmpty()) {
-        List<Supplier<Runnable>> some = new ArrayList<>();
+        List<Job> some = new ArrayList<>();
         while (some.size() < perTask && !jobs.isEmpty()) {
           some.add(jobs.remove());
         }
         tasks++;
-        node.scheduler().check(() -> finish(some.stream().map(Supplier::get).toList()));
+        node.scheduler().check(() -> finish(run(some)));
       }
     }
 
@@ -94,10 +124,12 @@ final class Checks<R> {
     calls.add(
         flight,
         onEnd,
-        () -> {
-          List<Admission> all = admissions.check(node.signer().publicKey(), flight.transactions());
-          return () -> onChecked(flight, all);
-        });
+        none ->
+            () -> {
+              List<Admission> all =
+                  admissions.check(node.signer().publicKey(), flight.transactions());
+              return () -> onChecked(flight, all);
+            });
     calls.start();
   }
 
@@ -119,18 +151,23 @@ final class Checks<R> {
 
   /** Queues a request that its caller has signed, until {@link #startRequests}. */
   void addRequest(Flight<R> flight, Envelope request, Runnable onEnd) {
-    requests.add(flight, onEnd, () -> examine(flight, request));
+    requests.add(flight, onEnd, toVerify -> examine(flight, request, toVerify));
   }
 
   void startRequests() {
     requests.start();
   }
 
-  private Runnable examine(Flight<R> flight, Envelope request) {
+  private Supplier<Runnable> examine(Flight<R> flight, Envelope request, List<Envelope> toVerify) {
     List<Admission> answers = admissions.check(request.client(), request.calls());
     if (isRefused(request, answers)) {
-      return () -> flights.fail(flight, refusal(answers.get(0), true));
+      return () -> () -> flights.fail(flight, refusal(answers.get(0), true));
     }
+    toVerify.add(request);
+    return () -> verify(flight, request, answers);
+  }
+
+  private Runnable verify(Flight<R> flight, Envelope request, List<Admission> answers) {
     try {
       node.application().signatures().verify(request);
     } catch (DecodeException e) {
@@ -160,7 +197,7 @@ final class Checks<R> {
     for (Flight<R> flight : open) {
       Envelope request = flight.request;
       if (request != null && !flight.isBarrier && flight.submittedHeight < height.value()) {
-        rechecks.add(flight, () -> {}, () -> recheck(flight, request));
+        rechecks.add(flight, () -> {}, none -> () -> recheck(flight, request));
       }
     }
     rechecks.start();

@@ -180,6 +180,8 @@ final class Flights<R> {
                     false,
                     "cannot sign a request: " + failure.getCause());
               } else if (open.contains(flight)) {
+                // The pool verifies it otherwise, and has to compute its id again for that.
+                node.application().signatures().verifyAll(List.of(request));
                 track(flight, request);
                 submit(flight, request);
               }

@@ -1,7 +1,7 @@
 package io.hotshot4j.state.internal.wire;
 
+import io.hotshot4j.api.crypto.Claim;
 import io.hotshot4j.api.crypto.Signer;
-import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -114,9 +114,9 @@ public record Envelope(
     return new Envelope(client, sequence, expiry, calls, id, signature, encoded);
   }
 
-  /** Returns whether the client has signed this request for this network. */
-  public boolean isSigned(SigningDomain domain, Verifier verifier) {
-    return verifier.verify(client, Statement.request(domain, id), signature);
+  /** Returns what a verifier must confirm. */
+  public Claim claim(SigningDomain domain) {
+    return new Claim(client, Statement.request(domain, id), signature);
   }
 
   /** Returns whether a block with this timestamp is too late for the request. */

@@ -170,8 +170,8 @@ class AdmissionTest {
     Screening screening = node.application.screening().orElseThrow();
     Transaction refused = node.request("add spam 1");
     Transaction mixed = node.request("add spam 1", "add a 1");
-    assertFalse(screening.admits(refused));
-    assertTrue(screening.admits(mixed));
+
+    assertEquals(List.of(mixed), screening.admitted(List.of(refused, mixed)));
     var block = node.next(refused, mixed, node.request("add b 1"));
     assertEquals(List.of(0L, 1L, 1L), Stream.of("spam", "a", "b").map(node::get).toList());
     assertEquals(2, block.transactions().size());
@@ -183,7 +183,9 @@ class AdmissionTest {
     var own = call("add fee 10");
     var ownHigher = call("add fee 1000");
     Transaction forwarded = node.request("add fee 100");
-    assertTrue(node.application.screening().orElseThrow().admits(forwarded));
+    assertEquals(
+        List.of(forwarded),
+        node.application.screening().orElseThrow().admitted(List.of(forwarded)));
     engine.pool.add(forwarded);
     decide();
     assertEquals(
