@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -220,6 +221,18 @@ public interface Application {
    */
   default CompletionStage<Verdict> validateForVote(ProposedBlock block, VoteContext vote) {
     return validate(block);
+  }
+
+  /**
+   * Returns how long a view waits at most for members that validate more slowly than this one, up
+   * to an hour. It doubles with each failed view. With empty, the default, the wait is up to 4
+   * times this member's own validation, which a faulty leader can exploit with a slow block. Set it
+   * if {@link #validateForVote} abandons slow blocks anyway.
+   *
+   * <p>Called at the start of each epoch, on any thread. It must not block.
+   */
+  default Optional<Duration> validationSpread() {
+    return Optional.empty();
   }
 
   /**

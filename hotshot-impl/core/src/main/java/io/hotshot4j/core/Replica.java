@@ -123,6 +123,19 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
+   * Limits how long a view waits for members that validate more slowly than this one. The limit
+   * doubles with each failed view. Call this before the first step.
+   *
+   * @throws IllegalArgumentException unless the limit is from 0 to 1 hour
+   */
+  public void limitValidationSpread(Duration limit) {
+    if (limit.isNegative() || limit.compareTo(Duration.ofHours(1)) > 0) {
+      throw new IllegalArgumentException("the validation spread must be from 0 to 1 h: " + limit);
+    }
+    schedule.limitSpread(limit.toNanos());
+  }
+
+  /**
    * Processes one input and returns the effects to execute, in order.
    *
    * @param nowNanos the time on a monotonic clock; only differences matter

@@ -12,6 +12,7 @@ final class ViewClock {
   private OptionalLong validatingSinceNanos = OptionalLong.empty();
   private long validatedNanos;
   private long timeoutNanos;
+  private long mostSpreadNanos = Long.MAX_VALUE;
   private boolean isRejected;
 
   /** Ends the measurement of a view, and returns the time that it spent on validation. */
@@ -38,6 +39,11 @@ final class ViewClock {
         && !(running && due.orElse(Long.MIN_VALUE) > dueNanos.getAsLong())) {
       dueNanos = due;
     }
+  }
+
+  /** Limits the wait for members that validate this view's block more slowly. */
+  void limitSpread(long nanos) {
+    mostSpreadNanos = nanos;
   }
 
   /** Records the first proposal, and starts the clock if it has arrived before it was due. */
@@ -92,10 +98,10 @@ final class ViewClock {
 
   /** Returns when to time out, or {@code otherwise} while the clock is not running. */
   long deadlineNanos(long otherwise) {
-    return dueNanos.isEmpty() || isValidating()
-        ? otherwise
-        : dueNanos.getAsLong()
-            + timeoutNanos
-            + (isRejected ? 1 : TimeoutRule.FACTOR) * validatedNanos;
+    if (dueNanos.isEmpty() || isValidating()) {
+      return otherwise;
+    }
+    long spread = Math.min((TimeoutRule.FACTOR - 1) * validatedNanos, mostSpreadNanos);
+    return dueNanos.getAsLong() + timeoutNanos + validatedNanos + (isRejected ? 0 : spread);
   }
 }

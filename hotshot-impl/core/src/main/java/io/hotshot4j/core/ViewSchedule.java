@@ -18,6 +18,8 @@ final class ViewSchedule {
   /** The most that validation adds to the maximum view duration: one each for block and parent. */
   private static final int VIEW_TIMEOUTS_FOR_VALIDATION = 2;
 
+  private static final int MOST_DOUBLINGS = 16;
+
   private final ReplicaState state;
   private final Presence presence;
   private final ProposalTime proposal;
@@ -26,6 +28,9 @@ final class ViewSchedule {
 
   /** The time for the block of the previous view, which the leader may still have to validate. */
   private long parentValidationNanos;
+
+  /** The longest wait for members that validate more slowly, unless views have failed. */
+  private OptionalLong spreadNanos = OptionalLong.empty();
 
   /** Whether the leader of this view has sent a heartbeat, or a block that was not rejected. */
   private boolean leaderIsActive;
@@ -53,6 +58,10 @@ final class ViewSchedule {
     this.presence = presence;
     this.rule = rule;
     this.proposal = proposal;
+  }
+
+  void limitSpread(long nanos) {
+    spreadNanos = OptionalLong.of(nanos);
   }
 
   // ---------------------------------------------------------------- what happened
@@ -243,7 +252,8 @@ final class ViewSchedule {
       return;
     }
     long limit = state.pacemaker.enteredNanos() + longestViewNanos();
-    long extension = isBuilding() ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
+    boolean awaitsBuild = isBuilding() && rejected.isEmpty();
+    long extension = awaitsBuild ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
     long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
   }
@@ -262,6 +272,12 @@ final class ViewSchedule {
 
   private void setClock() {
     long forParent = rule.isSilent(state.leader()) ? 0 : TimeoutRule.FACTOR * parentValidationNanos;
+    if (spreadNanos.isPresent()) {
+      long most =
+          spreadNanos.getAsLong() << Math.min(state.pacemaker.failedViews(), MOST_DOUBLINGS);
+      forParent = Math.min(forParent, most);
+      clock.limitSpread(most - forParent);
+    }
     long forHeartbeats = heartbeats > 0 ? ViewClock.HEARTBEAT_NANOS * 7 / 2 : 0;
     clock.set(state.now, proposal.dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
   }

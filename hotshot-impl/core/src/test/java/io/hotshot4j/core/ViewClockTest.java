@@ -52,6 +52,18 @@ class ViewClockTest {
   }
 
   @Test
+  void aLimitedSpreadShortensOnlyTheWaitForOthers() {
+    clock.limitSpread(4 * SECOND);
+    start(0);
+    validate(0, 1);
+    assertDeadline(5);
+
+    start(10);
+    validate(10, 15);
+    assertDeadline(20);
+  }
+
+  @Test
   void aRejectedBlockOnlyStopsTheClockOfItsView() {
     start(0);
     validate(0, 5);

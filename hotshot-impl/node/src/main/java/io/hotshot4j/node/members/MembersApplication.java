@@ -26,6 +26,7 @@ import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.NodeException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -302,6 +303,11 @@ class MembersApplication implements DispersedApplication {
   @Override
   public final Optional<String> objectionTo(Transaction transaction) {
     return inner.objectionTo(transaction);
+  }
+
+  @Override
+  public final Optional<Duration> validationSpread() {
+    return inner.validationSpread();
   }
 
   @Override

@@ -7,8 +7,8 @@ package io.hotshot4j.state.machine;
  * Store#charge}.
  */
 public final class WorkLimits {
-  /** 1,000,000 units for a call, and 2,000,000 for a block. */
-  public static final WorkLimits DEFAULT = of(1_000_000, 2_000_000);
+  /** 250,000 units for a call, and 2,000,000 for a block. */
+  public static final WorkLimits DEFAULT = of(250_000, 2_000_000);
 
   private final long perCall;
   private final long perBlock;

@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -120,6 +121,11 @@ public final class ExecutingApplication implements Application {
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return executor.objectionTo(transaction);
+  }
+
+  @Override
+  public Optional<Duration> validationSpread() {
+    return executor.validationSpread();
   }
 
   @Override

@@ -109,13 +109,16 @@ public final class EpochSwitch implements EpochSink {
             current.isSupported() && guard.maySignIn(membership.epoch()),
             components.options().timing(),
             components.crypto().quorums());
-    return new Replica(
-        components.voting().commitVotes() ? config.withCommitVotes() : config,
-        membership,
-        recovered,
-        components.voting().broadcastLimit(),
-        components.pacing().spacing(),
-        components.pacing().trailingBlock());
+    Replica replica =
+        new Replica(
+            components.voting().commitVotes() ? config.withCommitVotes() : config,
+            membership,
+            recovered,
+            components.voting().broadcastLimit(),
+            components.pacing().spacing(),
+            components.pacing().trailingBlock());
+    components.application().validationSpread().ifPresent(replica::limitValidationSpread);
+    return replica;
   }
 
   /** Gives the current replica its first inputs. */

@@ -4,36 +4,32 @@ import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.state.internal.exec.Abandoned;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.wire.Envelope;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * The time that this member spends on a proposal before it withholds its vote. It doubles with each
- * failed view.
+ * The time that this member spends on the calls of a proposal before it withholds its vote. It
+ * doubles with each failed view.
  */
 final class Allowance {
-  /**
-   * Three times a leader's time. A view without a quorum lasts 4 times as long as its validation.
-   */
+  /** The timeout of a view already covers most of the difference between members that vote. */
+  static final Duration SPREAD = Duration.ofMillis(200);
+
+  /** A leader's 200 ms and one call with the default work limit, with a margin. */
   private static final long BASE_NANOS = 600_000_000;
 
   private static final int MOST_DOUBLINGS = 12;
 
-  /** A leader finishes its last call, so a running one gets a multiple of the allowance. */
-  private static final int CALL_FACTOR = 3;
-
-  /** The same for a call that an honest leader has finished within its time to build. */
+  /** The multiple for a call that an honest leader has finished within its time to build. */
   private static final int PROVEN_CALL_FACTOR = 32;
 
   private final VoteContext vote;
   private final LongSupplier nanoTime;
   private long startNanos;
-  private final long nanos;
-  private int callFactor = CALL_FACTOR;
-  private boolean hasCalled;
+  private long nanos;
   private boolean isInCall;
-  private long callStartNanos;
 
   Allowance(VoteContext vote, LongSupplier nanoTime) {
     this.vote = vote;
@@ -51,13 +47,13 @@ final class Allowance {
 
   /** Gives the block's only call more time. */
   void onProvenCall() {
-    callFactor = PROVEN_CALL_FACTOR;
+    nanos *= PROVEN_CALL_FACTOR;
   }
 
-  /** Throws if it is too late for a request. An honest block gets as far as its first call. */
+  /** Throws if it is too late for a request. An honest block without calls is never late. */
   void beforeRequest(int index) {
-    if (hasCalled || index > Drafting.MOST_BARRIERS) {
-      requireTime(nanoTime.getAsLong());
+    if (index > Drafting.MOST_BARRIERS) {
+      requireTime();
     }
   }
 
@@ -74,7 +70,7 @@ final class Allowance {
               }
               return isSkipped;
             });
-    isInCall = false;
+    afterCall();
     return objection;
   }
 
@@ -82,21 +78,31 @@ final class Allowance {
     if (isOverLimit) {
       throw new Abandoned("not voting: the block begins a call beyond its work limit");
     }
-    callStartNanos = nanoTime.getAsLong();
-    if (hasCalled) {
-      requireTime(callStartNanos);
-    }
-    hasCalled = true;
+    afterCall();
     isInCall = true;
   }
 
-  /** Returns whether to interrupt the state machine. Hooks are the same for every leader. */
-  boolean interrupts() {
-    return vote.isOver() || isInCall && nanoTime.getAsLong() - callStartNanos > callFactor * nanos;
+  /** A call that does not touch the store cannot be interrupted, so it may end late. */
+  private void afterCall() {
+    if (isInCall) {
+      isInCall = false;
+      requireTime();
+    }
   }
 
-  private void requireTime(long now) {
-    if (now - startNanos > nanos) {
+  /** Returns whether to interrupt the state machine. Hooks are not timed. */
+  boolean interrupts() {
+    // A member that lags sees the views of certified blocks as over, so it finishes a short block.
+    long spent = nanoTime.getAsLong() - startNanos;
+    return spent > BASE_NANOS / 2 && vote.isOver() || isInCall && isLate();
+  }
+
+  private boolean isLate() {
+    return nanoTime.getAsLong() - startNanos > nanos;
+  }
+
+  private void requireTime() {
+    if (isLate()) {
       throw new Abandoned(
           "not voting: the block takes more than %d ms; its leader is faulty, or much faster than this node"
               .formatted(nanos / 1_000_000));

@@ -80,6 +80,9 @@ final class Quarantine {
 
     final Set<PublicKey> leaders = new HashSet<>();
 
+    /** Whether that call has yet to get the longer allowance. */
+    boolean isUnproven;
+
     final BitSet excluded = new BitSet();
   }
 
@@ -152,7 +155,10 @@ final class Quarantine {
     Standing standing = standings.get(request.id());
     if (standing != null && standing.limit == 1) {
       int size = request.calls().size();
-      int call = standing.excluded.nextClearBit((int) (standing.turn++ * STRIDE % size));
+      // A call that may only be slow is repeated until enough leaders have proposed it.
+      boolean repeats = standing.isUnproven && cause(request.id()).isEmpty();
+      int next = repeats ? standing.loneCall : (int) (standing.turn++ * STRIDE % size);
+      int call = standing.excluded.nextClearBit(next);
       skips.set(0, size);
       skips.clear(call < size ? call : standing.excluded.nextClearBit(0));
     } else if (standing != null) {
@@ -173,6 +179,11 @@ final class Quarantine {
         || standing.leaders.contains(current)) {
       return false;
     }
+    return includesAnHonestLeader(block, standing);
+  }
+
+  private static boolean includesAnHonestLeader(Attempt block, Standing standing) {
+    PublicKey current = block.slot().proposer().key();
     Committee committee = block.slot().epoch().committee();
     return committee.members().stream()
             .filter(
@@ -240,6 +251,7 @@ final class Quarantine {
         standing.leaders.clear();
       }
       standing.leaders.add(block.slot().proposer().key());
+      standing.isUnproven = !includesAnHonestLeader(block, standing);
       standing.turn += block.isOwn() ? 0 : 1;
       if (standing.failuresAlone++ > 0 && block.isOwn()) {
         onFailedTrial(block, first, standing);

@@ -45,6 +45,7 @@ import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -244,6 +245,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       return Committees.named(trie);
     }
     return isAhead ? Optional.empty() : Committees.named(versions.current().trie());
+  }
+
+  @Override
+  public Optional<Duration> validationSpread() {
+    return Optional.of(Allowance.SPREAD);
   }
 
   @Override

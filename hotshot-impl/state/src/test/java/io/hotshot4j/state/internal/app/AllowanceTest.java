@@ -43,11 +43,20 @@ class AllowanceTest {
   @Test
   void theAllowanceDoublesWithEachFailedView() {
     DecidedBlock block = propose(20, "add a 1");
-    voter.nanosPerCall = 100 * MILLI;
+    voter.nanosPerCall = 150 * MILLI;
     failure(voter.vote(block, 0, false), "not voting", "600 ms");
-    assertEquals(7, voter.machine.executions.get());
+    assertEquals(5, voter.machine.executions.get());
     failure(voter.vote(block, 1, false), "not voting", "1200 ms");
     requireAccepted(voter.vote(block, Long.MAX_VALUE, false));
+  }
+
+  @Test
+  void aLastCallThatEndsLateGetsNoVote() {
+    DecidedBlock block = propose(1, "add a 1");
+    voter.nanosPerCall = 601 * MILLI;
+    failure(voter.vote(block, 0, false), "not voting", "600 ms");
+    voter.nanosPerCall = 600 * MILLI;
+    requireAccepted(voter.vote(block, 0, false));
   }
 
   @Test
@@ -59,8 +68,14 @@ class AllowanceTest {
   }
 
   @Test
+  void aShortBlockIsFinishedEvenIfItsViewSeemsOver() {
+    voter.nanosPerCall = MILLI;
+    requireAccepted(voter.vote(propose(1, "spin 290"), 0, true));
+  }
+
+  @Test
   void aRunningCallIsInterruptedOnceItsViewIsOver() {
-    DecidedBlock block = propose(1, "spin 1700");
+    DecidedBlock block = propose(1, "spin 550");
     voter.nanosPerCall = MILLI;
     failure(voter.vote(block, 0, true), "too long");
     requireAccepted(voter.vote(block, 0, false));
@@ -107,13 +122,13 @@ class AllowanceTest {
   @Test
   void theWorkLimitEndsADraftAndWithholdsOnlyVotes() {
     Genesis second = StateRules.second(Driver.GENESIS);
-    List<Transaction> calls = Collections.nCopies(10, Transaction.ofUtf8("work 900000"));
+    List<Transaction> calls = Collections.nCopies(10, Transaction.ofUtf8("work 240000"));
     Transaction batch =
         join(Envelope.sign(second.domain(), Driver.signer(9), 0, Driver.EXPIRY, calls)).encoded();
     Driver honest = new Driver(0, new TestBackend(), second);
     Driver member = new Driver(1, new TestBackend(), second);
     requireAccepted(member.vote(honest.build(second.block(), batch), 0, false));
-    assertEquals(3, member.machine.executions.get());
+    assertEquals(9, member.machine.executions.get());
     DecidedBlock excessive = honest.block(second.block(), Payload.of(List.of(batch)), Hash.ZERO);
     failure(member.vote(excessive, 5, false), "work limit");
     requireAccepted(member.validate(excessive));

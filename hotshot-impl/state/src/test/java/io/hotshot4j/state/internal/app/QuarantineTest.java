@@ -133,6 +133,20 @@ class QuarantineTest {
     assertFalse(quarantine.hasHonestLeader(lone(batch, 6, 0)));
   }
 
+  @Test
+  void aCallOfABatchThatMayOnlyBeSlowIsRepeatedUntilItHasHadTheLongerAllowance() {
+    Quarantine quarantine = new Quarantine(() -> 0);
+    Envelope batch = node.request(9, Driver.EXPIRY, "slow", "slow");
+    quarantine.onAttempt(lone(batch, 1, 0));
+    quarantine.onProposing(lone(batch, 2, 0).slot());
+    assertEquals(lone(batch, 2, 0).skipped(), quarantine.skips(batch));
+    assertEquals(lone(batch, 2, 0).skipped(), quarantine.skips(batch));
+
+    quarantine.onAttempt(lone(batch, 2, 0));
+    quarantine.onProposing(lone(batch, 3, 0).slot());
+    assertNotEquals(quarantine.skips(batch), quarantine.skips(batch));
+  }
+
   private static Attempt lone(Envelope batch, long view, int call) {
     Slot slot =
         new Slot(Hash.ZERO, new BlockHeight(1), 0, Membership.of(Driver.GENESIS), new View(view));

@@ -21,6 +21,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.app.History.Objection;
 import io.hotshot4j.runtimesim.app.History.Seen;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -130,6 +131,11 @@ class CheckedApplication implements Application {
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return objection("objectionTo", transaction, application::objectionTo);
+  }
+
+  @Override
+  public Optional<Duration> validationSpread() {
+    return application.validationSpread();
   }
 
   @Override

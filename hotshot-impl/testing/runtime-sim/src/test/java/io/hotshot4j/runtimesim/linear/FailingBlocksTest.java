@@ -133,7 +133,42 @@ class FailingBlocksTest {
   @CsvSource({"1, 1, costly, 1000", "2, 2, costly, 1000", "1, 1, trap, 1", "1, 2, wrong, 1"})
   void aFaultyLeaderDelaysNoCallBy5Seconds(int protocol, int rules, String text, int calls) {
     start(protocol, rules);
-    List<Transaction> batch = Collections.nCopies(calls, Transaction.ofUtf8(text));
+    requireServedBesideALeaderThatAdds(Collections.nCopies(calls, text));
+  }
+
+  /** A member that accepts a block waits for the others in proportion to its own time. */
+  @ParameterizedTest
+  @CsvSource({"1, split 590", "2, split 590", "1, split 590;split 1780", "1, compute 2500"})
+  void norDoesOneWhoseSlowBlockGetsOnlyTwoVotes(int protocol, String calls) {
+    start(protocol, 2);
+    nodes.get(0).isVoting = false;
+    requireServedBesideALeaderThatAdds(List.of(calls.split(";", -1)));
+  }
+
+  /**
+   * The time for the previous block extends a view too, and any client can make that block slow.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void norDoesOneThatAlsoKeepsTheHonestLeadersBusy(int protocol) {
+    start(protocol, 2);
+    nodes.get(0).isVoting = false;
+    for (int i = 0; i < 8; i++) {
+      universe.time.after(i * 4_000 * MILLI, () -> callAsWallet(3, "heavy"));
+    }
+    addToTheBlocksOfMember0(List.of("split 590"));
+    ordinaryCallsFor(30);
+    requireServedWithin(5_000);
+  }
+
+  private void requireServedBesideALeaderThatAdds(List<String> calls) {
+    addToTheBlocksOfMember0(calls);
+    ordinaryCallsFor(10);
+    requireServedWithin(5_000);
+  }
+
+  private void addToTheBlocksOfMember0(List<String> calls) {
+    List<Transaction> batch = calls.stream().map(Transaction::ofUtf8).toList();
     nodes.get(0).additions =
         () ->
             List.of(
@@ -141,8 +176,6 @@ class FailingBlocksTest {
                     .toCompletableFuture()
                     .join()
                     .encoded());
-    ordinaryCallsFor(10);
-    requireServedWithin(5_000);
   }
 
   @Tag("slow")
@@ -203,6 +236,16 @@ class FailingBlocksTest {
     start(protocol, 1);
     timedCall(1, "slow");
     requireServedWithin(20_000);
+  }
+
+  @Tag("slow")
+  @Test
+  void soAreSeveralInOneBatch() {
+    start(1, 1);
+    timedCall(1, "slow");
+    timedCall(1, "slow");
+    timedCall(2, "plain");
+    requireServedWithin(30_000);
   }
 
   @Tag("slow")

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.wire.Envelope;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Passes on the calls that honest and Byzantine nodes treat alike. */
@@ -57,6 +58,11 @@ abstract class ForwardingApplication implements StreamingSnapshotApplication {
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return real.objectionTo(transaction);
+  }
+
+  @Override
+  public Optional<Duration> validationSpread() {
+    return real.validationSpread();
   }
 
   @Override

@@ -1,13 +1,18 @@
 package io.hotshot4j.runtimesim.linear;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.Universe;
@@ -23,6 +28,7 @@ import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.machine.WorkLimits;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -31,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +51,13 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
   private @Nullable Frontend<Long> frontend;
   private long spentNanos;
   private long busyUntilNanos;
+  private View led = View.GENESIS;
 
   /** What this node adds to its own blocks, and shows to no other leader. */
   Supplier<List<Transaction>> additions = List::of;
+
+  /** If false, the node votes for no block, and does not time out in its own views. */
+  boolean isVoting = true;
 
   TimedNode(
       Universe universe, Dice dice, SimNet net, int index, Genesis genesis, CryptoSuite crypto) {
@@ -92,16 +103,28 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
 
   @Override
   public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
-    switch (call.utf8()) {
+    List<String> words = List.of(call.utf8().split(" ", -1));
+    switch (words.get(0)) {
+      case "split" -> spin(state, splitMillis(words.get(1)));
+      case "compute" -> {
+        spentNanos += index == 0 ? 0 : Long.parseLong(words.get(1)) * VirtualTime.MILLI;
+        state.putLong("version", index / 3);
+      }
       case "costly" -> spentNanos += index == 0 ? 0 : 20 * VirtualTime.MILLI;
       case "disputed" -> state.putLong("version", index / 2);
       case "wrong" -> state.putLong("version", index);
+      case "heavy" -> spin(state, WorkLimits.DEFAULT.perCall() / 1_000);
       case "slow" -> spin(state, 3_000);
       case "endless" -> spin(state, Long.MAX_VALUE);
       case "trap" -> spin(state, index == 0 ? 0 : Long.MAX_VALUE);
       default -> {}
     }
     return Outcome.done(state.add("count", 1));
+  }
+
+  /** Only members 1 and 2 can finish the call, as if the leader had sent its block only to them. */
+  private long splitMillis(String millis) {
+    return index == 0 ? 0 : index == 3 ? Long.MAX_VALUE : Long.parseLong(millis);
   }
 
   private void spin(Store state, long millis) {
@@ -116,6 +139,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws ReflectiveOperationException {
     if (arguments != null && arguments[0] instanceof BuildContext it) {
+      led = it.view();
       List<Transaction> pending =
           Stream.concat(it.pending().stream(), additions.get().stream()).toList();
       arguments[0] =
@@ -128,6 +152,12 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
               it.maxPayloadBytes(),
               it.timeLeft());
     }
+    if (!isVoting
+        && arguments != null
+        && arguments[arguments.length - 1] instanceof VoteContext vote) {
+      boolean isOwn = ((ProposedBlock) arguments[0]).block().view().equals(led);
+      return failOnce(() -> !isOwn || vote.isOver());
+    }
     long before = spentNanos;
     Object result = method.invoke(real, arguments);
     busyUntilNanos = Math.max(busyUntilNanos, time.nowNanos()) + spentNanos - before;
@@ -137,5 +167,14 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
       return free.thenCompose(now -> stage);
     }
     return result;
+  }
+
+  private CompletableFuture<Verdict> failOnce(BooleanSupplier isOver) {
+    if (isOver.getAsBoolean()) {
+      return CompletableFuture.failedFuture(new HotShotException("this member does not vote"));
+    }
+    CompletableFuture<Void> later = new CompletableFuture<>();
+    time.after(10 * VirtualTime.MILLI, () -> later.complete(null));
+    return later.thenCompose(now -> failOnce(isOver));
   }
 }
