@@ -225,9 +225,10 @@ public interface Application {
 
   /**
    * Returns how long a view waits at most for members that validate more slowly than this one, up
-   * to an hour. It doubles with each failed view. With empty, the default, the wait is up to 4
-   * times this member's own validation, which a faulty leader can exploit with a slow block. Set it
-   * if {@link #validateForVote} abandons slow blocks anyway.
+   * to an hour. It doubles with each failed view, and is at least a quarter of this member's own
+   * validation. With empty, the default, the wait is up to 4 times this member's own validation,
+   * which a faulty leader can exploit with a slow block. Set it if {@link #validateForVote}
+   * abandons slow blocks anyway.
    *
    * <p>Called at the start of each epoch, on any thread. It must not block.
    */

@@ -101,7 +101,8 @@ final class ViewClock {
     if (dueNanos.isEmpty() || isValidating()) {
       return otherwise;
     }
-    long spread = Math.min((TimeoutRule.FACTOR - 1) * validatedNanos, mostSpreadNanos);
+    long most = Math.max(mostSpreadNanos, validatedNanos / TimeoutRule.FACTOR);
+    long spread = Math.min((TimeoutRule.FACTOR - 1) * validatedNanos, most);
     return dueNanos.getAsLong() + timeoutNanos + validatedNanos + (isRejected ? 0 : spread);
   }
 }

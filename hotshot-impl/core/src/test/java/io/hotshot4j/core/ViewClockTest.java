@@ -61,6 +61,10 @@ class ViewClockTest {
     start(10);
     validate(10, 15);
     assertDeadline(20);
+
+    start(20);
+    validate(20, 40);
+    assertDeadline(46);
   }
 
   @Test

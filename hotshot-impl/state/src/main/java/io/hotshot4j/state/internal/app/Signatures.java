@@ -72,6 +72,15 @@ public final class Signatures {
 
   /** Verifies requests together, which is faster, and returns whether all are signed. */
   public boolean verifyAll(List<Envelope> requests) {
+    boolean areSigned = true;
+    for (int from = 0; from < requests.size(); from += PER_TASK) {
+      areSigned &= verifyBatch(requests.subList(from, Math.min(requests.size(), from + PER_TASK)));
+    }
+    return areSigned;
+  }
+
+  /** A voter may have to wait for this, so a batch must be short. */
+  private boolean verifyBatch(List<Envelope> requests) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     List<Envelope> own = new ArrayList<>();
     List<Envelope> elsewhere = new ArrayList<>();
@@ -82,17 +91,22 @@ public final class Signatures {
           (running.putIfAbsent(each.encoded().hash(), done) == null ? own : elsewhere).add(each);
         }
       }
-      // Another thread may have finished one of them in between.
-      areSigned = verifyNew(own.stream().filter(each -> standing(each.encoded()) == null).toList());
+      areSigned = verifyNew(own);
     } finally {
       own.forEach(each -> running.remove(each.encoded().hash()));
       done.complete(null);
     }
     elsewhere.forEach(each -> running.getOrDefault(each.encoded().hash(), done).join());
-    return areSigned && (elsewhere.isEmpty() || verifyAll(elsewhere));
+    return verifyNew(elsewhere) && areSigned;
   }
 
-  private boolean verifyNew(List<Envelope> requests) {
+  private boolean verifyNew(List<Envelope> candidates) {
+    // Another thread may have finished some of them meanwhile.
+    List<Envelope> requests =
+        candidates.stream().filter(each -> standing(each.encoded()) == null).toList();
+    if (requests.isEmpty()) {
+      return true;
+    }
     BitSet signed = clients.verifyAll(requests.stream().map(each -> each.claim(domain)).toList());
     for (int i = signed.nextSetBit(0); i >= 0; i = signed.nextSetBit(i + 1)) {
       Envelope request = requests.get(i);
