@@ -19,7 +19,8 @@ import java.util.function.Consumer;
  * is a failure, which says nothing about the block. On the worker thread.
  */
 record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
-  Verdict validate(ProposedBlock proposed, Proposer proposer) throws JsonException {
+  Verdict validate(ProposedBlock proposed, Proposer proposer, boolean isForVote)
+      throws JsonException {
     Block block = proposed.block();
     if (isDecided(block)) {
       return accept(block.header().stateCommitment());
@@ -47,9 +48,16 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
             block.leaf().parent(),
             block.header().timestampMillis());
     Optional<String> violation = parts.rules().violation(decoded.get(), parent, place);
-    return violation.isPresent()
-        ? Verdict.reject(violation.get())
-        : execute(new Carried(decoded.get(), block));
+    if (violation.isPresent()) {
+      return Verdict.reject(violation.get());
+    }
+    if (isForVote && BlockRules.isBackdated(decoded.get().timestamp(), place)) {
+      throw new EngineException(
+          "not voting: %s is dated %d s before its HotShot block; its leader is faulty, or has a slow clock"
+              .formatted(
+                  decoded.get(), place.timestampMillis() / 1000 - decoded.get().timestamp()));
+    }
+    return execute(new Carried(decoded.get(), block));
   }
 
   /** An application around this one may resume lower, and have decided blocks replayed. */

@@ -22,6 +22,7 @@ import java.util.function.Function;
  * decide the previous one.
  */
 final class BlockProducer {
+  final HeadStart headStart;
   private final Parts parts;
   private final BuildTime buildTime;
   private final InstantSource clock;
@@ -39,7 +40,8 @@ final class BlockProducer {
       InstantSource clock,
       Function<BuildContext, CompletableFuture<Void>> fillPool) {
     this.parts = parts;
-    this.buildTime = new BuildTime(buildTime);
+    this.buildTime = new BuildTime(buildTime, Duration.ofMillis(parts.pace().periodMillis()));
+    this.headStart = new HeadStart(parts, this.buildTime, clock);
     this.clock = clock;
     this.fillPool = fillPool;
   }
@@ -70,14 +72,14 @@ final class BlockProducer {
     Job job = new Job(context, stamp, parent.get());
     Duration wait = shorter(buildTime.current(), context.timeLeft().dividedBy(4));
     CompletableFuture<Void> filled = fillPool.apply(context);
+    if (job.begun.isPresent()) {
+      HeadStart.Build build = job.begun.get();
+      return job.fetchAfter(
+          build.id(), wait.minusMillis(Math.max(0, clock.millis() - build.beganMillis())));
+    }
     return (filled.isDone() ? filled : CompletableFuture.anyOf(filled, parts.worker().after(wait)))
         .thenCompose(ready -> parts.worker().call(job::start))
-        .thenCompose(
-            id ->
-                parts
-                    .worker()
-                    .after(wait)
-                    .thenCompose(over -> parts.worker().call(() -> job.fetch(id))));
+        .thenCompose(id -> job.fetchAfter(id, wait));
   }
 
   /**
@@ -110,6 +112,7 @@ final class BlockProducer {
     private final BuildContext context;
     private final Tip parent;
     private final BlockRules.Place place;
+    private final Optional<HeadStart.Build> begun;
     private final Attributes attributes;
 
     Job(BuildContext context, BlockStamp stamp, Tip parent) {
@@ -125,8 +128,12 @@ final class BlockProducer {
               before.commitment(),
               stamp.timestampMillis());
       BlockRules rules = parts.rules();
+      long timestamp = rules.timestamp(parent, place, clock.instant().getEpochSecond());
+      this.begun = headStart.take(place);
       this.attributes =
-          rules.attributes(place, rules.timestamp(parent, place, clock.instant().getEpochSecond()));
+          begun
+              .map(HeadStart.Build::attributes)
+              .orElseGet(() -> rules.attributes(place, timestamp));
     }
 
     Bytes start() throws JsonException {
@@ -138,21 +145,35 @@ final class BlockProducer {
       }
     }
 
-    BlockDraft fetch(Bytes id) throws JsonException {
+    CompletableFuture<BlockDraft> fetchAfter(Bytes id, Duration wait) {
+      return parts.worker().after(wait).thenCompose(over -> parts.worker().call(() -> fetch(id)));
+    }
+
+    private void adaptBuildTime(ExecutionBlock block) {
+      boolean hadPending = !context.pending().isEmpty();
+      boolean isEmpty = block.transactions().isEmpty();
+      if (begun.isPresent() && hadPending && isEmpty) {
+        headStart.skipNext(); // The transactions may have arrived after the client began.
+        return;
+      }
+      if (!isEmpty && block.fields().gasUsed() < block.fields().gasLimit() / 8) {
+        buildTime.onLightBlock();
+      }
+      buildTime.onBuilt(hadPending, isEmpty);
+    }
+
+    private BlockDraft fetch(Bytes id) throws JsonException {
       Fork fork = parts.rules().forks().at(attributes.timestamp());
       ExecutionBlock block = parts.api().getPayload(id, attributes.beaconRoot(), fork);
       Optional<String> violation = parts.rules().violation(block, parent, place);
       if (violation.isPresent()) {
         throw new RpcException("the client has built the wrong block: " + violation.get());
       }
-      buildTime.onBuilt(!context.pending().isEmpty(), block.transactions().isEmpty());
-      if (block.transactions().isEmpty()
-          && place.timestampMillis() < parts.pace().dueIfEmpty(parent)) {
-        return empty(context);
-      }
+
       Payload payload = block.toPayload();
       if (payload.encoded().length() > context.maxPayloadBytes()
           || payload.transactions().size() > context.maxTransactions()) {
+        buildTime.onTooLarge();
         throw new RpcException(
             ("the client has built a block of %d entries and %d bytes, but the network's limits are"
                     + " %d and %d; lower the gas limit, or the size of the client's pool")
@@ -161,6 +182,11 @@ final class BlockProducer {
                     payload.encoded().length(),
                     context.maxTransactions(),
                     context.maxPayloadBytes()));
+      }
+      adaptBuildTime(block);
+      if (block.transactions().isEmpty()
+          && place.timestampMillis() < parts.pace().dueIfEmpty(parent)) {
+        return empty(context);
       }
       built.incrementAndGet();
       return new BlockDraft(payload, block.hash(), Bytes.EMPTY);

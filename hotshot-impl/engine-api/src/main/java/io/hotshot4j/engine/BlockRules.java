@@ -12,6 +12,11 @@ import java.util.Optional;
  * @param minStep the least number of seconds from one timestamp to the next
  */
 record BlockRules(ForkSchedule forks, FeeRecipients recipients, int minStep) {
+  /**
+   * A header may be this far ahead of the clock, and an honest leader dates its block by the clock.
+   */
+  private static final long MOST_BEHIND_SECONDS = 12;
+
   /** The facts about a HotShot block from which the attributes of its execution block follow. */
   record Place(Epoch epoch, View view, Proposer proposer, Hash parentLeaf, long timestampMillis) {}
 
@@ -23,9 +28,15 @@ record BlockRules(ForkSchedule forks, FeeRecipients recipients, int minStep) {
         place.parentLeaf());
   }
 
-  /** Returns the valid timestamp that is closest to a time. */
+  /** Returns the timestamp that members vote for and that is closest to a time. */
   long timestamp(Tip parent, Place place, long seconds) {
-    return Math.max(parent.timestamp() + minStep, Math.min(seconds, latest(place)));
+    long earliest = Math.max(parent.timestamp() + minStep, latest(place) - MOST_BEHIND_SECONDS);
+    return Math.max(earliest, Math.min(seconds, latest(place)));
+  }
+
+  /** Returns whether members withhold their votes from a timestamp, although it may be valid. */
+  static boolean isBackdated(long timestamp, Place place) {
+    return timestamp < latest(place) - MOST_BEHIND_SECONDS;
   }
 
   private static long latest(Place place) {

@@ -4,17 +4,40 @@ import java.time.Duration;
 
 /**
  * How long the client may fill a block. Some clients return an empty block until they have executed
- * all transactions that fit, so with a fixed time a slow pool would never be drained. Thread-safe.
+ * all transactions that fit, so with a fixed time a slow pool would never be drained. An empty
+ * block may also mean that the pending transactions cannot be included, which must not slow the
+ * chain. Thread-safe.
  */
 final class BuildTime {
   /** Geth stops filling a block after 2 s. */
   private static final long LONGEST_MILLIS = 2500;
 
+  /** The builds that stay within the period after the longest time has not helped. */
+  private static final int PAUSE = 50;
+
+  /** Each block with transactions lowers the known need by this factor, to find out if it holds. */
+  private static final double DECAY = 127 / 128.0;
+
   private final long configuredMillis;
+
+  /** The most that leaves the rest of the period for deciding the block. */
+  private final long withinPeriodMillis;
+
   private long millis;
 
+  /** The time that was last too short for the pending transactions. */
+  private double tooShortMillis;
+
+  private int pausedBuilds;
+
+  /** For the default period. */
   BuildTime(Duration configured) {
+    this(configured, Duration.ofSeconds(1));
+  }
+
+  BuildTime(Duration configured, Duration period) {
     this.configuredMillis = configured.toMillis();
+    this.withinPeriodMillis = Math.min(LONGEST_MILLIS, period.toMillis() / 2);
     this.millis = configuredMillis;
   }
 
@@ -22,14 +45,57 @@ final class BuildTime {
     return Duration.ofMillis(millis);
   }
 
+  /** Returns whether the client has needed more than the configured time. */
+  synchronized boolean isRaised() {
+    return millis > configuredMillis;
+  }
+
   /** Records the outcome of a build. */
   synchronized void onBuilt(boolean hadPending, boolean isEmpty) {
-    if (!isEmpty) {
-      millis = Math.max(configuredMillis, millis / 2);
-    } else if (hadPending && millis < LONGEST_MILLIS) {
-      millis = Math.min(LONGEST_MILLIS, 2 * millis + 1);
+    pausedBuilds = Math.max(0, pausedBuilds - 1);
+    if (millis < configuredMillis) {
+      millis = Math.min(configuredMillis, 2 * millis + 1);
+    } else if (!hadPending) {
+      startOver();
+    } else if (isEmpty) {
+      lengthen();
     } else {
-      millis = configuredMillis; // Time is not what these transactions lack.
+      tooShortMillis *= DECAY;
+      long needed = Math.min(millis, (long) (1.5 * tooShortMillis));
+      millis = Math.max(configuredMillis, Math.max(needed, millis / 2));
     }
+  }
+
+  private void lengthen() {
+    tooShortMillis = (double) millis;
+    if (millis < withinPeriodMillis) {
+      millis = Math.min(withinPeriodMillis, 2 * millis + 1);
+    } else if (millis < LONGEST_MILLIS && pausedBuilds == 0) {
+      millis = LONGEST_MILLIS;
+    } else {
+      pausedBuilds = millis < LONGEST_MILLIS ? pausedBuilds : PAUSE;
+      startOver(); // Time is not what these transactions lack.
+    }
+  }
+
+  private void startOver() {
+    millis = configuredMillis;
+    tooShortMillis = 0;
+  }
+
+  /**
+   * Records a block that has used little gas, and so cannot justify a time that slows the chain.
+   */
+  synchronized void onLightBlock() {
+    if (millis > Math.max(configuredMillis, withinPeriodMillis)) {
+      pausedBuilds = PAUSE;
+      startOver();
+    }
+  }
+
+  /** A block cannot be trimmed, but with less time a client builds a smaller or an empty one. */
+  synchronized void onTooLarge() {
+    millis /= 8;
+    tooShortMillis = 0;
   }
 }

@@ -8,6 +8,7 @@ import io.hotshot4j.engine.EngineApi.Status;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +22,11 @@ final class ClientState {
 
   private final EngineApi api;
   private final ForkSchedule forks;
-  private final BlockId genesis;
+  private final ClockGuard clockGuard;
+
+  /** The block at which the network begins. Its number is 0 until the client is identified. */
+  private BlockId anchor;
+
   private volatile ForkChoice confirmed;
 
   /** What the client reported last. Even if it is busy and does not confirm this, it is a floor. */
@@ -43,11 +48,12 @@ final class ClientState {
     }
   }
 
-  ClientState(EngineApi api, ForkSchedule forks, Hash genesisHash) {
+  ClientState(EngineApi api, ForkSchedule forks, Hash anchorHash, InstantSource clock) {
+    this.clockGuard = new ClockGuard(clock);
     this.api = api;
     this.forks = forks;
-    this.genesis = new BlockId(0, genesisHash);
-    this.confirmed = new ForkChoice(genesis, genesis, genesis);
+    this.anchor = new BlockId(0, anchorHash);
+    this.confirmed = new ForkChoice(anchor, anchor, anchor);
     this.claimed = confirmed;
   }
 
@@ -56,24 +62,57 @@ final class ClientState {
     return confirmed;
   }
 
-  /** Checks the client's chain and methods, and returns its genesis. */
+  /** Checks the client's chain and methods, and returns the anchor. */
   Tip identify(long nowSeconds) throws JsonException {
     Fork fork = forks.at(nowSeconds);
     List<String> missing = api.missingMethods(fork);
-    Tip first = api.genesis();
-    if (!first.id().equals(genesis)) {
-      throw new Refusal(
-          new EngineException(
-              ("the execution client at %s belongs to another chain: its genesis block is %s, but"
-                      + " the network's is %s. Initialize it with the network's execution genesis")
-                  .formatted(api, first.id().hash(), genesis.hash())));
+    Tip first = findAnchor();
+    if (!first.id().equals(anchor)) {
+      anchor = first.id();
+      confirmed = new ForkChoice(anchor, anchor, anchor);
+      claimed = confirmed;
     }
     if (!missing.isEmpty()) {
       throw new RpcException(
           "the execution client at %s lacks %s, which the fork %s needs; upgrade it"
               .formatted(api, String.join(" and ", missing), fork));
     }
+    if (nowSeconds < forks.cancunSeconds()) {
+      throw new RpcException(
+          "no block can be built before Cancun begins at "
+              + forks.cancunSeconds()
+              + "; wait until then");
+    }
     return first;
+  }
+
+  private Tip findAnchor() throws JsonException {
+    Tip genesis = api.genesis();
+    Tip found = genesis.id().hash().equals(anchor.hash()) ? genesis : laterAnchor(genesis);
+    if (api.hasDifficulty(found.id().number() + 1)) {
+      throw refusal(
+          ("has blocks of another consensus algorithm above the network's first, %s. Stop that"
+                  + " algorithm, and write a new genesis with its last block as the anchor")
+              .formatted(found.id()));
+    }
+    return found;
+  }
+
+  private Tip laterAnchor(Tip genesis) throws JsonException {
+    Optional<Tip> found = api.anchor(anchor.hash());
+    if (found.isEmpty()
+        || !api.block(Json.quantity(found.get().id().number())).equals(found.map(Tip::id))) {
+      throw refusal(
+          ("belongs to another chain: its genesis block is %s, and its chain lacks the network's first"
+                  + " block, %s. Initialize it with the network's execution genesis. If the network"
+                  + " continues an earlier chain, also sync it up to that block")
+              .formatted(genesis.id().hash(), anchor.hash()));
+    }
+    return found.get();
+  }
+
+  private Refusal refusal(String what) {
+    return new Refusal(new EngineException("the execution client at " + api + " " + what));
   }
 
   /**
@@ -81,13 +120,13 @@ final class ClientState {
    * executed that block, so its position counts only if it answers VALID to it.
    */
   long locate() throws JsonException {
-    BlockId latest = api.block("latest").orElse(genesis);
+    BlockId latest = api.block("latest").orElse(anchor);
     BlockId finalized = marked("finalized", marks().finalized());
     BlockId safe = marked("safe", marks().safe());
-    BlockId lowest = upTo(latest, finalized, genesis);
+    BlockId lowest = upTo(latest, finalized, anchor);
     claimed = new ForkChoice(latest, upTo(latest, safe, lowest), lowest);
     if (!choose(claimed).isValid()) {
-      confirmed = new ForkChoice(genesis, genesis, genesis);
+      confirmed = new ForkChoice(anchor, anchor, anchor);
     }
     return latest.number();
   }
@@ -107,7 +146,10 @@ final class ClientState {
 
   /** Has the client execute a block. */
   Status execute(ExecutionBlock block) throws JsonException {
-    return api.newPayload(block, forks.at(block.timestamp()));
+
+    Status status = api.newPayload(block, forks.at(block.timestamp()));
+    clockGuard.requireVerdict(block, status);
+    return status;
   }
 
   /**

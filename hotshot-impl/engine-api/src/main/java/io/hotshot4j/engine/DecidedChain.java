@@ -36,7 +36,7 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
     return from(previous.carrier().height().value() + 1);
   }
 
-  /** Returns the execution block with a number from 1 to that of the tip. */
+  /** Returns the execution block with a number above the anchor's, and at most the tip's. */
   Carried numbered(long number, Tip tip) {
     // Start at the tip, where most searches end and where nothing is pruned.
     long high = tip.height().value();

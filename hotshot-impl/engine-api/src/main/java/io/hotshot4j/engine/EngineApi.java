@@ -78,6 +78,9 @@ final class EngineApi {
     }
   }
 
+  /** The time from which a client uses the methods of a fork. */
+  record Activation(long seconds, Fork fork) {}
+
   EngineApi(JsonRpc rpc) {
     this.rpc = rpc;
   }
@@ -96,9 +99,48 @@ final class EngineApi {
     return Stream.of(FORK_CHOICE, fork.getPayload(), fork.newPayload());
   }
 
+  /** Returns the client's current fork, followed by its next and last ones if it has any. */
+  List<Activation> forks() throws JsonException {
+    Json config = rpc.call("eth_config");
+    List<Activation> all = new ArrayList<>(List.of(activation(config.field("current"))));
+    for (String later : List.of("next", "last")) {
+      if (!config.field(later).isNull()) {
+        all.add(activation(config.field(later)));
+      }
+    }
+    return all;
+  }
+
+  /** The answer does not name a fork, but lists its precompiled contracts. */
+  private static Activation activation(Json fork) throws JsonException {
+    Json contracts = fork.field("precompiles");
+    return new Activation(
+        fork.field("activationTime").integer(),
+        !contracts.field("P256VERIFY").isNull()
+            ? Fork.OSAKA
+            : contracts.field("BLS12_G1ADD").isNull() ? Fork.CANCUN : Fork.PRAGUE);
+  }
+
   Tip genesis() throws JsonException {
-    Json block = rpc.call("eth_getBlockByNumber", Json.quantity(0), false);
+    return first(rpc.call("eth_getBlockByNumber", Json.quantity(0), false));
+  }
+
+  /** Returns the block with a hash as the first one of a network, if the client has it. */
+  Optional<Tip> anchor(Hash hash) throws JsonException {
+    Json block = rpc.call("eth_getBlockByHash", hash, false);
+    return block.isNull() ? Optional.empty() : Optional.of(first(block));
+  }
+
+  private static Tip first(Json block) throws JsonException {
     return Tip.genesis(id(block), Math.min(block.field("timestamp").counter(), 1L << 50));
+  }
+
+  /** Returns whether the client has this block, and it was not made through the Engine API. */
+  boolean hasDifficulty(long number) throws JsonException {
+    Json block = rpc.call("eth_getBlockByNumber", Json.quantity(number), false);
+    return !block.isNull()
+        && !block.field("difficulty").isNull()
+        && block.field("difficulty").quantity().signum() != 0;
   }
 
   /** Returns the client's block with a number or a tag such as "latest", if it has one. */

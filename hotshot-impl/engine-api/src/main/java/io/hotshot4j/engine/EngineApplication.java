@@ -3,7 +3,6 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.ManagedApplication;
-import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BlockStamp;
@@ -12,6 +11,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
@@ -21,7 +21,6 @@ import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.internal.relay.Relay;
 import io.hotshot4j.light.NamespaceTree;
-import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.support.internal.http.ClientThreads;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
@@ -70,7 +69,9 @@ public final class EngineApplication implements ManagedApplication {
   private final Pacer pacer;
   private final BlockProducer producer;
   private final BlockChecker checker;
-  private final Optional<Relay> relay;
+  private final RelayedPool pool;
+  private final StallWatch stalls;
+  private final ForkCheck forkCheck;
 
   /** The height that L1 has settled, until the client is told. */
   private final AtomicLong settled = new AtomicLong();
@@ -91,13 +92,17 @@ public final class EngineApplication implements ManagedApplication {
     Duration buildTime =
         builder.buildTime.orElse(Duration.ofMillis(Math.min(100, period.toMillis() / 4)));
     proposers = ProposerSchedule.of(builder.genesis);
-    client = new ClientState(api, builder.forks, builder.genesis.initialState());
+    client = new ClientState(api, builder.forks, builder.genesis.initialState(), clock);
     follower = new Follower(client, chain, builder.finalizesOnSettlement, clock, this::onProgress);
     worker = new Worker(newThread(), follower::synchronize);
     pacer = new Pacer(pace, clock, newThread(), this::usableTip);
-    relay = builder.client.eth().map(eth -> new Relay(eth, newThread(), System::nanoTime, period));
+    pool =
+        new RelayedPool(
+            builder.client.eth().map(eth -> new Relay(eth, newThread(), System::nanoTime, period)));
+    stalls = new StallWatch(pace, clock);
+    forkCheck = new ForkCheck(api, builder.forks, clock);
     Parts parts = new Parts(api, client, follower, chain, worker, rules, pace);
-    producer = new BlockProducer(parts, buildTime, clock, this::fillPool);
+    producer = new BlockProducer(parts, buildTime, clock, pool::fill);
     GasLimitWarning gasLimit = new GasLimitWarning(builder.genesis, builder.forks);
     checker =
         new BlockChecker(
@@ -112,7 +117,8 @@ public final class EngineApplication implements ManagedApplication {
    * Returns a builder.
    *
    * @param genesis the network's genesis, whose initial state is the {@linkplain
-   *     EngineClient#genesisHash hash of the client's block 0}
+   *     EngineClient#genesisHash hash of the client's block 0}, or of a {@linkplain
+   *     EngineClient#blockHash later block}
    * @throws IllegalArgumentException if the genesis has no initial state, or has a DA committee
    */
   public static Builder builder(EngineClient client, Genesis genesis, ForkSchedule forks) {
@@ -281,7 +287,9 @@ public final class EngineApplication implements ManagedApplication {
     running.termination().thenAccept(ended -> ended.cause().ifPresent(this::onNodeFailed));
     worker.start();
     pacer.start(running);
-    relay.ifPresent(started -> started.start(raw -> submit(running, raw)));
+    pool.start(running);
+    stalls.onProgress();
+    forkCheck.start(worker);
   }
 
   /** A client usually diverges by rejecting a certified block, which only the node can tell. */
@@ -289,11 +297,6 @@ public final class EngineApplication implements ManagedApplication {
     if (cause instanceof DivergenceException divergence) {
       worker.stop(divergence);
     }
-  }
-
-  private static CompletionStage<Boolean> submit(HotShotNode node, Bytes raw) {
-    return node.submit(ExecutionBlock.entry(ExecutionBlock.TRANSACTIONS_NAMESPACE, raw))
-        .thenApply(result -> result != SubmitResult.POOL_FULL);
   }
 
   /**
@@ -316,26 +319,18 @@ public final class EngineApplication implements ManagedApplication {
 
   /** Returns the current status. */
   public EngineStatus status() {
-    record Status(
-        Optional<String> trouble,
-        long decidedNumber,
-        long safeNumber,
-        long finalizedNumber,
-        long builtBlocks,
-        long relayedTransactions,
-        long failedCalls,
-        boolean diverged)
-        implements EngineStatus {}
     EngineApi.ForkChoice confirmed = client.confirmed();
-    return new Status(
+    return new CurrentStatus(
         worker.trouble(),
         follower.tip().map(tip -> tip.id().number()).orElse(0L),
         confirmed.safe().number(),
         confirmed.finalized().number(),
         producer.built(),
-        relay.map(Relay::relayed).orElse(0L),
+        pool.relayed(),
         worker.failures(),
-        worker.hasDiverged());
+        worker.hasDiverged(),
+        stalls.stall(),
+        forkCheck.mismatch());
   }
 
   /**
@@ -360,7 +355,7 @@ public final class EngineApplication implements ManagedApplication {
 
   @Override
   public Optional<String> unreadyReason() {
-    return worker.trouble();
+    return worker.trouble().or(stalls::stall);
   }
 
   @Override
@@ -401,16 +396,36 @@ public final class EngineApplication implements ManagedApplication {
 
   @Override
   public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
-    return producer.build(context, stamp);
+    return producer
+        .build(context, stamp)
+        .whenComplete(
+            (draft, failure) -> Optional.ofNullable(failure).ifPresent(stalls::onBuildFailed));
   }
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock block) {
+    return validate(block, false);
+  }
+
+  /** Withholds the vote from an execution block that is dated over 12 s before its header. */
+  @Override
+  public CompletionStage<Verdict> validateForVote(ProposedBlock block, VoteContext vote) {
+    return validate(block, true);
+  }
+
+  private CompletionStage<Verdict> validate(ProposedBlock block, boolean isForVote) {
     if (isReplayed(block.block().height())) {
       StateRef decided = StateRef.of(block.block().header().stateCommitment());
       return CompletableFuture.completedStage(Verdict.accept(decided));
     }
-    return worker.call(() -> checker.validate(block, proposers.proposer(block.block())));
+    return worker.call(
+        () -> {
+          Verdict verdict = checker.validate(block, proposers.proposer(block.block()), isForVote);
+          if (verdict instanceof Verdict.Accepted) {
+            producer.headStart.onAccepted(block.block(), proposers);
+          }
+          return verdict;
+        });
   }
 
   /** Completes once the client has answered VALID, however long it is unavailable. */
@@ -428,10 +443,12 @@ public final class EngineApplication implements ManagedApplication {
     }
     Optional<Carried> carried = DecidedChain.carried(block);
     follower.record(block.height(), carried);
+    carried.ifPresent(any -> stalls.onProgress());
     return worker.ensure(
         () -> {
           if (carried.isPresent()) {
             follower.announce(carried.get());
+            producer.headStart.consider();
           }
           settle();
         });
@@ -440,33 +457,13 @@ public final class EngineApplication implements ManagedApplication {
   /** Admits Ethereum transactions, and sends them to the client's pool. */
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
-    if (!NamespacedTransaction.hasNamespace(transaction)
-        || NamespacedTransaction.namespaceOf(transaction) != ExecutionBlock.TRANSACTIONS_NAMESPACE
-        || relay.isEmpty()) {
-      return Optional.of("send transactions to the execution client with eth_sendRawTransaction");
-    }
-    relay.get().offer(raw(transaction));
-    return Optional.empty();
+    return pool.objectionTo(transaction);
   }
 
   /** Stops relaying a transaction after a minute. It stays in the pools of the clients. */
   @Override
   public Optional<String> objectionToPending(Transaction transaction) {
-    return relay.isEmpty() || relay.get().expire(raw(transaction))
-        ? Optional.of("no execution client has included the transaction")
-        : Optional.empty();
-  }
-
-  private CompletableFuture<Void> fillPool(BuildContext context) {
-    List<Bytes> pending = context.pending().stream().map(EngineApplication::raw).toList();
-    return relay
-        .map(running -> running.offerAll(pending))
-        .orElse(CompletableFuture.completedFuture(null));
-  }
-
-  private static Bytes raw(Transaction transaction) {
-    int prefix = NamespacedTransaction.PREFIX_LENGTH;
-    return transaction.bytes().slice(prefix, transaction.bytes().length() - prefix);
+    return pool.objectionToPending(transaction);
   }
 
   /** Stops the application's threads. It does not close the node or the client. */

@@ -3,6 +3,8 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.net.URI;
 import java.time.Duration;
@@ -110,6 +112,37 @@ public final class EngineClient implements AutoCloseable {
   public Hash genesisHash() {
     try {
       return api.genesis().id().hash();
+    } catch (JsonException e) {
+      throw new EngineException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Returns the number of the client's latest block. Blocks.
+   *
+   * @throws EngineException if the client does not answer
+   */
+  public long latestNumber() {
+    return block("latest").number();
+  }
+
+  /**
+   * Returns the hash of a block. A network with that initial state continues the chain from there,
+   * if no client has a later block. Blocks.
+   *
+   * @throws EngineException if the client does not answer, or does not have the block
+   */
+  public Hash blockHash(long number) {
+    if (number < 0) {
+      throw new IllegalArgumentException("a block number must not be negative: " + number);
+    }
+    return block(Json.quantity(number)).hash();
+  }
+
+  private BlockId block(String numberOrTag) {
+    try {
+      return api.block(numberOrTag)
+          .orElseThrow(() -> new RpcException("the client does not have block " + numberOrTag));
     } catch (JsonException e) {
       throw new EngineException(String.valueOf(e.getMessage()), e);
     }

@@ -27,4 +27,14 @@ public interface EngineStatus {
 
   /** Returns whether the client disagrees with the network about a decided block. */
   boolean diverged();
+
+  /** Returns why the chain stands still, if an execution block is overdue by 30 s or 3 periods. */
+  default Optional<String> stall() {
+    return Optional.empty();
+  }
+
+  /** Returns how the client's fork schedule differs from the node's, if it is known to. */
+  default Optional<String> forkMismatch() {
+    return Optional.empty();
+  }
 }

@@ -32,7 +32,7 @@ final class Follower {
   /** What L1 has settled; empty if blocks are finalized when they are decided. */
   private Optional<BlockId> settled;
 
-  /** The latest decided execution block; null until the client has told its genesis. */
+  /** The latest decided execution block; null until the client has told the anchor. */
   private volatile @Nullable Tip tip;
 
   private BlockHeight height = BlockHeight.GENESIS;
@@ -115,20 +115,21 @@ final class Follower {
    * Identifies the client, finds out where it is, and sends it the decided blocks that it lacks.
    */
   void synchronize() throws JsonException {
-    Tip genesis = client.identify(clock.instant().getEpochSecond());
+    Tip anchor = client.identify(clock.instant().getEpochSecond());
     if (tip == null) {
-      tip = chain.upTo(height).map(Carried::tip).orElse(genesis);
+      tip = chain.upTo(height).map(Carried::tip).orElse(anchor);
     }
     Tip target = tip;
     long latest = client.locate();
-    if (target.id().number() == 0) {
+    long first = anchor.id().number() + 1;
+    if (target.id().number() < first) {
       return;
     }
-    Carried block = chain.numbered(Math.max(1, Math.min(latest, target.id().number())), target);
-    Status status = send(block, block.number() == 1);
-    for (long step = 1; !status.isValid() && block.number() > 1; step *= 2) {
-      block = chain.numbered(Math.max(1, block.number() - step), target);
-      status = send(block, block.number() == 1);
+    Carried block = chain.numbered(Math.max(first, Math.min(latest, target.id().number())), target);
+    Status status = send(block, block.number() == first);
+    for (long step = 1; !status.isValid() && block.number() > first; step *= 2) {
+      block = chain.numbered(Math.max(first, block.number() - step), target);
+      status = send(block, block.number() == first);
     }
     requireExecuted(status, block);
     while (block.number() < target.id().number()) {

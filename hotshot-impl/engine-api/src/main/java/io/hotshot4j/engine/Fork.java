@@ -1,5 +1,7 @@
 package io.hotshot4j.engine;
 
+import java.util.Locale;
+
 /** The Ethereum forks that are supported, oldest first. Each has its own Engine API methods. */
 public enum Fork {
   /** Cancun, the oldest supported fork. */
@@ -25,6 +27,10 @@ public enum Fork {
 
   String newPayload() {
     return newPayload;
+  }
+
+  String title() {
+    return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT);
   }
 
   boolean hasRequests() {

@@ -10,40 +10,42 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The times at which the forks of a chain begin. Cancun must be active from the genesis on. All
+ * The times at which the forks of a chain begin. The network builds no block before Cancun. All
  * members and their clients must have the same schedule.
  */
 public final class ForkSchedule {
   private static final long NEVER = Long.MAX_VALUE;
   private static final int MAX_FILE_BYTES = 64 << 20;
 
+  private final long cancun;
   private final long prague;
   private final long osaka;
 
-  private ForkSchedule(long prague, long osaka) {
+  private ForkSchedule(long cancun, long prague, long osaka) {
     if (prague < 0 || osaka < prague) {
       throw new IllegalArgumentException(
           prague < 0
               ? "the time of Prague is negative: " + prague
               : "Osaka begins at " + osaka + ", so Prague must begin at that time or earlier");
     }
+    this.cancun = cancun;
     this.prague = prague;
     this.osaka = osaka;
   }
 
   /** Returns the schedule of a chain that stays at Cancun. */
   public static ForkSchedule cancun() {
-    return new ForkSchedule(NEVER, NEVER);
+    return new ForkSchedule(0, NEVER, NEVER);
   }
 
   /** Returns a copy in which Prague begins at this Unix time. */
   public ForkSchedule withPrague(long seconds) {
-    return new ForkSchedule(seconds, osaka);
+    return new ForkSchedule(cancun, seconds, osaka);
   }
 
   /** Returns a copy in which Osaka begins at this Unix time, which must not precede Prague. */
   public ForkSchedule withOsaka(long seconds) {
-    return new ForkSchedule(prague, seconds);
+    return new ForkSchedule(cancun, prague, seconds);
   }
 
   /**
@@ -82,12 +84,14 @@ public final class ForkSchedule {
       }
     }
     long cancun = times.getOrDefault("cancuntime", NEVER);
-    if (cancun == NEVER || cancun != 0 && cancun > seconds(genesis.field("timestamp"))) {
+    if (cancun == NEVER) {
       throw new IllegalArgumentException(
-          "Cancun must be active from the genesis on; set 'cancunTime' in 'config' to 0");
+          "Cancun must be active for the network's blocks; set 'cancunTime' in 'config', to 0 for a new chain");
     }
     return new ForkSchedule(
-        times.getOrDefault("praguetime", NEVER), times.getOrDefault("osakatime", NEVER));
+        cancun == 0 || cancun <= seconds(genesis.field("timestamp")) ? 0 : cancun,
+        times.getOrDefault("praguetime", NEVER),
+        times.getOrDefault("osakatime", NEVER));
   }
 
   private static long seconds(Json timestamp) throws JsonException {
@@ -106,6 +110,10 @@ public final class ForkSchedule {
     }
   }
 
+  long cancunSeconds() {
+    return cancun;
+  }
+
   /** Returns the fork of a block with this timestamp. */
   public Fork at(long seconds) {
     long time = Math.min(seconds, NEVER - 1);
@@ -115,6 +123,7 @@ public final class ForkSchedule {
   @Override
   public String toString() {
     return "Cancun"
+        + (cancun == 0 ? "" : " from " + cancun)
         + (prague == NEVER ? "" : ", Prague from " + prague)
         + (osaka == NEVER ? "" : ", Osaka from " + osaka);
   }

@@ -14,8 +14,11 @@ final class GasLimitWarning {
   private static final long GAS_PER_TRANSACTION = 21_000;
   private static final long GAS_PER_ZERO_BYTE = 4;
 
-  /** EIP-7623. */
-  private static final long GAS_PER_ZERO_BYTE_FROM_PRAGUE = 10;
+  /**
+   * A zero byte costs 10 (EIP-7623), but 6 of them also pay for an access list, whose keys take 33
+   * bytes for 1,900 gas.
+   */
+  private static final long GAS_PER_BYTE_FROM_PRAGUE = 9;
 
   private static final int RESERVED_BYTES = 16 << 10;
   private static final int RESERVED_ENTRIES = 4;
@@ -31,7 +34,7 @@ final class GasLimitWarning {
 
   /** Returns the highest gas limit with which every block fits. */
   long highestSafeLimit(Fork fork) {
-    long perByte = fork == Fork.CANCUN ? GAS_PER_ZERO_BYTE : GAS_PER_ZERO_BYTE_FROM_PRAGUE;
+    long perByte = fork == Fork.CANCUN ? GAS_PER_ZERO_BYTE : GAS_PER_BYTE_FROM_PRAGUE;
     return Math.max(
         0,
         Math.min(

@@ -35,7 +35,7 @@ record SlotSchedule(long periodMillis, long idleMillis) {
    * added, even if a block is due: on a chain that is slower than its period, one always is.
    */
   boolean passes(Tip parent, View view) {
-    return parent.id().number() > 0
+    return parent.height().value() > 0
         && view.value() == parent.view().value() + 2
         && (new CanonicalWriter(Long.BYTES).i64(view.value()).sha256().prefix() & 1) == 1;
   }

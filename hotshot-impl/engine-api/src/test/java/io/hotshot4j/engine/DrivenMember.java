@@ -68,7 +68,7 @@ final class DrivenMember implements AutoCloseable {
 
   final ScriptedClient client;
   final EngineClient connection;
-  final Genesis genesis;
+  Genesis genesis;
   final List<Transaction> submitted = new CopyOnWriteArrayList<>();
   final AtomicLong clockMillis = new AtomicLong(millisOf(0));
   EngineApplication application;
@@ -151,6 +151,12 @@ final class DrivenMember implements AutoCloseable {
     decided.clear();
     Stream.of(blocks).map(DrivenMember::withProof).forEach(decided::add);
     application = start(settings);
+  }
+
+  /** Replaces the application by that of a new network, which continues after a block. */
+  void anchorAt(Hash block) {
+    genesis = NETWORK.withInitialState(block);
+    restart();
   }
 
   void restart(ProposedBlock... blocks) {

@@ -199,7 +199,7 @@ class FollowerTest {
   }
 
   private void restartAt(long height, boolean settles) {
-    state = new ClientState(toClient.api(), FORKS, first.hash());
+    state = new ClientState(toClient.api(), FORKS, first.hash(), () -> Instant.EPOCH);
     DecidedChain chain = new DecidedChain(at -> Optional.ofNullable(decided.get(at)));
     follower =
         new Follower(state, chain, settles, InstantSource.fixed(Instant.EPOCH), progress -> {});

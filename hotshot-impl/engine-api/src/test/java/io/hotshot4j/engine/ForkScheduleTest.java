@@ -44,11 +44,11 @@ class ForkScheduleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"16", "'16'", "'016'", "'0x10'", "'0X0010'"})
-  void cancunMayBeginAtTheGenesisTimestamp(String timestamp) throws IOException {
+  void cancunMayBeginAtTheGenesisTimestampOrLater(String timestamp) throws IOException {
     String start = "{'timestamp': " + timestamp + ", 'config': {'cancunTime': ";
 
     assertEquals("Cancun", read(start + "16}}").toString());
-    assertFails(EngineException.class, "Cancun must be active", () -> read(start + "17}}"));
+    assertEquals("Cancun from 17", read(start + "17}}").toString());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.hotshot4j.engine;
 import static io.hotshot4j.engine.Expect.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.engine.scripted.Setup;
@@ -24,10 +25,21 @@ class GasLimitWarningTest {
   @Test
   void theSafeLimitFollowsFromTheCheapestBytesAndTransactions() {
     assertEquals(16_711_680, limit(NETWORK, Fork.CANCUN));
-    assertEquals(41_779_200, limit(NETWORK, Fork.PRAGUE));
-    assertEquals(41_779_200, limit(NETWORK, Fork.OSAKA));
+    assertEquals(37_601_280, limit(NETWORK, Fork.PRAGUE));
+    assertEquals(37_601_280, limit(NETWORK, Fork.OSAKA));
     assertEquals(2_100_000, limit(NETWORK.withMaxTransactions(104), Fork.PRAGUE));
     assertEquals(0, limit(NETWORK.withMaxBlockBytes(1024), Fork.PRAGUE));
+  }
+
+  @Test
+  void aBlockOfZeroBytesWithFreeAccessListsFitsAtTheSafeLimit() {
+    for (long zeros = 1_000; zeros < 4_000_000; zeros += 1_000) {
+      long keys = Math.max(0, 6 * zeros - 2_400) / 1_900;
+      double gasPerByte = (21_000.0 + 10 * zeros) / (200 + zeros + 33 * keys);
+      assertTrue(
+          limit(NETWORK, Fork.PRAGUE) / gasPerByte < NETWORK.maxBlockBytes(),
+          zeros + " zero bytes");
+    }
   }
 
   @Test

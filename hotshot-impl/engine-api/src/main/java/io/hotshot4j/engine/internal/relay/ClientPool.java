@@ -9,7 +9,6 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +29,10 @@ final class ClientPool {
   interface Receiver {
     boolean knows(Hash hash);
 
-    /** Takes a transaction, whose bytes are absent if it cannot be relayed. */
-    void accept(Hash hash, Optional<Bytes> raw);
+    void accept(Hash hash, Bytes raw);
+
+    /** Reports a transaction that cannot be relayed. */
+    void skip(Hash hash, String reason);
   }
 
   ClientPool(JsonRpc rpc) {
@@ -158,10 +159,9 @@ final class ClientPool {
 
   private static void encode(Hash hash, Json transaction, Receiver receiver) {
     try {
-      receiver.accept(hash, Optional.of(RawTransactions.encode(transaction)));
+      receiver.accept(hash, RawTransactions.encode(transaction));
     } catch (JsonException e) {
-      LOG.debug("transaction {} waits until this member leads: {}", hash, e.getMessage());
-      receiver.accept(hash, Optional.empty());
+      receiver.skip(hash, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.engine.internal.relay;
 
 import io.hotshot4j.api.NotAdmittedException;
+import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -8,7 +9,6 @@ import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.time.WaitLog;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -30,6 +31,9 @@ public final class Relay {
   private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
   private static final long POLL_MILLIS = 40;
   private static final long RESCAN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final long RECONCILE_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** While the client is unreachable, each queued transaction would wait for the timeout. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -52,6 +56,8 @@ public final class Relay {
   private boolean failing;
   private long failedNanos;
   private long rescannedNanos;
+  private long loggedNanos;
+  private long unlogged;
 
   /**
    * Creates a relay.
@@ -67,14 +73,15 @@ public final class Relay {
     this.waiting = new WaitLog(nanoTime, LOG::info, LOG::warn);
     this.backlog = new Backlog(nanoTime, period);
     this.rescannedNanos = nanoTime.getAsLong() - RESCAN_NANOS;
+    this.loggedNanos = nanoTime.getAsLong() - LOG_NANOS;
   }
 
   /**
    * Starts to pass the client's new transactions to the node.
    *
-   * @param node takes a transaction, and answers false if it has no capacity now
+   * @param leads whether the node is a member, whose own blocks can take what is not relayed
    */
-  public void start(Function<Bytes, CompletionStage<Boolean>> node) {
+  public void start(Function<Bytes, CompletionStage<SubmitResult>> node, BooleanSupplier leads) {
     ClientPool.Receiver receiver =
         new ClientPool.Receiver() {
           @Override
@@ -83,30 +90,61 @@ public final class Relay {
           }
 
           @Override
-          public void accept(Hash hash, Optional<Bytes> raw) {
+          public void accept(Hash hash, Bytes raw) {
             backlog.onInClient(hash);
-            raw.ifPresent(bytes -> submit(node.apply(bytes), hash));
+            submit(node.apply(raw), hash, this);
+          }
+
+          @Override
+          public void skip(Hash hash, String reason) {
+            backlog.onInClient(hash);
+            logSkipped(hash, reason, leads.getAsBoolean());
           }
         };
     var unused =
         thread.scheduleWithFixedDelay(
-            () -> call(() -> poll(receiver)), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            () -> call(() -> poll(receiver, leads.getAsBoolean())),
+            0,
+            POLL_MILLIS,
+            TimeUnit.MILLISECONDS);
+  }
+
+  private void logSkipped(Hash hash, String reason, boolean leads) {
+    long now = nanoTime.getAsLong();
+    if (now - loggedNanos < LOG_NANOS) {
+      unlogged++;
+      LOG.debug("not relaying transaction {}: {}", hash, reason);
+      return;
+    }
+    String others = unlogged == 0 ? "" : " (and " + unlogged + " since the last such line)";
+    if (leads) {
+      LOG.info("transaction {}{} waits until this member leads: {}", hash, others, reason);
+    } else {
+      LOG.warn(
+          "this observer cannot relay transaction {}{}: {}. Send it to a member's client",
+          hash,
+          others,
+          reason);
+    }
+    loggedNanos = now;
+    unlogged = 0;
   }
 
   /** A transaction that a removed node refuses is offered again, because its key may return. */
-  private void submit(CompletionStage<Boolean> answer, Hash hash) {
+  private void submit(
+      CompletionStage<SubmitResult> answer, Hash hash, ClientPool.Receiver receiver) {
     var unused =
         answer.whenComplete(
-            (taken, failure) -> {
+            (result, failure) -> {
               Throwable cause =
                   failure instanceof CompletionException ? failure.getCause() : failure;
-              if (failure == null) {
-                onSubmitted(hash, taken);
-              } else if (cause instanceof NotAdmittedException) {
-                if (!refused.getAndSet(true)) {
-                  LOG.warn("transactions stay in the execution client: {}", cause.getMessage());
-                }
-                onSubmitted(hash, false);
+              if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
+                LOG.warn("transactions stay in the execution client: {}", cause.getMessage());
+              }
+              if (result == SubmitResult.TOO_LARGE) {
+                thread.execute(() -> receiver.skip(hash, "it is too large for the node's pool"));
+              } else {
+                onSubmitted(hash, failure == null && result != SubmitResult.POOL_FULL);
               }
             });
   }
@@ -121,9 +159,11 @@ public final class Relay {
     }
   }
 
-  private void poll(ClientPool.Receiver receiver) throws JsonException {
+  /** An observer lists the pool regularly, since nobody else can offer what has expired again. */
+  private void poll(ClientPool.Receiver receiver, boolean leads) throws JsonException {
     long now = nanoTime.getAsLong();
-    if (now - rescannedNanos >= RESCAN_NANOS && missed.getAndSet(false)) {
+    if ((now - rescannedNanos >= RESCAN_NANOS && missed.getAndSet(false))
+        || (!leads && now - rescannedNanos >= RECONCILE_NANOS)) {
       rescannedNanos = now;
       pool.rescan();
     }

@@ -1,13 +1,16 @@
 package io.hotshot4j.engine.internal.relay;
 
 import static io.hotshot4j.engine.Expect.assertFails;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeRemovedException;
+import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.engine.Expect;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Hook;
 import io.hotshot4j.engine.scripted.ScriptedClient;
@@ -15,11 +18,13 @@ import io.hotshot4j.engine.scripted.Transactions;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +48,8 @@ class RelayTest {
   private final ManualThread thread = new ManualThread();
   private final Relay relay = new Relay(rpc, thread, nanos::get, Duration.ofSeconds(1));
   private final List<Bytes> taken = new ArrayList<>();
-  private boolean hasCapacity = true;
+  private SubmitResult answer = SubmitResult.ACCEPTED;
+  private boolean leads = true;
   private boolean isRemoved;
 
   private static final class ManualThread extends ScheduledThreadPoolExecutor {
@@ -74,12 +80,18 @@ class RelayTest {
   }
 
   RelayTest() {
-    relay.start(
-        raw ->
-            isRemoved
-                ? CompletableFuture.<Boolean>failedStage(new NodeRemovedException("removed"))
-                    .thenApply(answer -> answer)
-                : CompletableFuture.completedFuture(hasCapacity && taken.add(raw)));
+    relay.start(this::submit, () -> leads);
+  }
+
+  private CompletionStage<SubmitResult> submit(Bytes raw) {
+    if (isRemoved) {
+      return CompletableFuture.<SubmitResult>failedStage(new NodeRemovedException("removed"))
+          .thenApply(result -> result);
+    }
+    if (answer == SubmitResult.ACCEPTED) {
+      taken.add(raw);
+    }
+    return CompletableFuture.completedFuture(answer);
   }
 
   @AfterEach
@@ -137,6 +149,49 @@ class RelayTest {
     assertEquals(List.of(A), taken);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anObserverOffersAnExpiredTransactionAgainWhileItsClientHasIt(boolean isMember) {
+    leads = isMember;
+    client.send(A);
+    poll(61);
+    assertEquals(List.of(A), taken);
+
+    assertTrue(relay.expire(A));
+    poll(15);
+
+    assertEquals(isMember ? List.of(A) : List.of(A, A), taken);
+  }
+
+  @Test
+  void anObserverWarnsOnceAMinuteOfWhatItCannotRelay() {
+    leads = false;
+    answer = SubmitResult.TOO_LARGE;
+    PrintStream original = System.err;
+    var log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try {
+      client.send(Transactions.withBlob(9, Hash.ZERO));
+      client.send(A);
+      poll(1);
+      thread.runTasks();
+      poll(60);
+      client.send(B);
+      poll(1);
+      thread.runTasks();
+    } finally {
+      System.setErr(original);
+    }
+
+    List<String> lines =
+        log.toString(UTF_8).lines().filter(line -> line.contains("observer cannot relay")).toList();
+    assertEquals(2, lines.size(), lines::toString);
+    Expect.assertContains("type 3", lines.get(0));
+    Expect.assertContains(Transactions.hash(B) + " (and 1 since", lines.get(1));
+    Expect.assertContains("too large", lines.get(1));
+    assertEquals(0, relay.relayed());
+  }
+
   @Test
   void aFilterIsEnough() {
     disable("txpool");
@@ -170,7 +225,10 @@ class RelayTest {
           }
 
           @Override
-          public void accept(Hash hash, Optional<Bytes> raw) {}
+          public void accept(Hash hash, Bytes raw) {}
+
+          @Override
+          public void skip(Hash hash, String reason) {}
         };
 
     assertFails(RpcException.class, "offers neither", () -> new ClientPool(rpc).poll(receiver));
@@ -214,10 +272,10 @@ class RelayTest {
 
   @Test
   void whatAFullNodeRefusedIsListedAgainEveryFiveSeconds() {
-    hasCapacity = false;
+    answer = SubmitResult.POOL_FULL;
     client.send(A);
     poll(2);
-    hasCapacity = true;
+    answer = SubmitResult.ACCEPTED;
     poll(4);
     assertEquals(List.of(), taken);
 

@@ -1,0 +1,17 @@
+package io.hotshot4j.engine;
+
+import java.util.Optional;
+
+/** The values of {@link EngineApplication#status}. */
+record CurrentStatus(
+    Optional<String> trouble,
+    long decidedNumber,
+    long safeNumber,
+    long finalizedNumber,
+    long builtBlocks,
+    long relayedTransactions,
+    long failedCalls,
+    boolean diverged,
+    Optional<String> stall,
+    Optional<String> forkMismatch)
+    implements EngineStatus {}

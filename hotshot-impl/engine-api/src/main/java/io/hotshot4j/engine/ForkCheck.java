@@ -1,0 +1,97 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.support.internal.json.JsonException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the node's fork schedule with the client's (EIP-7910), so that an operator learns of a
+ * difference before the fork. A client that does not tell its schedule is not checked.
+ */
+final class ForkCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(ForkCheck.class);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+  private static final int CHECKS_PER_WARNING = 60;
+
+  /** Exceeds the difference between the two clocks that the client's authentication accepts. */
+  private static final long SKEW_SECONDS = 120;
+
+  private final EngineApi api;
+  private final ForkSchedule forks;
+  private final InstantSource clock;
+  private volatile Optional<String> mismatch = Optional.empty();
+  private int repeated;
+
+  ForkCheck(EngineApi api, ForkSchedule forks, InstantSource clock) {
+    this.api = api;
+    this.forks = forks;
+    this.clock = clock;
+  }
+
+  /** Checks now, and then once a minute, because a client can be restarted with another file. */
+  void start(Worker worker) {
+    var unused =
+        worker
+            .call(this::check)
+            .exceptionally(unavailable -> mismatch)
+            .thenCompose(done -> worker.after(INTERVAL))
+            .thenRun(() -> start(worker));
+  }
+
+  /** Returns the difference that the latest check has found. Any thread. */
+  Optional<String> mismatch() {
+    return mismatch;
+  }
+
+  Optional<String> check() {
+    Optional<String> found;
+    try {
+      found = compare(api.forks());
+    } catch (JsonException e) {
+      LOG.debug("cannot read the client's fork schedule: {}", e.getMessage());
+      return mismatch;
+    }
+    repeated = found.equals(mismatch) ? repeated + 1 : 0;
+    if (found.isPresent() && repeated % CHECKS_PER_WARNING == 0) {
+      LOG.warn(
+          "the fork schedules differ: {}. Give the node and its client the same genesis file, or"
+              + " this member stops building and voting at that time",
+          found.get());
+    }
+    mismatch = found;
+    return found;
+  }
+
+  /** The client names its current fork, and the next and last ones if there are any. */
+  private Optional<String> compare(List<EngineApi.Activation> theirs) {
+    EngineApi.Activation current = theirs.get(0);
+    NavigableMap<Long, Fork> expected = new TreeMap<>();
+    long now = clock.instant().getEpochSecond();
+    // Geth's current fork is that of its latest block, so its next one may have begun.
+    long end = theirs.size() > 1 ? theirs.get(1).seconds() - 1 : Long.MAX_VALUE;
+    expected.put(Math.min(end, Math.max(current.seconds(), now - SKEW_SECONDS)), current.fork());
+    expected.put(end, current.fork());
+    theirs.stream().skip(1).forEach(later -> expected.put(later.seconds(), later.fork()));
+    expected.put(Long.MAX_VALUE, theirs.get(theirs.size() - 1).fork());
+    boolean agree =
+        expected.entrySet().stream().allMatch(at -> forks.at(at.getKey()) == at.getValue());
+    return agree
+        ? Optional.empty()
+        : Optional.of("the node has %s, but its client has %s".formatted(forks, describe(theirs)));
+  }
+
+  private static String describe(List<EngineApi.Activation> theirs) {
+    return String.join(
+        ", ",
+        theirs.stream()
+            .distinct()
+            .map(each -> each.fork().title() + " from " + each.seconds())
+            .toList());
+  }
+}

@@ -1,0 +1,50 @@
+package io.hotshot4j.engine;
+
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Notices that no execution block is decided. The node cannot, because leaders that fail to build
+ * propose empty HotShot blocks. Thread-safe.
+ */
+final class StallWatch {
+  /** Covers a block that is dated 12 s ahead, and a few failed views. */
+  private static final long LEAST_GRACE_MILLIS = 30_000;
+
+  private final InstantSource clock;
+  private final long allowedMillis;
+  private volatile long sinceMillis;
+  private volatile Optional<String> buildFailure = Optional.empty();
+
+  StallWatch(SlotSchedule pace, InstantSource clock) {
+    this.clock = clock;
+    this.allowedMillis = pace.idleMillis() + Math.max(LEAST_GRACE_MILLIS, 3 * pace.periodMillis());
+    this.sinceMillis = clock.millis();
+  }
+
+  /** Called when the node has started, and for each decided execution block. */
+  void onProgress() {
+    sinceMillis = clock.millis();
+    buildFailure = Optional.empty();
+  }
+
+  void onBuildFailed(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    buildFailure = Optional.ofNullable(cause).map(Throwable::getMessage);
+  }
+
+  Optional<String> stall() {
+    long millis = clock.millis() - sinceMillis;
+    if (millis <= allowedMillis) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "no execution block has been decided for %d s; %s"
+            .formatted(
+                millis / 1000,
+                buildFailure
+                    .map(why -> "this member cannot build one: " + why)
+                    .orElse("check that a quorum of members runs, and their logs")));
+  }
+}

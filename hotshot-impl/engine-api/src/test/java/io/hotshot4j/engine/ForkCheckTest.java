@@ -1,0 +1,98 @@
+package io.hotshot4j.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotshot4j.engine.scripted.Answer;
+import io.hotshot4j.engine.scripted.Setup;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Times are seconds from now, and -1 is never. A client's fork is a name and its time. */
+class ForkCheckTest {
+  private static final long NOW = Setup.GENESIS_TIME;
+
+  @RegisterExtension final DrivenMembers members = new DrivenMembers();
+
+  private final DrivenMember member = members.start();
+
+  private void answer(String forks) {
+    ObjectNode config = JsonNodeFactory.instance.objectNode();
+    List<String> all = List.of(forks.split(";", -1));
+    describe(config.putObject("current"), all.get(0));
+    if (all.size() > 1) {
+      describe(config.putObject("next"), all.get(1));
+      describe(config.putObject("last"), all.get(all.size() - 1));
+    }
+    member.client.clearHooks();
+    member.client.always(
+        call -> call.is("eth_config"), (call, usual) -> Answer.result(call, config));
+  }
+
+  private static void describe(ObjectNode json, String fork) {
+    List<String> words = List.of(fork.split(" ", -1));
+    json.put("activationTime", words.size() == 1 ? 0 : NOW + Long.parseLong(words.get(1)));
+    ObjectNode contracts = json.putObject("precompiles").put("ECREC", "0x01");
+    if (!words.get(0).equals("cancun")) {
+      contracts.put("BLS12_G1ADD", "0x0b");
+    }
+    if (words.get(0).equals("osaka")) {
+      contracts.put("P256VERIFY", "0x0100");
+    }
+  }
+
+  private ForkCheck checkOf(long prague, long osaka) {
+    ForkSchedule forks =
+        ForkSchedule.cancun()
+            .withPrague(prague == -1 ? Setup.NEVER : NOW + prague)
+            .withOsaka(osaka == -1 ? Setup.NEVER : NOW + osaka);
+    return new ForkCheck(member.connection.api(), forks, () -> Instant.ofEpochSecond(NOW));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-1, -1, cancun, true",
+    "-999, -1, prague, true",
+    "-5, -1, prague -5, true",
+    "-999, -500, prague;osaka -500, true",
+    "-999, 500, prague;osaka 500, true",
+    "-999, 500, prague;osaka 500;osaka 900, true",
+    "100, 500, cancun;prague 100;osaka 500, true",
+    "-999, -1, prague;osaka 500, false",
+    "-999, 500, prague, false",
+    "-999, 499, prague;osaka 500, false",
+    "-999, 501, prague;osaka 500, false",
+    "100, -1, cancun;prague 100;osaka 500, false",
+    "-999, -1, osaka, false"
+  })
+  void aDifferenceIsFoundBeforeTheFork(long prague, long osaka, String client, boolean agree) {
+    answer(client);
+
+    assertEquals(agree, checkOf(prague, osaka).check().isEmpty());
+  }
+
+  @Test
+  void aClientWithoutTheMethodIsNotChecked() {
+    assertEquals(Optional.empty(), checkOf(-999, 500).check());
+    assertEquals(0, member.application.status().failedCalls());
+  }
+
+  @Test
+  void aStartingMemberReportsBothSchedulesAndStaysReady() {
+    answer("prague;osaka 500");
+    member.restart();
+
+    Expect.await("the check", () -> member.application.status().forkMismatch().isPresent());
+    assertEquals(
+        "the node has Cancun, Prague from 0, but its client has Prague from 0, Osaka from "
+            + (NOW + 500),
+        member.application.status().forkMismatch().orElseThrow());
+    assertEquals(Optional.empty(), member.application.unreadyReason());
+  }
+}
