@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.evmnode.cli;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
@@ -18,9 +19,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Prints the genesis of a new EVM chain. */
@@ -29,7 +32,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description =
         "Prints the genesis file of a new EVM chain. It names the members, in the given order, and"
-            + " the hash of block 0 of a running execution client. Give the same file to every"
+            + " the hash of one block of a running execution client. Give the same file to every"
             + " node.")
 final class GenesisProgram extends Program {
   private static final int MAX_ENTRY_BYTES = 4096;
@@ -44,6 +47,14 @@ final class GenesisProgram extends Program {
       description = "Protocol version in which the chain starts, 1 or 2. [default: 1]")
   private int protocolVersion;
 
+  @Option(
+      names = "--anchor",
+      paramLabel = "BLOCK",
+      description =
+          "The block after which the network continues an existing chain: a number, or 'latest'."
+              + " Required if the client has more than block 0.")
+  private @Nullable String anchor;
+
   @Parameters(
       paramLabel = "ENTRY",
       arity = "1..*",
@@ -55,13 +66,41 @@ final class GenesisProgram extends Program {
     Genesis members = members().withProtocolVersion(protocolVersion);
     try (EngineClient engine = client.builder().build()) {
       Genesis genesis =
-          ExecutedChain.of(members, Programs.expecting(engine::genesisHash, EngineException.class));
+          ExecutedChain.of(
+              members, Programs.expecting(() -> anchorOf(engine), EngineException.class));
       program().getOut().print(GenesisFile.format(genesis));
       if (program().getOut().checkError()) {
         throw new ProgramException("cannot write the genesis to standard output");
       }
       return 0;
     }
+  }
+
+  private Hash anchorOf(EngineClient engine) {
+    if (anchor != null && !anchor.matches("latest|[0-9]{1,18}")) {
+      throw new ParameterException(program(), "--anchor must be a block number or 'latest'");
+    }
+    long latest = engine.latestNumber();
+    if (anchor == null && latest > 0) {
+      throw new ProgramException(
+          ("the client is at block %d. To continue that chain with a new network, stop the old one"
+                  + " and add --anchor latest. To print the genesis of the network that has built these"
+                  + " blocks, add its anchor, usually --anchor 0")
+              .formatted(latest));
+    }
+    long number = anchor == null || anchor.equals("latest") ? latest : Long.parseLong(anchor);
+    if (number > latest) {
+      throw new ProgramException(
+          "--anchor is %d, but the client's latest block is %d".formatted(number, latest));
+    }
+    if (number < latest) {
+      tell(
+          "warning: the client is at block %d, so a new network cannot continue it after block %d"
+              .formatted(latest, number));
+    } else if (number > 0) {
+      tell("the network continues the chain after block " + number);
+    }
+    return engine.blockHash(number);
   }
 
   private Genesis members() {

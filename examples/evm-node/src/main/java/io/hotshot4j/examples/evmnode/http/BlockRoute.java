@@ -96,21 +96,26 @@ public final class BlockRoute {
 
   private Found find(Context context) {
     if (context.pathParam("number").equals("latest")) {
-      return lookups.inBlocks(index::latest).orElseThrow(() -> unknown(1));
+      return lookups.inBlocks(index::latest).orElseThrow(() -> unknown(1, 0));
     }
     long number = Parameters.height(context, "number");
-    if (number == 0) {
-      throw ApiError.notFound(
-          "genesis_block",
-          "no HotShot block carries execution block 0; its hash is the genesis's initialState");
-    }
-    return lookups.inBlocks(() -> index.find(number)).orElseThrow(() -> unknown(number));
+    long latest = lookups.inBlocks(index::latest).map(it -> it.block().number()).orElse(0L);
+    return lookups
+        .inBlocks(() -> index.find(number))
+        .orElseThrow(() -> number <= latest ? notCarried(number) : unknown(number, latest));
   }
 
-  private ApiError unknown(long number) {
+  private static ApiError notCarried(long number) {
+    return ApiError.notFound(
+        "genesis_block",
+        "no HotShot block carries execution block %s; the network begins after the block whose hash is the genesis's initialState"
+            .formatted(number));
+  }
+
+  private static ApiError unknown(long number, long latest) {
     return ApiError.notFound(
         "unknown_number",
         "execution block %s has not been decided yet (the latest is %s); try again later"
-            .formatted(number, index.latest().map(it -> it.block().number()).orElse(0L)));
+            .formatted(number, latest));
   }
 }

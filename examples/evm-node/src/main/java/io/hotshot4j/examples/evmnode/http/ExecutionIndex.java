@@ -29,12 +29,13 @@ final class ExecutionIndex {
 
   /** Bisects the heights. Each execution block has its own, which narrows the range further. */
   Optional<Found> find(long number) {
-    long low = number;
+    long low = 1;
     long high = chain.height();
     while (low <= high) {
       long middle = (low + high) >>> 1;
       Optional<Found> found = atOrBelow(middle);
-      long missing = number - found.map(it -> it.block().number()).orElse(0L);
+      // The first block's number depends on the anchor.
+      long missing = found.map(it -> number - it.block().number()).orElse(1L);
       if (missing == 0) {
         return found;
       } else if (missing > 0) {

@@ -33,6 +33,16 @@ final class EngineMeters implements MeterBinder {
         now -> now.diverged() ? 1 : 0);
     gauge(
         registry,
+        "stalled",
+        "1 if an execution block is long overdue.",
+        now -> now.stall().isPresent() ? 1 : 0);
+    gauge(
+        registry,
+        "fork.mismatch",
+        "1 if the execution client has another fork schedule than the node.",
+        now -> now.forkMismatch().isPresent() ? 1 : 0);
+    gauge(
+        registry,
         "decided.number",
         "Number of the latest decided execution block.",
         EngineStatus::decidedNumber);

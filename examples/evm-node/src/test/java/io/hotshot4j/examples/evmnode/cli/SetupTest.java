@@ -89,6 +89,42 @@ class SetupTest {
     genesis(first.entry()).assertFails(1, ":" + first.client.engineUrl().getPort());
   }
 
+  private Command genesisAt(String anchor) {
+    List<String> arguments = new ArrayList<>(List.of("genesis", "--anchor=" + anchor));
+    arguments.addAll(first.clientOptions());
+    arguments.add(first.entry().toString());
+    return Command.run(Map.of(), arguments);
+  }
+
+  @Test
+  @Timeout(120)
+  void aNewNetworkContinuesTheChainOfOneThatHasLostItsQuorum() throws IOException {
+    chain.nodes().forEach(Node::start);
+    first.get("/v0/evm/block/3");
+    chain.nodes().forEach(Node::stop);
+    long anchor = first.client.latest().number();
+
+    genesis(first.entry()).assertFails(1, "is at block " + anchor, "--anchor latest");
+    genesisAt("1000").assertFails(1, "latest block is " + anchor);
+    genesisAt("safe").assertFails(2, "a block number or 'latest'");
+    Command old = genesisAt("0");
+    assertEquals(first.client.genesisHash(), GenesisFile.parse(old.output()).initialState());
+    assertTrue(old.err().contains("cannot continue it after block 0"), old.err());
+
+    first.start(
+        "--genesis=" + write(genesisAt("latest").output()),
+        "--storage=" + chain.file("new"),
+        "--first-start");
+    first.get("/v0/evm/block/" + (anchor + 4));
+    for (long number = anchor + 1; number <= anchor + 4; number++) {
+      assertEquals(
+          first.client.chain().get((int) number).hash().toString(),
+          first.get("/v0/evm/block/" + number).path("hash").asText());
+    }
+    String refusal = first.ask("/v0/evm/block/" + anchor).orElseThrow().toString();
+    assertTrue(refusal.contains("genesis_block"), refusal);
+  }
+
   @Test
   void theFeeKeyOwnsTheMembersAddressAndIsNeverOverwritten() throws IOException {
     Path file = chain.file("fees.hex");

@@ -12,6 +12,7 @@ import io.hotshot4j.examples.evmnode.cli.CapturedLog;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -110,7 +111,11 @@ class RunningNodeTest {
     }
   }
 
-  private void assertMetrics() {
+  private void assertMetrics() throws IOException {
+    Pattern.compile("expr: hotshot_evm_(\\w+) == 1")
+        .matcher(Files.readString(Path.of("../monitoring/evm-alerts.yml")))
+        .results()
+        .forEach(rule -> assertEquals(0, metric(rule.group(1)), rule.group()));
     assertEquals(1, metric("client_ready"));
     assertEquals(0, metric("diverged"));
     assertEquals(BLOCKS, metric("decided_number"));
