@@ -119,8 +119,7 @@ final class StateRuns<R> implements NodeExtension {
     opened = new Opened<>(application, scheduler, lifetime, waiter);
     run.own(waiter); // Again, so that no query keeps the scheduler from closing.
     // After the engine is closed, and while the scheduler can still fail the pending calls.
-    run.own(
-        () -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop(Optional.empty())));
+    run.own(() -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop()));
   }
 
   private PatientBackend patient(NodeRun run, StateBackend backend, Waiter waiter) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -52,7 +53,6 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private boolean isFlushing;
   private @Nullable String stopped;
   private Supplier<Optional<String>> obstacle = Optional::empty;
-  private Optional<Throwable> failure = Optional.empty();
 
   private Frontend(Setting<R> node) {
     this.node = node;
@@ -66,7 +66,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   public static <R> Frontend<R> start(Setting<R> node) {
     Frontend<R> frontend = new Frontend<>(node);
     node.application().attach(frontend);
-    node.engine().termination().thenAccept(end -> frontend.stop(end.cause()));
+    node.engine().termination().thenAccept(end -> frontend.stop());
     node.scheduler().schedule(TICK_MILLIS, frontend::tick);
     return frontend;
   }
@@ -223,11 +223,12 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   }
 
   /** Fails everything that is pending or comes later. */
-  public synchronized void stop(Optional<Throwable> cause) {
+  public synchronized void stop() {
     if (stopped == null) {
-      String why = "the node has stopped" + cause.map(each -> ": " + each.getMessage()).orElse("");
+      String why =
+          "the node has stopped" + failure().map(each -> ": " + each.getMessage()).orElse("");
       stopped = why;
-      failure = cause;
+
       calls.addAll(drain(barriers));
       List<Call<R>> unsent = drain(calls);
       List<Call<R>> signed = drain(requests).stream().map(Flights.Signed::call).toList();
@@ -242,8 +243,10 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   }
 
   /** Returns what has stopped the engine, unless it runs or was closed. */
-  public synchronized Optional<Throwable> failure() {
-    return failure;
+  public Optional<Throwable> failure() {
+    // Not a copy: another listener, such as the node's own end, may hear of it before this one.
+    return Optional.ofNullable(node.engine().termination().toCompletableFuture().getNow(null))
+        .flatMap(Termination::cause);
   }
 
   private static <T> CompletableFuture<T> failed(Reason reason, boolean inDoubt, String message) {

@@ -324,4 +324,12 @@ class FrontendTest {
       requireFailed(each, Reason.UNAVAILABLE, false, "disk full");
     }
   }
+
+  @Test
+  void everyListenerOfTheEnginesEndSeesItsCause() {
+    Optional<Throwable> cause = Optional.of(new IOException("disk full"));
+    var seen = engine.termination.thenApply(end -> front.failure());
+    engine.termination.complete(new Termination(NodeState.FAILED, cause));
+    assertEquals(cause, seen.join());
+  }
 }
