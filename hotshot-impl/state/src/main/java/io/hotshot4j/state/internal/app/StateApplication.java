@@ -456,12 +456,17 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       if (at.height().isAfter(decided.height())) {
         versions.restore(at, chunks);
         receipts.skipTo(at.height());
-        enter(Regime.of(versions.current().trie()));
         speculation.clear();
         isAhead = false;
-        onProgress(node -> node.onRestored(at));
+        try {
+          enter(Regime.of(versions.current().trie()));
+        } finally {
+          // Even if that read fails, the state has skipped blocks in which waiting requests ran.
+          onProgress(node -> node.onRestored(at));
+        }
       } else if (at.height().equals(decided.height())) {
         confirm(at.commitment());
+        enter(Regime.of(versions.current().trie()));
       }
       return CompletableFuture.completedStage(null);
     } catch (IOException | DecodeException | HotShotException e) {

@@ -38,6 +38,13 @@ class LinearizableStateTest {
     run(first, Integer.getInteger("linear.seeds", 10));
   }
 
+  /** The backend fails right after a snapshot is stored, while a retry waits at that node. */
+  @Test
+  @Tag("slow")
+  void aRetryLearnsOfASnapshotWhoseRestoreFailedLate() {
+    run(1_321_839_437_006L, 1);
+  }
+
   @Test
   @Tag("slow")
   void aSeedRepeats() {
