@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.FakeSigner;
 import io.hotshot4j.runtimesim.kit.Fault;
@@ -129,7 +130,7 @@ final class Cluster {
       injectFaults();
       await("the upgrades", upgrades::isComplete);
       clients.stop();
-      await("the change of members", () -> honest.stream().allMatch(Server::hasNewMembers));
+      awaitNewMembers();
       await("recovery", () -> honest.stream().allMatch(Server::hasJoined));
       // No request can take effect after the audit.
       pass(Clients.LONGEST_LIFETIME_SECONDS * SECOND);
@@ -277,6 +278,25 @@ final class Cluster {
         throw stuck(what);
       }
       pass(SECOND / 20);
+    }
+  }
+
+  /**
+   * Rule V7 waits for a member that is down, so such time is excused, up to the rule's patience.
+   */
+  private void awaitNewMembers() {
+    List<Server> twins = servers.subList(BYZANTINE, servers.size());
+    long deadline = universe.time.nowNanos() + PATIENCE_SECONDS * SECOND;
+    long latest = deadline + NodeBuilder.DEFAULT_CHANGE_PATIENCE.toNanos();
+    while (!honest.stream().allMatch(Server::hasNewMembers)) {
+      long now = universe.time.nowNanos();
+      if (now > Math.min(deadline, latest)) {
+        throw stuck("the change of members");
+      }
+      pass(SECOND / 20);
+      if (twins.stream().noneMatch(Server::hasJoined)) {
+        deadline += universe.time.nowNanos() - now;
+      }
     }
   }
 

@@ -45,6 +45,13 @@ class LinearizableStateTest {
     run(1_321_839_437_006L, 1);
   }
 
+  /** Both twins stop for good before the change of members, which then waits out its patience. */
+  @Test
+  @Tag("slow")
+  void theMembersChangeWithoutAMemberThatStaysDown() {
+    run(1_453_342_335_005L, 1);
+  }
+
   @Test
   @Tag("slow")
   void aSeedRepeats() {
