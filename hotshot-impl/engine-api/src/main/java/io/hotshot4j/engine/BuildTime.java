@@ -30,11 +30,6 @@ final class BuildTime {
 
   private int pausedBuilds;
 
-  /** For the default period. */
-  BuildTime(Duration configured) {
-    this(configured, Duration.ofSeconds(1));
-  }
-
   BuildTime(Duration configured, Duration period) {
     this.configuredMillis = configured.toMillis();
     this.withinPeriodMillis = Math.min(LONGEST_MILLIS, period.toMillis() / 2);

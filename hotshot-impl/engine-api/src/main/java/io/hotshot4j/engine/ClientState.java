@@ -146,7 +146,6 @@ final class ClientState {
 
   /** Has the client execute a block. */
   Status execute(ExecutionBlock block) throws JsonException {
-
     Status status = api.newPayload(block, forks.at(block.timestamp()));
     clockGuard.requireVerdict(block, status);
     return status;

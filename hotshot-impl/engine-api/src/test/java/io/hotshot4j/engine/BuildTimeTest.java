@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BuildTimeTest {
-
   private static final int BUILDS = 1000;
+  private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  private final BuildTime time = new BuildTime(Duration.ofMillis(100));
+  private final BuildTime time = new BuildTime(Duration.ofMillis(100), PERIOD);
 
   private static void assertTimes(
       BuildTime time, boolean hadPending, boolean isEmpty, long... expected) {
@@ -81,7 +81,7 @@ class BuildTimeTest {
 
   @Test
   void itGrowsFromZeroAndKeepsALongConfiguredTime() {
-    assertTimes(new BuildTime(Duration.ZERO), true, true, 1, 3);
+    assertTimes(new BuildTime(Duration.ZERO, PERIOD), true, true, 1, 3);
     assertTimes(new BuildTime(Duration.ofSeconds(4), Duration.ofSeconds(5)), true, true, 4000);
   }
 

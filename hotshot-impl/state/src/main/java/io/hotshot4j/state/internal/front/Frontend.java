@@ -228,7 +228,6 @@ public final class Frontend<R> implements StateApplication.Host<R> {
       String why =
           "the node has stopped" + failure().map(each -> ": " + each.getMessage()).orElse("");
       stopped = why;
-
       calls.addAll(drain(barriers));
       List<Call<R>> unsent = drain(calls);
       List<Call<R>> signed = drain(requests).stream().map(Flights.Signed::call).toList();

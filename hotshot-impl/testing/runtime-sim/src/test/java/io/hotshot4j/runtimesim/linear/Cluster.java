@@ -272,32 +272,32 @@ final class Cluster {
   }
 
   private void await(String what, BooleanSupplier condition) {
+    await(what, condition, () -> false);
+  }
+
+  /** Time in which a delay is expected does not count, up to the patience of rule V7. */
+  private void await(String what, BooleanSupplier condition, BooleanSupplier isDelayed) {
     long deadline = universe.time.nowNanos() + PATIENCE_SECONDS * SECOND;
+    long latest = deadline + NodeBuilder.DEFAULT_CHANGE_PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
-      if (universe.time.nowNanos() > deadline) {
+      long now = universe.time.nowNanos();
+      if (now > Math.min(deadline, latest)) {
         throw stuck(what);
       }
       pass(SECOND / 20);
-    }
-  }
-
-  /**
-   * Rule V7 waits for a member that is down, so such time is excused, up to the rule's patience.
-   */
-  private void awaitNewMembers() {
-    List<Server> twins = servers.subList(BYZANTINE, servers.size());
-    long deadline = universe.time.nowNanos() + PATIENCE_SECONDS * SECOND;
-    long latest = deadline + NodeBuilder.DEFAULT_CHANGE_PATIENCE.toNanos();
-    while (!honest.stream().allMatch(Server::hasNewMembers)) {
-      long now = universe.time.nowNanos();
-      if (now > Math.min(deadline, latest)) {
-        throw stuck("the change of members");
-      }
-      pass(SECOND / 20);
-      if (twins.stream().noneMatch(Server::hasJoined)) {
+      if (isDelayed.getAsBoolean()) {
         deadline += universe.time.nowNanos() - now;
       }
     }
+  }
+
+  /** Rule V7 waits for a member that is down. */
+  private void awaitNewMembers() {
+    List<Server> twins = servers.subList(BYZANTINE, servers.size());
+    await(
+        "the change of members",
+        () -> honest.stream().allMatch(Server::hasNewMembers),
+        () -> twins.stream().noneMatch(Server::hasJoined));
   }
 
   private Violation stuck(String what) {
