@@ -80,6 +80,8 @@
       <id>publish</id>
       <activation><property><name>publish</name></property></activation>
       <build>
+        <!-- A later build without this profile must not mistake the relocated jar for its own. -->
+        <finalName>${project.artifactId}-published</finalName>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
