@@ -304,7 +304,7 @@ public final class Replica implements Input.Visitor {
       retransmitter.answerIfOld(from, proposal.view());
     } else if (message instanceof Vote vote) {
       certifier.onVote(vote);
-      retransmitter.answerIfOld(from, vote.view());
+      retransmitter.onVote(from, vote.view());
     } else if (message instanceof CommitVote vote) {
       commitVotes.add(vote);
     } else if (message instanceof Timeout timeout) {

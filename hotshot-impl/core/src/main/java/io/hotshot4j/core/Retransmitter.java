@@ -15,6 +15,7 @@ import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.transport.PeerId;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -42,6 +43,11 @@ final class Retransmitter {
   private Optional<Timeout> timeout = Optional.empty();
   private long repeatNanos = LONGEST_REPEAT_NANOS;
 
+  /** The members that have retransmitted their votes of this view before this replica has. */
+  private final BitSet waitingForVote = new BitSet();
+
+  private boolean hasRepeatedVote;
+
   /**
    * Creates the retransmitter of a replica.
    *
@@ -61,8 +67,16 @@ final class Retransmitter {
     this.stored = stored;
   }
 
-  /** Forgets the statements of the previous view. */
+  /**
+   * Forgets the statements of the previous view. Members that still wait for this replica's vote
+   * will not get it, and cannot form the certificate without it, so they get the certificate.
+   */
   void onViewEntered() {
+    if (state.view().follows(state.record.highQc().view())) {
+      waitingForVote.stream().forEach(member -> answer(state.peer(member), 0));
+    }
+    waitingForVote.clear();
+    hasRepeatedVote = false;
     proposal = Optional.empty();
     vote = Optional.empty();
     daVote = Optional.empty();
@@ -100,6 +114,10 @@ final class Retransmitter {
   /** Retransmits the statements of this view to everyone. */
   void repeat() {
     sayAgain(Recipients.EVERYONE);
+    if (vote.isPresent()) {
+      hasRepeatedVote = true;
+      waitingForVote.clear();
+    }
     repeatNanos = Math.min(2 * repeatNanos, LONGEST_REPEAT_NANOS);
     state.setTimer(TimerKind.RESEND, state.now + repeatNanos);
   }
@@ -164,13 +182,23 @@ final class Retransmitter {
     if (!state.view().isAfter(view)) {
       return;
     }
-    if (view.equals(state.record.highQc().view())
-        && !state.votesGoTo(view).equals(Recipients.EVERYONE)
-        && !routing.collects(view)) {
+    if (view.equals(state.record.highQc().view()) && getsOnlyRetransmittedVotes(view)) {
       answer(from, state.member(from).isPresent() ? SHORTEST_REPEAT_NANOS : ANSWER_PATIENCE_NANOS);
     } else if (state.now - state.pacemaker.enteredNanos() >= ANSWER_PATIENCE_NANOS) {
       answerLaggard(from);
     }
+  }
+
+  /** Answers a vote now if its view has ended, or else when that view is certified. */
+  void onVote(PeerId from, View view) {
+    if (view.equals(state.view()) && !hasRepeatedVote && getsOnlyRetransmittedVotes(view)) {
+      state.member(from).ifPresent(waitingForVote::set);
+    }
+    answerIfOld(from, view);
+  }
+
+  private boolean getsOnlyRetransmittedVotes(View view) {
+    return !state.votesGoTo(view).equals(Recipients.EVERYONE) && !routing.collects(view);
   }
 
   /** Sends somebody who is behind the highest certificates, at most twice a second each. */

@@ -286,7 +286,8 @@ final class Synchronizer {
    * Speeds up the requests if the current view has stalled for lack of this member's vote or
    * proposal. Faulty members that are asked first must not make an honest leader's view fail. A
    * voter asks the leader, which has everything that its block builds on, after a fixed wait that
-   * {@link TimeoutRule} subtracts. The leader knows no such member, so it doubles its requests.
+   * {@link TimeoutRule} subtracts. The leader knows no such member, so it doubles its requests. It
+   * begins before its proposal is due, because a missing block may make that due for the others.
    *
    * @return when to call this again
    */
@@ -295,12 +296,12 @@ final class Synchronizer {
     boolean leads = state.leads(view);
     if (state.self.isEmpty()
         || state.hasGivenUp()
-        || schedule.startNanos().isEmpty()
         || !view.isAfter(leads ? state.record.lastProposedView() : state.record.lastVotedView())
-        || !leads && schedule.awaitsProposalSince().isPresent()) {
+        || !leads
+            && (schedule.startNanos().isEmpty() || schedule.awaitsProposalSince().isPresent())) {
       return OptionalLong.empty();
     }
-    long start = schedule.startNanos().getAsLong();
+    long start = leads ? state.pacemaker.enteredNanos() : schedule.startNanos().getAsLong();
     long patience = leads ? patienceNanos() : TimeoutRule.SHORTEST_NANOS;
     long periods = Math.max(0, state.now - start) / patience;
     if (periods > 0) {

@@ -10,6 +10,8 @@ import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.Vote;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SuppressWarnings("NullAway.Init") // Each test begins by setting the fields.
 class CensorshipTest {
   private Cluster cluster;
+  private Timing timing = Timing.defaults();
   private int members;
   private IntPredicate faulty;
   private BiPredicate<Integer, Message> withheld = (to, message) -> false;
@@ -37,7 +40,7 @@ class CensorshipTest {
     members = size;
     int count = (size - 1) / 3;
     faulty = seat -> seat >= 1 && (seat - 1) % apart == 0 && (seat - 1) / apart < count;
-    cluster = new Cluster(size, 0, Timing.defaults());
+    cluster = new Cluster(size, 0, timing);
     cluster.lost =
         (from, to) -> {
           sender = from;
@@ -110,6 +113,43 @@ class CensorshipTest {
                       it -> it instanceof TraceEvent.ViewTimedOut out && !isFaulty(out.view())),
           "member " + node.index + " timed out in an honest leader's view");
     }
+  }
+
+  /** The last voter forms the certificate from the others' retransmissions, before its own. */
+  @Test
+  void aWithheldCertificateCostsOnlyOneRetransmissionIfAMemberVotesLate() {
+    committee(19, 3);
+    withheld = (to, message) -> message instanceof Proposal || message instanceof Certificates;
+    cluster.distance = (from, to) -> from == 3 && to == 0 ? 20 : 0;
+    cluster.start();
+    cluster.node(0).submit("first");
+    Cluster.Node late = cluster.node(0);
+    cluster.runUntil(
+        "vote", () -> late.replica.status().record().lastVotedView().value() == 3, 10_000);
+    cluster.distance = (from, to) -> 0;
+    cluster.runUntil("view 5", () -> late.view().value() >= 5, 2_000);
+    for (Cluster.Node node : cluster.nodes) {
+      long votes =
+          node.sent.stream()
+              .filter(it -> it instanceof Vote vote && vote.view().value() == 3)
+              .count();
+      assertTrue(
+          faulty.test(node.index) || votes <= 2, node.index + " sent its vote " + votes + " times");
+    }
+  }
+
+  /** Without its parent, the leader cannot see that the others expect a block at once. */
+  @Test
+  void aLeaderLooksForAWithheldParentBeforeItsProposalIsDue() {
+    timing = timing.withProposeTimes(Duration.ofMillis(450), timing.maxProposeTime());
+    committee(31, 1);
+    withheld = (to, message) -> to == 11;
+    cluster.start();
+    cluster.node(0).submit("first");
+    Cluster.Node leader = cluster.node(11);
+    cluster.runUntil("view 11", () -> leader.view().value() == 11, 10_000);
+    cluster.runUntil(
+        "its ancestors", () -> leader.replica.status().decided().view().value() == 9, 400);
   }
 
   /** Views need 3 s of one honest member, and the faulty leaders' decisions need none. */

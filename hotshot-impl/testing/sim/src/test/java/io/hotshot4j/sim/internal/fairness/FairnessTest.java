@@ -45,6 +45,13 @@ class FairnessTest {
     runAndCheck(seed);
   }
 
+  /** An honest leader lacks its ancestors, and the next leader withholds its certificate. */
+  @Test
+  @Tag("slow")
+  void aViewBetweenTwoFaultyLeadersDoesNotRaiseTheTimeout() {
+    runAndCheck(724156969009L);
+  }
+
   @Test
   @Tag("slow")
   void freshSeedsDecideHonestBlocksAndTransactionsInTime() {
