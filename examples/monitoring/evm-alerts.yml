@@ -14,5 +14,5 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} and its execution client have different fork schedules"
-          description: "Restart both with the same genesis file before the fork. The node's log shows both schedules."
+          summary: "{{ $labels.instance }} has another fork schedule than its execution client or other members"
+          description: "Restart all nodes and clients with the same genesis file before the fork. The node's log shows who differs, and how."

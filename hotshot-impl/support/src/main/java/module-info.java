@@ -22,6 +22,7 @@ module io.hotshot4j.support {
       io.hotshot4j.storage,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.genesis to
+      io.hotshot4j.engine,
       io.hotshot4j.state,
       io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.http to
@@ -54,6 +55,9 @@ module io.hotshot4j.support {
       io.hotshot4j.transport.cdn,
       io.hotshot4j.transport.nats,
       io.hotshot4j.transport.tcp;
+  exports io.hotshot4j.support.internal.transport to
+      io.hotshot4j.engine,
+      io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.thread to
       io.hotshot4j.node,
       io.hotshot4j.query,

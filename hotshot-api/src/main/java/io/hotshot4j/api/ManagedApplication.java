@@ -1,6 +1,8 @@
 package io.hotshot4j.api;
 
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Transport;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -12,6 +14,16 @@ public interface ManagedApplication extends Application, AutoCloseable {
   /** Returns the timing that the engine must use in place of the configured one. */
   default Timing timing(Timing configured) {
     return configured;
+  }
+
+  /**
+   * Returns the transport that the engine must use, for an application with frames of its own.
+   * Closing it must close the given one.
+   *
+   * @param self this node's address
+   */
+  default Transport wrapTransport(PeerId self, Transport transport) {
+    return transport;
   }
 
   /** Receives the engine right after its start. Must not block. */

@@ -19,14 +19,25 @@ record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beac
     }
   }
 
-  /** Returns the attributes of the block of a view. They differ in every view. */
-  static Attributes of(long timestamp, Bytes feeRecipient, View view, Hash parentLeaf) {
+  /**
+   * Returns the attributes of the block of a view. They differ in every view.
+   *
+   * @param hasSecondRules whether the block follows the second rules for {@link Fees}
+   */
+  static Attributes of(
+      long timestamp, Bytes feeRecipient, View view, Hash parentLeaf, boolean hasSecondRules) {
+    String tag = hasSecondRules ? "hotshot4j/prev-randao-2" : "hotshot4j/prev-randao";
     Hash randao =
-        CanonicalWriter.tagged("hotshot4j/prev-randao", Long.BYTES + Hash.LENGTH)
+        CanonicalWriter.tagged(tag, Long.BYTES + Hash.LENGTH)
             .i64(view.value())
             .hash(parentLeaf)
             .sha256();
     return new Attributes(timestamp, feeRecipient, randao, parentLeaf);
+  }
+
+  /** Returns whether these are attributes of a view's block under the second rules. */
+  boolean hasSecondRules(View view) {
+    return equals(of(timestamp, feeRecipient, view, beaconRoot, true));
   }
 
   /** Returns the Engine API's {@code PayloadAttributesV3}. */

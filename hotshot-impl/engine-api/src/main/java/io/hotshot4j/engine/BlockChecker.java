@@ -57,7 +57,14 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
               .formatted(
                   decoded.get(), place.timestampMillis() / 1000 - decoded.get().timestamp()));
     }
-    return execute(new Carried(decoded.get(), block));
+    Carried carried = new Carried(decoded.get(), block);
+    Optional<String> obstacle = parts.rules().fees().onProposed(parent, carried.tip());
+    if (isForVote && obstacle.isPresent()) {
+      throw new EngineException(
+          "not voting: %s switches to fee addresses, but %s"
+              .formatted(decoded.get(), obstacle.get()));
+    }
+    return execute(carried);
   }
 
   /** An application around this one may resume lower, and have decided blocks replayed. */

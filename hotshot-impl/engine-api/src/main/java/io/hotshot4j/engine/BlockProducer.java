@@ -133,7 +133,7 @@ final class BlockProducer {
       this.attributes =
           begun
               .map(HeadStart.Build::attributes)
-              .orElseGet(() -> rules.attributes(place, timestamp));
+              .orElseGet(() -> rules.fees().own(parent, place, timestamp));
     }
 
     Bytes start() throws JsonException {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param minStep the least number of seconds from one timestamp to the next
  */
-record BlockRules(ForkSchedule forks, FeeRecipients recipients, int minStep) {
+record BlockRules(ForkSchedule forks, Fees fees, int minStep) {
   /**
    * A header may be this far ahead of the clock, and an honest leader dates its block by the clock.
    */
@@ -19,14 +19,6 @@ record BlockRules(ForkSchedule forks, FeeRecipients recipients, int minStep) {
 
   /** The facts about a HotShot block from which the attributes of its execution block follow. */
   record Place(Epoch epoch, View view, Proposer proposer, Hash parentLeaf, long timestampMillis) {}
-
-  Attributes attributes(Place place, long timestamp) {
-    return Attributes.of(
-        timestamp,
-        recipients.of(place.epoch(), place.proposer()),
-        place.view(),
-        place.parentLeaf());
-  }
 
   /** Returns the timestamp that members vote for and that is closest to a time. */
   long timestamp(Tip parent, Place place, long seconds) {
@@ -64,7 +56,7 @@ record BlockRules(ForkSchedule forks, FeeRecipients recipients, int minStep) {
       return Optional.of(block + " has execution requests, but Prague has not begun");
     }
     Attributes actual = block.fields().attributes();
-    Attributes expected = attributes(place, block.timestamp());
+    Attributes expected = fees.expected(parent, place, actual);
     return differs(
             block,
             "fee recipient",

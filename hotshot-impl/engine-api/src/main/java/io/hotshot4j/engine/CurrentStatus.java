@@ -13,5 +13,6 @@ record CurrentStatus(
     long failedCalls,
     boolean diverged,
     Optional<String> stall,
-    Optional<String> forkMismatch)
+    Optional<String> forkMismatch,
+    boolean allowsFeeAddresses)
     implements EngineStatus {}

@@ -21,8 +21,11 @@ import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.internal.relay.Relay;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ClientThreads;
 import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,9 +46,10 @@ import org.slf4j.LoggerFactory;
  * An application whose state is that of an Ethereum execution client. The state commitment is the
  * hash of the latest execution block.
  *
- * <p>A {@code Node} of hotshot-node manages it. Start a bare engine with the {@link #timing}, and
- * then {@link #attach} it. The node must keep all blocks, because a client that has lost its data
- * gets them again. To stop, close the node, this application and the client, in that order.
+ * <p>A {@code Node} of hotshot-node manages it. Start a bare engine with the {@link #timing} and
+ * the {@linkplain #wrapTransport wrapped transport}, and then {@link #attach} it. The node must
+ * keep all blocks, because a client that has lost its data gets them again. To stop, close the
+ * node, this application and the client, in that order.
  *
  * <p>While the client is unavailable the member does not vote, and it resumes by itself. The node
  * stops if the client belongs to another chain or rejects a decided block.
@@ -56,13 +60,10 @@ import org.slf4j.LoggerFactory;
 public final class EngineApplication implements ManagedApplication {
   private static final Logger LOG = LoggerFactory.getLogger(EngineApplication.class);
 
-  /** How far ahead of the clock a block can be dated, with a second for rounding. */
-  private static final Duration DATING_AHEAD = Duration.ofSeconds(13);
-
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
   private final InstantSource clock;
-  private final Duration period;
+  private final SlotSchedule pace;
   private final ClientState client;
   private final Follower follower;
   private final Worker worker;
@@ -72,6 +73,8 @@ public final class EngineApplication implements ManagedApplication {
   private final RelayedPool pool;
   private final StallWatch stalls;
   private final ForkCheck forkCheck;
+  private final Fees fees;
+  private final Peers peers;
 
   /** The height that L1 has settled, until the client is told. */
   private final AtomicLong settled = new AtomicLong();
@@ -82,11 +85,12 @@ public final class EngineApplication implements ManagedApplication {
 
   private EngineApplication(Builder builder) {
     EngineApi api = builder.client.api();
-    period = builder.blockPeriod;
-    SlotSchedule pace =
-        new SlotSchedule(period.toMillis(), builder.idlePeriod.orElse(period).toMillis());
-    BlockRules rules =
-        new BlockRules(builder.forks, builder.recipients, pace.isSubsecond() ? 0 : 1);
+    Duration period = builder.blockPeriod;
+    pace = new SlotSchedule(period.toMillis(), builder.idlePeriod.orElse(period).toMillis());
+    fees = new Fees(builder.genesis, builder.recipients, builder.feeAddress, builder.clock);
+    peers =
+        new Peers(builder.forks, builder.approvesFeeAddresses, fees, builder.clock, newThread());
+    BlockRules rules = new BlockRules(builder.forks, fees, pace.isSubsecond() ? 0 : 1);
     DecidedChain chain = new DecidedChain(height -> Objects.requireNonNull(node).decided(height));
     clock = builder.clock;
     Duration buildTime =
@@ -137,6 +141,8 @@ public final class EngineApplication implements ManagedApplication {
     private Optional<Duration> idlePeriod = Optional.empty();
     private FeeRecipients recipients =
         (epoch, proposer) -> Bytes.wrap(new byte[Attributes.ADDRESS_LENGTH]);
+    private Optional<Bytes> feeAddress = Optional.empty();
+    private boolean approvesFeeAddresses;
     private boolean finalizesOnSettlement;
     private InstantSource clock = InstantSource.system();
 
@@ -198,6 +204,25 @@ public final class EngineApplication implements ManagedApplication {
     }
 
     /**
+     * Sets the address that receives the fees of this member's blocks, once the {@linkplain
+     * FeeRecipients#allowFeeAddresses genesis} or a {@linkplain #approveFeeAddresses switch} allows
+     * it. It is {@code 0x} and 40 hex digits; mixed case must be an EIP-55 checksum.
+     */
+    public Builder feeAddress(String address) {
+      feeAddress = Optional.of(EthereumAddress.parse(address).bytes());
+      return this;
+    }
+
+    /**
+     * Approves the switch of a running network to fee addresses. It takes place, for good, once all
+     * members approve. Observers of release 3 stop at that block, so upgrade them first.
+     */
+    public Builder approveFeeAddresses(boolean approves) {
+      approvesFeeAddresses = approves;
+      return this;
+    }
+
+    /**
      * Sets whether the client's {@code finalized} block follows {@link #onSettled}. By default it
      * is the latest decided block, as the {@code safe} block always is.
      */
@@ -255,21 +280,13 @@ public final class EngineApplication implements ManagedApplication {
    */
   @Override
   public Timing timing(Timing base) {
-    // Above zero, so that no block is built on an uncertified parent.
-    Duration least = Duration.ofNanos(1);
-    // A leader has a quarter of the timeout, and may have to wait out a parent that is dated ahead.
-    Duration timeout = longer(base.viewTimeout(), period.plus(DATING_AHEAD).multipliedBy(5));
-    return new Timing(
-        timeout,
-        base.timeoutRatio(),
-        least,
-        timeout.dividedBy(2),
-        Integer.MAX_VALUE,
-        Duration.ZERO);
+    return pace.timing(base);
   }
 
-  private static Duration longer(Duration one, Duration other) {
-    return one.compareTo(other) >= 0 ? one : other;
+  /** Adds the notices in which members announce their fork schedules and approvals. */
+  @Override
+  public Transport wrapTransport(PeerId self, Transport transport) {
+    return peers.wrap(self, transport);
   }
 
   /**
@@ -290,6 +307,7 @@ public final class EngineApplication implements ManagedApplication {
     pool.start(running);
     stalls.onProgress();
     forkCheck.start(worker);
+    peers.start(running, follower::tip);
   }
 
   /** A client usually diverges by rejecting a certified block, which only the node can tell. */
@@ -330,7 +348,8 @@ public final class EngineApplication implements ManagedApplication {
         worker.failures(),
         worker.hasDiverged(),
         stalls.stall(),
-        forkCheck.mismatch());
+        forkCheck.mismatch().or(peers.forks::mismatch),
+        fees.allowsAddressesAfter(follower.tip()));
   }
 
   /**

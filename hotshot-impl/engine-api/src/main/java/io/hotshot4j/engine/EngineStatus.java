@@ -33,8 +33,16 @@ public interface EngineStatus {
     return Optional.empty();
   }
 
-  /** Returns how the client's fork schedule differs from the node's, if it is known to. */
+  /**
+   * Returns how the node's fork schedule differs from its client's, or from that of members with at
+   * least a third of the stake, if it is known to.
+   */
   default Optional<String> forkMismatch() {
     return Optional.empty();
+  }
+
+  /** Returns whether the decided chain allows leaders to name their fee addresses. */
+  default boolean allowsFeeAddresses() {
+    return false;
   }
 }

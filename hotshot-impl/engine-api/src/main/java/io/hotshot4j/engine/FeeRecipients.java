@@ -2,9 +2,14 @@ package io.hotshot4j.engine;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Proposer;
 
-/** Names the account that receives the fees of a block. Every member checks it. */
+/**
+ * Names the account that receives the fees of a block, unless the leader has a {@linkplain
+ * EngineApplication.Builder#feeAddress fee address}. Every member checks it until the chain allows
+ * fee addresses.
+ */
 @FunctionalInterface
 public interface FeeRecipients {
   /**
@@ -12,4 +17,12 @@ public interface FeeRecipients {
    * this method throws, the member neither builds the block nor votes for it.
    */
   Bytes of(Epoch epoch, Proposer proposer);
+
+  /**
+   * Returns a copy of a genesis whose network allows fee addresses from its first block. Release 3
+   * cannot run that network. Call this after you have set the genesis's application data.
+   */
+  static Genesis allowFeeAddresses(Genesis genesis) {
+    return Fees.SECOND_RULES.applyTo(genesis);
+  }
 }

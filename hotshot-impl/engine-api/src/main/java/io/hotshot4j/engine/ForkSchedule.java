@@ -6,8 +6,12 @@ import io.hotshot4j.support.internal.json.JsonException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The times at which the forks of a chain begin. The network builds no block before Cancun. All
@@ -16,12 +20,16 @@ import java.util.Map;
 public final class ForkSchedule {
   private static final long NEVER = Long.MAX_VALUE;
   private static final int MAX_FILE_BYTES = 64 << 20;
+  private static final List<String> NAMES = List.of("Cancun", "Prague", "Osaka", "BPO1", "BPO2");
 
   private final long cancun;
   private final long prague;
   private final long osaka;
 
-  private ForkSchedule(long cancun, long prague, long osaka) {
+  /** The times of BPO1 and BPO2, which only the client applies. */
+  private final List<Long> blobForks;
+
+  private ForkSchedule(long cancun, long prague, long osaka, List<Long> blobForks) {
     if (prague < 0 || osaka < prague) {
       throw new IllegalArgumentException(
           prague < 0
@@ -31,21 +39,22 @@ public final class ForkSchedule {
     this.cancun = cancun;
     this.prague = prague;
     this.osaka = osaka;
+    this.blobForks = blobForks;
   }
 
   /** Returns the schedule of a chain that stays at Cancun. */
   public static ForkSchedule cancun() {
-    return new ForkSchedule(0, NEVER, NEVER);
+    return new ForkSchedule(0, NEVER, NEVER, List.of());
   }
 
   /** Returns a copy in which Prague begins at this Unix time. */
   public ForkSchedule withPrague(long seconds) {
-    return new ForkSchedule(cancun, seconds, osaka);
+    return new ForkSchedule(cancun, seconds, osaka, blobForks);
   }
 
   /** Returns a copy in which Osaka begins at this Unix time, which must not precede Prague. */
   public ForkSchedule withOsaka(long seconds) {
-    return new ForkSchedule(cancun, prague, seconds);
+    return new ForkSchedule(cancun, prague, seconds, blobForks);
   }
 
   /**
@@ -75,9 +84,9 @@ public final class ForkSchedule {
       if (config.field(key).isNull()) {
         continue;
       }
-      if (name.matches("(cancun|prague|osaka)time")) {
+      if (name.matches("(cancun|prague|osaka|bpo1|bpo2)time")) {
         times.put(name, config.field(key).integer());
-      } else if (name.endsWith("time") && !name.matches("(shanghai|bpo1|bpo2)time")) {
+      } else if (name.endsWith("time") && !name.equals("shanghaitime")) {
         throw new IllegalArgumentException(
             "it has '%s', but the supported forks are Cancun, Prague, Osaka, BPO1 and BPO2"
                 .formatted(Json.excerpt(key)));
@@ -91,7 +100,8 @@ public final class ForkSchedule {
     return new ForkSchedule(
         cancun == 0 || cancun <= seconds(genesis.field("timestamp")) ? 0 : cancun,
         times.getOrDefault("praguetime", NEVER),
-        times.getOrDefault("osakatime", NEVER));
+        times.getOrDefault("osakatime", NEVER),
+        List.of(times.getOrDefault("bpo1time", NEVER), times.getOrDefault("bpo2time", NEVER)));
   }
 
   private static long seconds(Json timestamp) throws JsonException {
@@ -120,11 +130,36 @@ public final class ForkSchedule {
     return time >= osaka ? Fork.OSAKA : time >= prague ? Fork.PRAGUE : Fork.CANCUN;
   }
 
+  /** Returns the times of Cancun and the following forks, in order. Any other never begins. */
+  List<Long> times() {
+    return Stream.concat(Stream.of(cancun, prague, osaka), blobForks.stream()).toList();
+  }
+
+  /** Returns whether two lists of {@link #times} have the same effect from now on. */
+  static boolean agree(List<Long> one, List<Long> other, long now) {
+    return IntStream.range(0, Math.max(one.size(), other.size()))
+        .allMatch(fork -> Math.max(now, time(one, fork)) == Math.max(now, time(other, fork)));
+  }
+
+  private static long time(List<Long> times, int fork) {
+    return fork < times.size() ? times.get(fork) : NEVER;
+  }
+
+  /** Describes a list of {@link #times}, which may be that of a later release. */
+  static String describe(List<Long> times) {
+    StringJoiner text = new StringJoiner(", ").setEmptyValue("no fork");
+    for (int fork = 0; fork < times.size(); fork++) {
+      long time = times.get(fork);
+      if (time != NEVER) {
+        String name = fork < NAMES.size() ? NAMES.get(fork) : "an unknown fork";
+        text.add(fork == 0 && time == 0 ? name : name + " from " + time);
+      }
+    }
+    return text.toString();
+  }
+
   @Override
   public String toString() {
-    return "Cancun"
-        + (cancun == 0 ? "" : " from " + cancun)
-        + (prague == NEVER ? "" : ", Prague from " + prague)
-        + (osaka == NEVER ? "" : ", Osaka from " + osaka);
+    return describe(times());
   }
 }

@@ -78,7 +78,8 @@ final class HeadStart {
     }
     before = null;
     BlockRules rules = parts.rules();
-    Attributes attributes = rules.attributes(place, rules.timestamp(parent, place, Long.MAX_VALUE));
+    Attributes attributes =
+        rules.fees().own(parent, place, rules.timestamp(parent, place, Long.MAX_VALUE));
     Bytes id = parts.client().startBuilding(parent.id(), attributes);
     begun = Optional.of(new Build(place, attributes, id, clock.millis()));
     return true;

@@ -1,13 +1,36 @@
 package io.hotshot4j.engine;
 
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.View;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Determines when an execution block is due. Time is divided into slots of one period, and each
  * slot has at most one block of an honest leader. Times are Unix milliseconds.
  */
 record SlotSchedule(long periodMillis, long idleMillis) {
+  /** How far ahead of the clock a block can be dated, with a second for rounding. */
+  private static final Duration DATING_AHEAD = Duration.ofSeconds(13);
+
+  /** Returns the timing with which only the slots trigger blocks. */
+  Timing timing(Timing base) {
+    // Above zero, so that no block is built on an uncertified parent.
+    Duration least = Duration.ofNanos(1);
+    // A leader has a quarter of the timeout, and may have to wait out a parent that is dated ahead.
+    Duration needed = DATING_AHEAD.plusMillis(periodMillis).multipliedBy(5);
+    Duration timeout = Collections.max(List.of(base.viewTimeout(), needed));
+    return new Timing(
+        timeout,
+        base.timeoutRatio(),
+        least,
+        timeout.dividedBy(2),
+        Integer.MAX_VALUE,
+        Duration.ZERO);
+  }
+
   /** Returns whether several blocks may have the same timestamp. */
   boolean isSubsecond() {
     return periodMillis < 1000;

@@ -9,18 +9,26 @@ import io.hotshot4j.api.types.View;
  *
  * @param timestamp the execution block's time in seconds
  * @param proposedMillis the timestamp of the HotShot block
+ * @param hasSecondRules whether the block follows the second rules for {@link Fees}
  */
-record Tip(BlockId id, long timestamp, BlockHeight height, View view, long proposedMillis) {
+record Tip(
+    BlockId id,
+    long timestamp,
+    BlockHeight height,
+    View view,
+    long proposedMillis,
+    boolean hasSecondRules) {
   static Tip of(ExecutionBlock block, Block carrier) {
     return new Tip(
         block.id(),
         block.timestamp(),
         carrier.height(),
         carrier.view(),
-        carrier.header().timestampMillis());
+        carrier.header().timestampMillis(),
+        block.fields().attributes().hasSecondRules(carrier.view()));
   }
 
   static Tip genesis(BlockId id, long timestamp) {
-    return new Tip(id, timestamp, BlockHeight.GENESIS, View.GENESIS, 1000 * timestamp);
+    return new Tip(id, timestamp, BlockHeight.GENESIS, View.GENESIS, 1000 * timestamp, false);
   }
 }

@@ -59,7 +59,8 @@ class ExecutionBlockTest {
 
   @Test
   void prevRandaoAndTheBeaconRootAreTheSpecifiedValues() {
-    Attributes attributes = Attributes.of(1, Bytes.wrap(new byte[20]), new View(7), hash("11"));
+    Attributes attributes =
+        Attributes.of(1, Bytes.wrap(new byte[20]), new View(7), hash("11"), false);
 
     assertEquals(
         "0x983418289881a0c257aa0abf455004a7aa7ce69e58c6388aa4f086ab7d08c98a",
@@ -68,7 +69,7 @@ class ExecutionBlockTest {
     assertFails(
         IllegalArgumentException.class,
         "20 bytes, not 0",
-        () -> Attributes.of(1, Bytes.EMPTY, new View(7), Hash.ZERO));
+        () -> Attributes.of(1, Bytes.EMPTY, new View(7), Hash.ZERO, false));
   }
 
   @Test

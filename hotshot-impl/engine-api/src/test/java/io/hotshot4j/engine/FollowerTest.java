@@ -232,7 +232,8 @@ class FollowerTest {
     Bytes id =
         api.startBuilding(
             new EngineApi.ForkChoice(parent, first, first),
-            Attributes.of(Setup.GENESIS_TIME + views, Bytes.wrap(new byte[20]), view, Hash.ZERO));
+            Attributes.of(
+                Setup.GENESIS_TIME + views, Bytes.wrap(new byte[20]), view, Hash.ZERO, false));
     ExecutionBlock block = api.getPayload(id, Hash.ZERO, Fork.PRAGUE);
     assertTrue(api.newPayload(block, Fork.PRAGUE).isValid());
     BlockHeader header = genesis.header().withStateCommitment(block.hash());

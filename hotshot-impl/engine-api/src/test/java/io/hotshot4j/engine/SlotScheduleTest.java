@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SlotScheduleTest {
   private static Tip tip(long view) {
-    return new Tip(new BlockId(1, Hash.ZERO), 100, new BlockHeight(1), new View(view), 103_250);
+    return new Tip(
+        new BlockId(1, Hash.ZERO), 100, new BlockHeight(1), new View(view), 103_250, false);
   }
 
   @ParameterizedTest

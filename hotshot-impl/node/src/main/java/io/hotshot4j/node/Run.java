@@ -159,6 +159,9 @@ final class Run implements NodeRun, AutoCloseable {
     Application application = plan.application().apply(this);
     Optional<ManagedApplication> managed =
         application instanceof ManagedApplication it ? Optional.of(own(it)) : Optional.empty();
+    if (managed.isPresent()) {
+      frames = replace(frames, managed.get().wrapTransport(id(), frames));
+    }
     for (NodeExtension extension : plan.extensions()) {
       application = extension.wrapApplication(this, application);
     }

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * Only the members' keys are required. The default stake is 1, and the other defaults are those of
  * {@link Genesis#of}. If {@code hash} is present, it must be the hash of the genesis. Unknown and
  * duplicate fields are errors. {@code stateRules} and {@code machineVersion} are for state
- * machines, and are 1 by default.
+ * machines, and are 1 by default. An EVM chain with {@code stateRules} 2 allows fee addresses.
  */
 public final class GenesisFile {
   private static final int MAX_BYTES = 4 << 20;

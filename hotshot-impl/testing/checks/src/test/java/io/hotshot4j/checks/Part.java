@@ -13,7 +13,7 @@ enum Part {
   SUPPORT(
       "hotshot-impl/support",
       "support..",
-      List.of(API),
+      List.of(API, TRANSPORT),
       List.of("com.fasterxml.jackson.core..", "org.bouncycastle..")),
   CORE(
       "hotshot-impl/core",
@@ -65,7 +65,7 @@ enum Part {
   ENGINE(
       "hotshot-impl/engine-api",
       "engine..",
-      List.of(API, LIGHT, CLIENT, SUPPORT),
+      List.of(API, TRANSPORT, LIGHT, CLIENT, SUPPORT),
       List.of("org.bouncycastle.crypto.digests", "org.slf4j..")),
   QUERY(
       "hotshot-impl/query",

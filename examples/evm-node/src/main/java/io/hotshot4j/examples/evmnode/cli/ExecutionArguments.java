@@ -7,6 +7,7 @@ import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +73,26 @@ final class ExecutionArguments {
               + " block period]")
   private @Nullable Duration idlePeriod;
 
+  @Option(
+      names = "--fee-address",
+      paramLabel = "ADDRESS",
+      converter = ToAddress.class,
+      description =
+          "Account or contract that receives the fees of this member's blocks, if the chain allows"
+              + " fee addresses. [default: the address of the member's key]")
+  private @Nullable String feeAddress;
+
+  @Option(
+      names = "--approve-fee-addresses",
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "BOOLEAN",
+      converter = Converters.YesNo.class,
+      description =
+          "Approve the switch to fee addresses, on a chain whose genesis lacks them. It takes place"
+              + " once all members approve. Upgrade all observers first.")
+  private boolean approvesFeeAddresses;
+
   /**
    * Returns the settings.
    *
@@ -89,7 +110,9 @@ final class ExecutionArguments {
             () -> ForkSchedule.read(Objects.requireNonNull(evmGenesis)), EngineException.class),
         blockPeriod,
         Optional.ofNullable(buildTime),
-        idlePeriod == null ? blockPeriod : idlePeriod);
+        idlePeriod == null ? blockPeriod : idlePeriod,
+        Optional.ofNullable(feeAddress),
+        approvesFeeAddresses);
   }
 
   /** Creates a client that also relays transactions. */
@@ -101,6 +124,17 @@ final class ExecutionArguments {
     return new ParameterException(
         Objects.requireNonNull(spec).commandLine(),
         message.formatted(Durations.format(value), Durations.format(blockPeriod)));
+  }
+
+  static final class ToAddress implements ITypeConverter<String> {
+    @Override
+    public String convert(String value) {
+      try {
+        return EthereumAddress.parse(value).toString();
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    }
   }
 
   static final class ToPeriod implements ITypeConverter<Duration> {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
     name = "evm-node fee-key",
     sortOptions = false,
     description =
-        "Writes the private key of the account that receives a member's fees to FILE, as 64 hex"
+        "Writes the private key of the account that receives the fees of a member without --fee-address"
+            + " to FILE, as 64 hex"
             + " digits that a wallet can import, and prints the account's address. The same key"
             + " signs finalized states for contracts, so guard it like the member's key.")
 final class FeeKeyProgram extends Program {

@@ -5,7 +5,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
+import io.hotshot4j.engine.FeeRecipients;
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.sequencer.cli.GenesisVersion;
@@ -55,6 +57,17 @@ final class GenesisProgram extends Program {
               + " Required if the client has more than block 0.")
   private @Nullable String anchor;
 
+  @Option(
+      names = "--fee-addresses",
+      arity = "1",
+      defaultValue = "true",
+      paramLabel = "BOOLEAN",
+      converter = Converters.YesNo.class,
+      description =
+          "Whether members may set --fee-address from the first block on. Release 3 needs false."
+              + " [default: true]")
+  private boolean allowsFeeAddresses;
+
   @Parameters(
       paramLabel = "ENTRY",
       arity = "1..*",
@@ -64,6 +77,9 @@ final class GenesisProgram extends Program {
   @Override
   public Integer call() {
     Genesis members = members().withProtocolVersion(protocolVersion);
+    if (allowsFeeAddresses) {
+      members = FeeRecipients.allowFeeAddresses(members);
+    }
     try (EngineClient engine = client.builder().build()) {
       Genesis genesis =
           ExecutedChain.of(
@@ -127,7 +143,9 @@ final class GenesisProgram extends Program {
             "%s and %s have the same key: list each member once".formatted(before, file));
       }
       if (single.application().isEmpty()) {
-        tell("warning: %s has no 'ethereum' field, so that member's fees are lost".formatted(file));
+        tell(
+            "warning: %s has no 'ethereum' field, so that member needs --fee-address"
+                .formatted(file));
       }
     }
     return Programs.expecting(() -> parse(entries));

@@ -20,7 +20,9 @@ final class NodeOptions {
               "--evm-genesis",
               "--block-period",
               "--build-time",
-              "--idle-period")
+              "--idle-period",
+              "--fee-address",
+              "--approve-fee-addresses")
           .collect(Collectors.toUnmodifiableMap(option -> option, NodeOptions::variable));
 
   private static final String PACED = "--block-period and --idle-period pace an EVM chain";

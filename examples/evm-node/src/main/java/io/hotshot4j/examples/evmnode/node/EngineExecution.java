@@ -48,9 +48,11 @@ public final class EngineExecution implements Execution {
         EngineApplication.builder(client, genesis, settings.forks())
             .blockPeriod(settings.blockPeriod())
             .idlePeriod(settings.idlePeriod())
+            .approveFeeAddresses(settings.approvesFeeAddresses())
             .finalizeOnSettlement(settlement.filter(SettlementSettings::finalizes).isPresent())
             .feeRecipients((epoch, proposer) -> feeRecipient(rosters, epoch, proposer));
     settings.buildTime().ifPresent(builder::buildTime);
+    settings.feeAddress().ifPresent(builder::feeAddress);
     EngineApplication begun = builder.build();
     application = Optional.of(begun);
     return new EngineRun(begun, settlement, meters);

@@ -39,8 +39,13 @@ final class EngineMeters implements MeterBinder {
     gauge(
         registry,
         "fork.mismatch",
-        "1 if the execution client has another fork schedule than the node.",
+        "1 if the execution client, or a third of the stake, has another fork schedule.",
         now -> now.forkMismatch().isPresent() ? 1 : 0);
+    gauge(
+        registry,
+        "fee.addresses",
+        "1 if the chain allows fee addresses.",
+        now -> now.allowsFeeAddresses() ? 1 : 0);
     gauge(
         registry,
         "decided.number",

@@ -11,6 +11,13 @@ import java.util.Optional;
  * @param blockPeriod the time between blocks
  * @param buildTime how long the client may fill a block; empty for the library's default
  * @param idlePeriod the time between blocks while there are no transactions
+ * @param feeAddress receives this member's fees; empty for the address of its key
+ * @param approvesFeeAddresses whether this member approves the switch to fee addresses
  */
 public record ExecutionSettings(
-    ForkSchedule forks, Duration blockPeriod, Optional<Duration> buildTime, Duration idlePeriod) {}
+    ForkSchedule forks,
+    Duration blockPeriod,
+    Optional<Duration> buildTime,
+    Duration idlePeriod,
+    Optional<String> feeAddress,
+    boolean approvesFeeAddresses) {}

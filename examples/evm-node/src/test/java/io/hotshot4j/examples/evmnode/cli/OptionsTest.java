@@ -55,6 +55,8 @@ class OptionsTest {
     "--block-period=1500ms, whole number of seconds",
     "--build-time=1s, --build-time 1s must be shorter than --block-period 1s",
     "--idle-period=999ms, --idle-period 999ms must be at least --block-period 1s",
+    "--fee-address=0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAee, invalid EIP-55 checksum",
+    "--fee-address=0x5aAeb6053F, expected 0x and 40 hex digits",
     "--idle-period=61min, is not between",
     "--engine-timeout=0s, is not between",
     "--engine-url=localhost:8551, expected a URL such as",
@@ -91,6 +93,8 @@ class OptionsTest {
   @CsvSource({
     "BLOCK_PERIOD, --block-period=2s",
     "BUILD_TIME, --build-time=1ms",
+    "FEE_ADDRESS, --fee-address=0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed",
+    "APPROVE_FEE_ADDRESSES, --approve-fee-addresses=true",
     "IDLE_PERIOD, --idle-period=2s",
     "ENGINE_TIMEOUT, --engine-timeout=2s"
   })

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ScrapeIntervalTest {
   private static final Path MONITORING = Path.of("..", "monitoring").toAbsolutePath();
-  private static final Path RULES = MONITORING.resolve("alerts.yml");
+  private static final List<Path> RULES =
+      List.of(MONITORING.resolve("alerts.yml"), MONITORING.resolve("evm-alerts.yml"));
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String FIRING = "count(ALERTS{alertstate='firing'%s}) or vector(0)";
 
@@ -47,6 +48,8 @@ class ScrapeIntervalTest {
       hotshot_leader_failures_total   | 1x20      | 0+1x20
       hotshot_contradictions_total    | 0x20      | 1x20
       hotshot_frames_rejected_total   | 0x20      | 0x20
+      hotshot_evm_stalled             | 0x20      | 1x20
+      hotshot_evm_fork_mismatch       | 0x20      | 1x20
       hotshot_disk_free_bytes         | 90x20     | 10x20
       hotshot_disk_total_bytes        | 100x20    | 100x20
       jvm_memory_used_bytes{area="heap"} | 9x20   | 9x20
@@ -69,7 +72,7 @@ class ScrapeIntervalTest {
   void everyAlertFiresOnItsFault() throws Exception {
     List<Object> checks =
         Pattern.compile("- alert: (\\w+)")
-            .matcher(Files.readString(RULES))
+            .matcher(Files.readString(RULES.get(0)) + Files.readString(RULES.get(1)))
             .results()
             .map(name -> check(FIRING.formatted(",alertname='" + name.group(1) + "'"), 1))
             .toList();
@@ -104,7 +107,8 @@ class ScrapeIntervalTest {
     Object test = Map.of("interval", "1m", "input_series", series, "promql_expr_test", checks);
     Path file = directory.resolve("test.json");
     JSON.writeValue(
-        file.toFile(), Map.of("rule_files", List.of(RULES.toString()), "tests", List.of(test)));
+        file.toFile(),
+        Map.of("rule_files", RULES.stream().map(Path::toString).toList(), "tests", List.of(test)));
     Process process;
     try {
       process =

@@ -9,7 +9,6 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.Keccak;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,11 +50,6 @@ sealed interface Message {
 
   /** The answer to {@link Sign}. */
   record Signed(Epoch epoch, long height, EthereumSignature signature) implements Message {}
-
-  /** Returns whether a frame is one of these messages and not one for the engine. */
-  static boolean isMarked(ByteBuffer frame) {
-    return frame.hasRemaining() && Byte.toUnsignedInt(frame.get(frame.position())) == MARK;
-  }
 
   default Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(128).u8(MARK);

@@ -1,0 +1,70 @@
+package io.hotshot4j.examples.evmnode.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
+import io.hotshot4j.examples.sequencer.node.Sequencer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What two members learn from each other's notices. */
+@Timeout(120)
+class FeesAndForksTest {
+  private static final String COLD = "0x" + "c0".repeat(20);
+  private static final String APPROVE = "--approve-fee-addresses";
+
+  @TempDir private Path directory;
+
+  private static boolean isPaid(Node node, Bytes address) {
+    return node.client.chain().stream().anyMatch(block -> block.feeRecipient().equals(address));
+  }
+
+  private static boolean isSet(Sequencer node, String metric) {
+    return node.gateway().meters().lines().anyMatch(("hotshot_evm_" + metric + " 1.0")::equals);
+  }
+
+  @Test
+  void aNewChainPaysAFeeAddress() throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1)) {
+      Node node = chain.node(0);
+      node.start("--first-start", "--fee-address=" + COLD);
+
+      assertEquals(COLD, node.get("/v0/evm/block/1").path("fee_recipient").asText());
+    }
+  }
+
+  @Test
+  void membersReportAnOldFileAndSwitchToFeeAddressesOnceAllApprove() throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 2, "--fee-addresses=false");
+        CapturedLog log = new CapturedLog()) {
+      String old = Files.readString(chain.file("evm-genesis.json"));
+      Path edited = chain.file("edited.json");
+      Files.writeString(
+          edited, old.replace("\"cancunTime\"", "\"bpo1Time\":9000000000,\"cancunTime\""));
+      Node first = chain.node(0);
+      Node second = chain.node(1);
+      Sequencer running = first.start("--fee-address=" + COLD, APPROVE);
+      second.start("--evm-genesis=" + edited);
+
+      chain.await("the mismatch is found", () -> isSet(running, "fork_mismatch"));
+      chain.await("the key is paid", () -> isPaid(second, first.address()));
+      chain.await("it is logged", () -> log.text().matches("(?s).*member 1 \\S+ has [^\n]*BPO1.*"));
+      assertFalse(isSet(running, "fee_addresses"));
+
+      second.stop();
+      first.stop();
+      Sequencer again = first.start("--fee-address=" + COLD, APPROVE);
+      second.start(APPROVE);
+      chain.await("the address is paid", () -> isPaid(second, Bytes.ofHex(COLD)));
+      chain.await("the switch is reported", () -> isSet(again, "fee_addresses"));
+      assertFalse(isSet(again, "fork_mismatch"));
+      assertTrue(log.text().split("fork schedules differ: this node", -1).length <= 3, log.text());
+    }
+  }
+}

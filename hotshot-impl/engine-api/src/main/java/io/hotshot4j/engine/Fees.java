@@ -1,0 +1,115 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.engine.BlockRules.Place;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * The recipients of fees. Under the first rules they follow from the proposer, and under the second
+ * the leader names any. A block's {@code prevRandao} shows its rules, and a chain keeps the second
+ * once it has them. Thread-safe.
+ */
+final class Fees {
+  private static final Logger LOG = LoggerFactory.getLogger(Fees.class);
+  private static final int SURVEYS_BEFORE_WARNING = 30;
+
+  /** The genesis rules of a network that starts with fee addresses. */
+  static final GenesisRules SECOND_RULES = new GenesisRules(2, 1);
+
+  private final boolean isFromGenesis;
+  private final FeeRecipients recipients;
+  private final Optional<Bytes> address;
+
+  /** A member that approves but does not vote must not cost each leader its view. */
+  private final Interval attempts;
+
+  private final Interval warnings;
+
+  /** Why this member neither proposes the switch nor votes for it. */
+  private volatile Optional<String> obstacle =
+      Optional.of("no member is known to approve the switch");
+
+  // On the thread of the surveys.
+  private long surveys;
+  private boolean hasLoggedSwitch;
+
+  Fees(Genesis genesis, FeeRecipients recipients, Optional<Bytes> address, InstantSource clock) {
+    this.isFromGenesis = GenesisRules.of(genesis).rules() >= SECOND_RULES.rules();
+    this.recipients = recipients;
+    this.address = address;
+    this.attempts = Interval.ofSeconds(30, clock);
+    this.warnings = Interval.ofSeconds(3600, clock);
+  }
+
+  /** Returns whether the leader names the recipient of each block after this one. */
+  boolean allowsAddressesAfter(Optional<Tip> parent) {
+    return isFromGenesis || parent.filter(Tip::hasSecondRules).isPresent();
+  }
+
+  /** Returns the attributes of this member's block. */
+  Attributes own(Tip parent, Place place, long timestamp) {
+    boolean isSecond =
+        allowsAddressesAfter(Optional.of(parent)) || (obstacle.isEmpty() && attempts.isOver());
+    return attributes(place, timestamp, isSecond, address);
+  }
+
+  /** Returns the attributes that a block must have. Any block may switch to the second rules. */
+  Attributes expected(Tip parent, Place place, Attributes actual) {
+    boolean isSecond =
+        allowsAddressesAfter(Optional.of(parent)) || actual.hasSecondRules(place.view());
+    return attributes(place, actual.timestamp(), isSecond, Optional.of(actual.feeRecipient()));
+  }
+
+  private Attributes attributes(
+      Place place, long timestamp, boolean isSecond, Optional<Bytes> named) {
+    Bytes recipient =
+        named
+            .filter(any -> isSecond)
+            .orElseGet(() -> recipients.of(place.epoch(), place.proposer()));
+    return Attributes.of(timestamp, recipient, place.view(), place.parentLeaf(), isSecond);
+  }
+
+  /** Notes a valid block, and returns why this member must not vote for it. */
+  Optional<String> onProposed(Tip parent, Tip block) {
+    if (allowsAddressesAfter(Optional.of(parent)) || !block.hasSecondRules()) {
+      return Optional.empty();
+    }
+    var unused = attempts.begin();
+    return obstacle;
+  }
+
+  /**
+   * Takes the members' approvals, once a second.
+   *
+   * @param decided the latest decided block, if it is known
+   */
+  void onSurvey(Survey survey, Optional<Tip> decided) {
+    List<Integer> missing =
+        survey.members(notice -> notice.filter(Notice::approvesFeeAddresses).isEmpty());
+    Optional<String> found =
+        missing.isEmpty()
+            ? Optional.empty()
+            : Optional.of("the switch lacks the approval of " + survey.names(missing));
+    obstacle = found;
+    if (allowsAddressesAfter(decided)) {
+      if (!hasLoggedSwitch) {
+        LOG.info("the chain allows fee addresses");
+      }
+      hasLoggedSwitch = true;
+    } else if (decided.isPresent()
+        && ++surveys >= SURVEYS_BEFORE_WARNING
+        && (address.isPresent() || missing.size() < survey.committee().size())
+        && found.isPresent()
+        && warnings.begin()) {
+      LOG.atLevel(address.isPresent() ? Level.WARN : Level.INFO)
+          .log("fee addresses are not in effect yet: {}", found.get());
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.support.internal.transport.SideChannel;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.Transport;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Broadcasts this member's notice, and keeps the latest one of each other member. Time is counted
+ * in ticks of a second. Thread-safe.
+ */
+final class Notices extends SideChannel {
+  private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
+  private static final Topic TOPIC = new Topic("evm-notices");
+  private static final int REPEAT_TICKS = 10;
+  private static final int LIFETIME_TICKS = 60;
+
+  private record Heard(Notice notice, long tick) {}
+
+  private final PeerId self;
+  private final Notice own;
+
+  // Guarded by this.
+  private final Map<PeerId, Heard> heard = new HashMap<>();
+  private Set<PeerId> members = Set.of();
+  private long now;
+  private long nextBroadcast;
+
+  Notices(Transport transport, PeerId self, Notice own) {
+    super(transport, TOPIC, Notice.MARK);
+    this.self = self;
+    this.own = own;
+  }
+
+  @Override
+  protected synchronized void receive(PeerId from, ByteBuffer frame) {
+    if (!members.contains(from)) {
+      return;
+    }
+    try {
+      if (heard.put(from, new Heard(Notice.decode(Bytes.wrap(frame)), now)) == null) {
+        nextBroadcast = now; // It has probably just started.
+      }
+    } catch (DecodeException e) {
+      LOG.debug("ignoring the notice of {}: {}", from, e.getMessage());
+    }
+  }
+
+  /** Advances the time, and returns the current notices, with this member's own. */
+  Survey tick(Committee committee) {
+    Survey survey;
+    boolean isDue;
+    synchronized (this) {
+      now++;
+      members =
+          committee.members().stream()
+              .map(member -> member.key().toPeerId())
+              .collect(Collectors.toSet());
+      heard.put(self, new Heard(own, now));
+      heard.keySet().retainAll(members);
+      heard.values().removeIf(each -> now - each.tick() > LIFETIME_TICKS);
+      isDue = members.contains(self) && now >= nextBroadcast;
+      nextBroadcast = isDue ? now + REPEAT_TICKS : nextBroadcast;
+      survey =
+          new Survey(
+              committee,
+              committee.members().stream()
+                  .map(member -> Optional.ofNullable(heard.get(member.key().toPeerId())))
+                  .map(found -> found.map(Heard::notice))
+                  .toList());
+    }
+    if (isDue) {
+      broadcast(TOPIC, own.encoded().toFrame());
+    }
+    return survey;
+  }
+}
