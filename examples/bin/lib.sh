@@ -34,6 +34,7 @@ use_sequencer_archive() {
 use_module sequencer
 
 # The JVM flags that suit the program; a launcher may replace them.
+heap=512m
 tuning=-Xms32m
 
 # For a program that mostly waits, or ends before the optimizing compiler would pay off.
@@ -81,7 +82,7 @@ launch() {
   set -f
   # shellcheck disable=SC2086
   exec "$java" ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
-    $tuning -Xmx512m -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError \
+    $tuning "-Xmx$heap" -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError \
     --enable-native-access=ALL-UNNAMED \
     ${HOTSHOT4J_JAVA_OPTS:-} "-Dhotshot4j.state=$root/.state" "-Dhotshot4j.bin=$bin" \
     -cp "$classpath" "$package.cli.$class" "$@"

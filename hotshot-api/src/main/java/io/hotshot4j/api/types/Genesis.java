@@ -39,8 +39,14 @@ public record Genesis(
   /** The default limit on transactions per block. */
   public static final int DEFAULT_MAX_TRANSACTIONS = 10_000;
 
-  /** The default and largest allowed payload size limit: 4 MiB. */
+  /** The default payload size limit: 4 MiB. */
   public static final int DEFAULT_MAX_BLOCK_BYTES = 4 << 20;
+
+  /**
+   * The largest allowed payload size limit: 16 MiB. A node's buffers grow with the limit that its
+   * genesis names.
+   */
+  public static final int MOST_BLOCK_BYTES = 16 << 20;
 
   /** The maximum size of the application's genesis data. */
   public static final int MAX_APPLICATION_BYTES = 1 << 20;
@@ -56,9 +62,9 @@ public record Genesis(
     if (maxTransactions < 1) {
       throw new IllegalArgumentException("max transactions must be at least 1: " + maxTransactions);
     }
-    if (maxBlockBytes < 1024 || maxBlockBytes > DEFAULT_MAX_BLOCK_BYTES) {
+    if (maxBlockBytes < 1024 || maxBlockBytes > MOST_BLOCK_BYTES) {
       throw new IllegalArgumentException(
-          "max block bytes must be 1024 to " + DEFAULT_MAX_BLOCK_BYTES + ": " + maxBlockBytes);
+          "max block bytes must be 1024 to " + MOST_BLOCK_BYTES + ": " + maxBlockBytes);
     }
     DaCommittee.of(committee, availability); // Refuses one that is too large.
     if (application.length() > MAX_APPLICATION_BYTES) {
@@ -121,7 +127,7 @@ public record Genesis(
         chainId, committee, count, maxBlockBytes, availability, leaders, application, initialState);
   }
 
-  /** Returns a copy with this payload size limit, in bytes. */
+  /** Returns a copy with this payload size limit, from 1,024 to {@link #MOST_BLOCK_BYTES} bytes. */
   public Genesis withMaxBlockBytes(int bytes) {
     return new Genesis(
         chainId,

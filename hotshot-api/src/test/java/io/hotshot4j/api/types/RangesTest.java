@@ -126,10 +126,11 @@ class RangesTest {
     Genesis genesis = Fixed.GENESIS;
     refused("chain id -1", () -> genesis.withChainId(-1));
     refused("max transactions must be at least 1: 0", () -> genesis.withMaxTransactions(0));
-    refused("max block bytes must be 1024 to 4194304: 1023", () -> genesis.withMaxBlockBytes(1023));
     refused(
-        "max block bytes must be 1024 to " + (4 << 20) + ": " + ((4 << 20) + 1),
-        () -> genesis.withMaxBlockBytes((4 << 20) + 1));
+        "max block bytes must be 1024 to 16777216: 1023", () -> genesis.withMaxBlockBytes(1023));
+    refused(
+        "max block bytes must be 1024 to " + (16 << 20) + ": " + ((16 << 20) + 1),
+        () -> genesis.withMaxBlockBytes((16 << 20) + 1));
     refused(
         "exceeds the limit of " + Genesis.MAX_APPLICATION_BYTES,
         () -> genesis.withApplication(Bytes.wrap(new byte[Genesis.MAX_APPLICATION_BYTES + 1])));

@@ -1,5 +1,6 @@
 package io.hotshot4j.engine;
 
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -15,8 +16,8 @@ import java.util.function.Supplier;
 
 /** The connection to one execution client. It connects on demand, and again after a failure. */
 public final class EngineClient implements AutoCloseable {
-  /** Holds the largest block in hexadecimal, with its blobs. */
-  private static final int MAX_RESPONSE_BYTES = 32 << 20;
+  /** Holds the largest block in hexadecimal, and 16 MiB for its blobs, which is about 60. */
+  private static final int MAX_RESPONSE_BYTES = 2 * Genesis.MOST_BLOCK_BYTES + (16 << 20);
 
   private final Http http = Http.withoutProxy("hotshot-engine-http", MAX_RESPONSE_BYTES);
   private final EngineApi api;
@@ -104,8 +105,8 @@ public final class EngineClient implements AutoCloseable {
   }
 
   /**
-   * Returns the hash of the client's block 0, which is the {@linkplain
-   * io.hotshot4j.api.types.Genesis#initialState initial state} of a network for its chain. Blocks.
+   * Returns the hash of the client's block 0, which is the {@linkplain Genesis#initialState initial
+   * state} of a network for its chain. Blocks.
    *
    * @throws EngineException if the client does not answer
    */

@@ -6,19 +6,24 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Warns if the gas limit permits blocks that the network cannot carry. A leader cannot trim a
- * block, so enough large transactions in the clients' pools would stop the chain. Clients move the
- * limit towards their own target, so every block is checked. On the worker thread.
+ * block, so enough large transactions in the clients' pools would hold up the chain. Clients move
+ * the limit towards their own target, so every block is checked. On the worker thread.
  */
 final class GasLimitWarning {
   private static final Logger LOG = LoggerFactory.getLogger(GasLimitWarning.class);
   private static final long GAS_PER_TRANSACTION = 21_000;
-  private static final long GAS_PER_ZERO_BYTE = 4;
 
   /**
-   * A zero byte costs 10 (EIP-7623), but 6 of them also pay for an access list, whose keys take 33
-   * bytes for 1,900 gas.
+   * A zero byte costs 4 gas. Refunds for clearing storage pay for the keys of an access list, which
+   * take 33 bytes each.
    */
-  private static final long GAS_PER_BYTE_FROM_PRAGUE = 9;
+  private static final long GAS_PER_TEN_BYTES = 39;
+
+  /**
+   * A zero byte costs 10 gas (EIP-7623), but 6 of them, or 7 with refunds, also pay for an access
+   * list, whose keys take 33 bytes for 1,900 gas.
+   */
+  private static final long GAS_PER_TEN_BYTES_FROM_PRAGUE = 89;
 
   private static final int RESERVED_BYTES = 16 << 10;
   private static final int RESERVED_ENTRIES = 4;
@@ -34,11 +39,11 @@ final class GasLimitWarning {
 
   /** Returns the highest gas limit with which every block fits. */
   long highestSafeLimit(Fork fork) {
-    long perByte = fork == Fork.CANCUN ? GAS_PER_ZERO_BYTE : GAS_PER_BYTE_FROM_PRAGUE;
+    long perTenBytes = fork == Fork.CANCUN ? GAS_PER_TEN_BYTES : GAS_PER_TEN_BYTES_FROM_PRAGUE;
     return Math.max(
         0,
         Math.min(
-            perByte * (genesis.maxBlockBytes() - RESERVED_BYTES),
+            perTenBytes * (genesis.maxBlockBytes() - RESERVED_BYTES) / 10,
             GAS_PER_TRANSACTION * (genesis.maxTransactions() - RESERVED_ENTRIES)));
   }
 
@@ -48,7 +53,7 @@ final class GasLimitWarning {
       warned = true;
       LOG.warn(
           "the gas limit permits blocks that are too large: it is {}, and the network carries {}"
-              + " bytes and {} entries. Any user can stop the chain by filling a block with data."
+              + " bytes and {} entries. Any user can hold up the chain by filling a block with data."
               + " Set the gas limit target of all execution clients to at most {}",
           block.fields().gasLimit(),
           genesis.maxBlockBytes(),

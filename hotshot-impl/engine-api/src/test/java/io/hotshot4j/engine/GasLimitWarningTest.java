@@ -24,11 +24,33 @@ class GasLimitWarningTest {
 
   @Test
   void theSafeLimitFollowsFromTheCheapestBytesAndTransactions() {
-    assertEquals(16_711_680, limit(NETWORK, Fork.CANCUN));
-    assertEquals(37_601_280, limit(NETWORK, Fork.PRAGUE));
-    assertEquals(37_601_280, limit(NETWORK, Fork.OSAKA));
+    assertEquals(16_293_888, limit(NETWORK, Fork.CANCUN));
+    assertEquals(37_183_488, limit(NETWORK, Fork.PRAGUE));
+    assertEquals(37_183_488, limit(NETWORK, Fork.OSAKA));
     assertEquals(2_100_000, limit(NETWORK.withMaxTransactions(104), Fork.PRAGUE));
     assertEquals(0, limit(NETWORK.withMaxBlockBytes(1024), Fork.PRAGUE));
+  }
+
+  @Test
+  void sixtyMillionGasFitsIntoTheLargestBlockOnEveryFork() {
+    Genesis largest = NETWORK.withMaxBlockBytes(Genesis.MOST_BLOCK_BYTES);
+    assertEquals(65_367_244, limit(largest, Fork.CANCUN));
+    assertEquals(149_171_404, limit(largest, Fork.PRAGUE));
+    assertEquals(149_171_404, limit(largest, Fork.OSAKA));
+  }
+
+  /** Each cleared slot costs 1,900 gas as a key and 2,900 to write, and refunds as much. */
+  @Test
+  void aBlockWhoseRefundsPayForAccessListsFitsAtTheSafeLimit() {
+    long zeros = 1_000_000;
+    long cleared = zeros / 4_800; // Refunds are at most a quarter of what is paid in the end.
+    assertFits(Fork.CANCUN, 4 * zeros, zeros + 33 * cleared);
+    cleared = 10 * zeros / 4 / 4_800;
+    assertFits(Fork.PRAGUE, 10 * zeros, zeros + 33 * (cleared + 6 * zeros / 1_900));
+  }
+
+  private static void assertFits(Fork fork, long gas, long bytes) {
+    assertTrue(limit(NETWORK, fork) * bytes / gas < NETWORK.maxBlockBytes(), fork.name());
   }
 
   @Test
@@ -50,7 +72,7 @@ class GasLimitWarningTest {
 
     assertEquals(1, warnings.size());
     assertContains("it is 30000000", warnings.get(0));
-    assertContains("at most 16711680", warnings.get(0));
+    assertContains("at most 16293888", warnings.get(0));
   }
 
   private List<String> warningsOfTwoBlocks(Setup setup) {

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 
 /** The largest block, in hexadecimal and with its blobs, needs more than the usual limit. */
 class ResponseLimitTest {
-  private static final int LIMIT = 32 << 20;
+  private static final int LIMIT = 48 << 20;
 
   @Test
-  void aResponseMayHave32MibAndNoMore() throws IOException {
+  void aResponseMayHave48MibAndNoMore() throws IOException {
     byte[] padded = new byte[LIMIT + 1];
     Arrays.fill(padded, (byte) ' ');
     ByteBuffer.wrap(padded).put("{\"id\":1,\"result\":7}".getBytes(StandardCharsets.UTF_8));

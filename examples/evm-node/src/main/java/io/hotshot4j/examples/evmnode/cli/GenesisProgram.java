@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** Prints the genesis of a new EVM chain. */
 @Command(
@@ -68,6 +70,17 @@ final class GenesisProgram extends Program {
               + " [default: true]")
   private boolean allowsFeeAddresses;
 
+  @Option(
+      names = "--max-block-size",
+      defaultValue = "16M",
+      paramLabel = "SIZE",
+      converter = BlockSize.class,
+      description =
+          "The largest block that the network carries, from 1M to 16M. It cannot be changed later."
+              + " The default holds 149 million gas, or 65 million before Prague."
+              + " Release 3 needs 4M or less. [default: 16M]")
+  private int maxBlockBytes;
+
   @Parameters(
       paramLabel = "ENTRY",
       arity = "1..*",
@@ -76,7 +89,8 @@ final class GenesisProgram extends Program {
 
   @Override
   public Integer call() {
-    Genesis members = members().withProtocolVersion(protocolVersion);
+    Genesis members =
+        members().withProtocolVersion(protocolVersion).withMaxBlockBytes(maxBlockBytes);
     if (allowsFeeAddresses) {
       members = FeeRecipients.allowFeeAddresses(members);
     }
@@ -101,7 +115,7 @@ final class GenesisProgram extends Program {
       throw new ProgramException(
           ("the client is at block %d. To continue that chain with a new network, stop the old one"
                   + " and add --anchor latest. To print the genesis of the network that has built these"
-                  + " blocks, add its anchor, usually --anchor 0")
+                  + " blocks, add its anchor, usually --anchor 0, and its --max-block-size")
               .formatted(latest));
     }
     long number = anchor == null || anchor.equals("latest") ? latest : Long.parseLong(anchor);
@@ -164,6 +178,22 @@ final class GenesisProgram extends Program {
     // Parsed alone, to reject a second entry and to report errors with this file's line numbers.
     Json.parseStrictly(text);
     return text;
+  }
+
+  /** Parses a size such as 8M or 8500K. */
+  static final class BlockSize implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      try {
+        long bytes = new Converters.Size().convert(value);
+        if (bytes >= 1 << 20 && bytes <= Genesis.MOST_BLOCK_BYTES) {
+          return (int) bytes;
+        }
+      } catch (TypeConversionException e) {
+        // Its message names another range.
+      }
+      throw new TypeConversionException("'" + value + "' is not a size from 1M to 16M, such as 8M");
+    }
   }
 
   private static Genesis parse(List<String> entries) {

@@ -68,6 +68,16 @@ class SetupTest {
   }
 
   @Test
+  void blocksHave16MibUnlessAnOptionNamesAnotherSize() {
+    assertEquals(16 << 20, GenesisFile.parse(genesis(first.entry()).output()).maxBlockBytes());
+    Command named = genesisWith("--max-block-size=4M");
+    assertEquals(4 << 20, GenesisFile.parse(named.output()).maxBlockBytes());
+    for (String size : List.of("17M", "1023K", "4G", "0", "-1M", "4194304", "")) {
+      genesisWith("--max-block-size=" + size).assertFails(2, "is not a size from 1M to 16M");
+    }
+  }
+
+  @Test
   void noGenesisIsPrintedFromWrongInput() throws IOException {
     genesis().assertFails(2, "missing ENTRY");
     genesis(first.entry(), first.entry()).assertFails(1, "have the same key");
@@ -90,7 +100,11 @@ class SetupTest {
   }
 
   private Command genesisAt(String anchor) {
-    List<String> arguments = new ArrayList<>(List.of("genesis", "--anchor=" + anchor));
+    return genesisWith("--anchor=" + anchor);
+  }
+
+  private Command genesisWith(String option) {
+    List<String> arguments = new ArrayList<>(List.of("genesis", option));
     arguments.addAll(first.clientOptions());
     arguments.add(first.entry().toString());
     return Command.run(Map.of(), arguments);

@@ -114,7 +114,7 @@ public sealed interface ProofDocument {
             proof.list("entries", 2, (node, where) -> entry(Fields.of(node, where)))),
         fields.list(
             "transactions",
-            Genesis.DEFAULT_MAX_BLOCK_BYTES,
+            Genesis.MOST_BLOCK_BYTES,
             (node, where) -> body(Fields.of(node, where))),
         Evidence.read(fields.object("block")));
   }

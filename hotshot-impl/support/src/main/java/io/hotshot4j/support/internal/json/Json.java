@@ -36,7 +36,12 @@ public final class Json {
       JsonFactory.builder()
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
-          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(32).build())
+          // Callers limit the whole document, and one transaction may nearly fill it.
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(32)
+                  .maxStringLength(Integer.MAX_VALUE)
+                  .build())
           .build();
 
   private final String name;

@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
  * queue is full ({@link #MAX_QUEUED_FRAMES}, {@link #MAX_QUEUED_BYTES}).
  */
 public final class MemoryNetwork {
-  /** The maximum frame length in bytes: a 4 MiB block plus its envelope. */
-  public static final int MAX_FRAME_BYTES = (4 << 20) + (64 << 10);
+  /**
+   * The maximum frame length in bytes: the largest block that a genesis can allow, plus its
+   * envelope.
+   */
+  public static final int MAX_FRAME_BYTES = (16 << 20) + (64 << 10);
 
   /** The maximum number of frames queued for one endpoint. */
   public static final int MAX_QUEUED_FRAMES = 4_096;

@@ -86,7 +86,8 @@ public final class Client implements ReportingTransport {
     peers = new Peers(maxFrame, Peers.MAX_OBSERVERS, wiring::wake);
     peers.follow(genesis.committee());
     dialer = new Dialer(self, access, threads);
-    bulk = new Channel(Lane.BULK, dialer, new Outbox(64 << 20, 24 << 20), wiring, null);
+    long frame = Math.max(maxFrame, 8 << 20);
+    bulk = new Channel(Lane.BULK, dialer, new Outbox(8 * frame, 3 * frame), wiring, null);
     control = new Channel(Lane.CONTROL, dialer, new Outbox(8 << 20, 4 << 20), wiring, bulk);
     search = new Search(self, dialer, control, peers, subjects);
     permissions = new Permissions(dialer);

@@ -54,7 +54,7 @@ public final class SendQueue {
   }
 
   private final Channel channel;
-  private final int limit;
+  private volatile int limit;
   private final int shortcutPayload;
   private final LongSupplier nanoClock;
   private final Queue<Frame> queue = new ConcurrentLinkedQueue<>();
@@ -76,6 +76,11 @@ public final class SendQueue {
     this.shortcutPayload = shortcutPayload;
     this.nanoClock = nanoClock;
     this.lastOfferNanos = nanoClock.getAsLong() - BURST_NANOS;
+  }
+
+  /** Raises the limit to this many bytes, if it is lower. Event loop only. */
+  public void growTo(int bytes) {
+    limit = Math.max(limit, bytes);
   }
 
   /** Takes a frame, or not for want of room. */

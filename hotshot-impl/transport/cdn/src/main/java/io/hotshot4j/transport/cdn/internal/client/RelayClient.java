@@ -104,6 +104,7 @@ public final class RelayClient implements AutoCloseable {
     this.loop = loops.next();
     this.dialer = new Dialer(loop, resolver, options.host(), options.port(), SHORTCUT_BYTES);
     this.transport = new RelayTransport(this, options.signer().publicKey().toPeerId());
+    transport.carry(Wire.maxPayload(Wire.LEAST_VERSION, genesis));
   }
 
   /** Begins to connect in the background. */
@@ -231,7 +232,7 @@ public final class RelayClient implements AutoCloseable {
         session = given;
         subscribed = null;
         warnedOfServer = false;
-        transport.carry(Wire.maxPayload(link.version(), genesis));
+        carry(link);
         announceEpoch(link);
         if (!options.memberData().isEmpty()) {
           link.send(Wire.PING, options.memberData());
@@ -241,6 +242,7 @@ public final class RelayClient implements AutoCloseable {
       } else {
         bulk = link;
         bulkBackoff.reset();
+        carry(link);
         transport.connected(Lane.BULK, link.queue());
       }
     }
@@ -274,6 +276,14 @@ public final class RelayClient implements AutoCloseable {
       } else {
         controlLost(reason);
       }
+    }
+  }
+
+  /** Sizes frames and the bulk queue for the network, as far as it is known. */
+  private void carry(ClientLink link) {
+    transport.carry(Wire.maxPayload(link.version(), genesis));
+    if (bulk != null) {
+      bulk.queue().growTo(2 * Wire.blockBytes(genesis));
     }
   }
 
@@ -346,7 +356,7 @@ public final class RelayClient implements AutoCloseable {
     } else if (!started) {
       started = true;
       genesis = Optional.of(offered);
-      transport.carry(Wire.maxPayload(link.version(), genesis));
+      carry(link);
       hasRun = true;
       listener.onStart(start);
     }

@@ -26,13 +26,6 @@ public final class Wire {
   /** Longest payload unless a network needs more: a block and its envelope. */
   public static final int MAX_PAYLOAD = (4 << 20) + (64 << 10);
 
-  /**
-   * Longest payload from version 2 on. It covers every committee, because a node must be able to
-   * carry the frames of the next one before it agrees to the change.
-   */
-  public static final int MAX_PAYLOAD_OF_ANY_EPOCH =
-      maxPayload(Genesis.DEFAULT_MAX_BLOCK_BYTES, Committee.MAX_MEMBERS);
-
   /** Bound of the length field before authentication. */
   public static final int LIMIT_BEFORE = 4 << 10;
 
@@ -77,10 +70,19 @@ public final class Wire {
     return Math.max(MAX_PAYLOAD, blockBytes + envelope);
   }
 
-  /** Longest payload on a connection of this version; version 1 knows only the genesis. */
+  /** Returns the block size that buffers are made for: the default, or the network's if larger. */
+  public static int blockBytes(Optional<Genesis> genesis) {
+    return Math.max(Genesis.DEFAULT_MAX_BLOCK_BYTES, genesis.map(Genesis::maxBlockBytes).orElse(0));
+  }
+
+  /**
+   * Longest payload on a connection of this version. Version 1 knows only the genesis. From version
+   * 2 on it covers every committee, because a node must be able to carry the frames of the next one
+   * before it agrees to the change.
+   */
   public static int maxPayload(int version, Optional<Genesis> genesis) {
     if (version >= EPOCHS_VERSION) {
-      return MAX_PAYLOAD_OF_ANY_EPOCH;
+      return maxPayload(blockBytes(genesis), Committee.MAX_MEMBERS);
     }
     return genesis
         .map(known -> maxPayload(known.maxBlockBytes(), known.committee().size()))

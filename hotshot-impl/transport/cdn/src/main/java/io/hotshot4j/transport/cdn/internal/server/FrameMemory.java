@@ -21,8 +21,8 @@ public final class FrameMemory {
   /** What each member adds to the members' share. */
   public static final long BYTES_PER_MEMBER = 2L << 20;
 
-  /** With less there is no room for a few full blocks. */
-  private static final long LEAST_DIRECT_BYTES = 32L << 20;
+  /** With direct memory for fewer full blocks, the members' share holds too few of them. */
+  private static final long LEAST_BLOCKS = 8;
 
   /** How long members wait for one of them that does not go on. */
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -65,12 +65,13 @@ public final class FrameMemory {
   }
 
   /** What to tell the operator if a JVM has too little direct memory for full blocks. */
-  static Optional<String> shortage(long directBytes) {
-    return directBytes >= LEAST_DIRECT_BYTES
+  static Optional<String> shortage(long directBytes, int blockBytes) {
+    long least = LEAST_BLOCKS * blockBytes;
+    return directBytes >= least
         ? Optional.empty()
         : Optional.of(
             "this JVM has %d MiB of direct memory, but full blocks need %d MiB: raise -XX:MaxDirectMemorySize"
-                .formatted(directBytes >> 20, LEAST_DIRECT_BYTES >> 20));
+                .formatted(directBytes >> 20, least >> 20));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.transport.Topic;
@@ -14,6 +15,7 @@ import io.hotshot4j.transport.netty.internal.LogBudget;
 import io.hotshot4j.transport.netty.internal.UnfinishedFrames;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.util.internal.PlatformDependent;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -58,6 +60,7 @@ final class Hub {
   private volatile @Nullable Chain chain;
   private volatile int members;
   private volatile int genesisPayload;
+  private volatile int blockBytes;
 
   // Guarded by this.
   private final Map<PublicKey, Session> sessions = new LinkedHashMap<>();
@@ -114,7 +117,14 @@ final class Hub {
 
   /** Returns the longest payload on a connection of this protocol version. */
   int maxPayload(int version) {
-    return version >= Wire.EPOCHS_VERSION ? Wire.MAX_PAYLOAD_OF_ANY_EPOCH : genesisPayload;
+    return version >= Wire.EPOCHS_VERSION
+        ? Wire.maxPayload(blockBytes, Committee.MAX_MEMBERS)
+        : genesisPayload;
+  }
+
+  /** Returns the block size that buffers are made for. */
+  int blockBytes() {
+    return blockBytes;
   }
 
   /** Returns the size of the present committee. */
@@ -319,6 +329,10 @@ final class Hub {
     chain = founding.chain();
     members = founding.expected();
     genesisPayload = Wire.maxPayload(Wire.LEAST_VERSION, founding.genesis());
+    if (blockBytes != Wire.blockBytes(founding.genesis())) {
+      blockBytes = Wire.blockBytes(founding.genesis());
+      FrameMemory.shortage(PlatformDependent.maxDirectMemory(), blockBytes).ifPresent(LOG::warn);
+    }
     admissions.limit(options.connections().apply(members));
     memory.growBy(members - options.nodes());
     sessions.values().forEach(this::assignRole);

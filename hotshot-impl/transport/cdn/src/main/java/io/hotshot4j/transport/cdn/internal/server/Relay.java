@@ -64,7 +64,7 @@ final class Relay {
     RelayOutlet outlet = connection.outlet();
     if (outlet.write(frame, sender, hub.members())) {
       toFlush.add(outlet);
-    } else if (outlet.isStuck()) {
+    } else if (outlet.isStuck(hub.blockBytes())) {
       connection.cutOff("the client is not reading, and its queue is full");
     }
   }

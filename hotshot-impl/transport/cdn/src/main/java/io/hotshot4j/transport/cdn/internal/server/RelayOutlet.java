@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
+import io.hotshot4j.api.types.Genesis;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -11,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * queue stays full is cut off, so that nobody else ever waits for it.
  */
 final class RelayOutlet {
-  /** How long a queue may stay full. */
+  /** How long a queue may stay full, with blocks of the default size. */
   static final long PATIENCE_NANOS = 500_000_000L;
 
   private final Channel channel;
@@ -83,10 +84,11 @@ final class RelayOutlet {
         .addListener(sent -> shares.remove(sender, bytes, System.nanoTime()));
   }
 
-  /** Whether the client should be cut off. */
-  boolean isStuck() {
+  /** Whether the client should be cut off. A larger block takes longer to leave the queue. */
+  boolean isStuck(int blockBytes) {
     long now = System.nanoTime();
-    return full && now - fullSince > PATIENCE_NANOS || shares.isStill(PATIENCE_NANOS, now);
+    long patience = PATIENCE_NANOS * blockBytes / Genesis.DEFAULT_MAX_BLOCK_BYTES;
+    return full && now - fullSince > patience || shares.isStill(patience, now);
   }
 
   void flush() {

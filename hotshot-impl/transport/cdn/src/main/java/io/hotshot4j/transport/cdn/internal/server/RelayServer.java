@@ -21,12 +21,9 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The listening side: sockets and threads around a {@link Hub}. */
 public final class RelayServer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(RelayServer.class);
 
   private static final long ROUND_MILLIS = 100;
 
@@ -53,7 +50,6 @@ public final class RelayServer implements AutoCloseable {
    */
   public static RelayServer start(ServerSettings options, Trust trust, long frameBytes)
       throws IOException {
-    FrameMemory.shortage(PlatformDependent.maxDirectMemory()).ifPresent(LOG::warn);
     Loops loops = new Loops(options.threads(), "hotshot-cdn-server");
     FrameMemory memory =
         FrameMemory.within(

@@ -181,8 +181,9 @@ class FrameMemoryTest {
     FrameMemory small = FrameMemory.within(64 * MEGABYTE, 1 << 30, 392L * MEGABYTE, 1);
     assertEquals(40 * MEGABYTE, small.pool(true).limit());
     assertEquals(8 * MEGABYTE, small.pool(false).limit());
-    assertEquals(Optional.empty(), FrameMemory.shortage(32 * MEGABYTE));
-    String advice = FrameMemory.shortage(31 * MEGABYTE).orElseThrow();
+    assertEquals(Optional.empty(), FrameMemory.shortage(32 * MEGABYTE, 4 << 20));
+    assertTrue(FrameMemory.shortage(127 * MEGABYTE, 16 << 20).orElseThrow().contains("128 MiB"));
+    String advice = FrameMemory.shortage(31 * MEGABYTE, 4 << 20).orElseThrow();
     assertTrue(advice.contains("has 31 MiB") && advice.contains("need 32"), advice);
   }
 
