@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import java.io.IOException;
@@ -25,7 +26,10 @@ class ResponseLimitTest {
   void aResponseMayHave48MibAndNoMore() throws IOException {
     byte[] padded = new byte[LIMIT + 1];
     Arrays.fill(padded, (byte) ' ');
-    ByteBuffer.wrap(padded).put("{\"id\":1,\"result\":7}".getBytes(StandardCharsets.UTF_8));
+    // One transaction can fill the block.
+    String hex = "00".repeat(Genesis.MOST_BLOCK_BYTES);
+    String answer = "{\"id\":1,\"result\":\"" + hex + "\"}";
+    ByteBuffer.wrap(padded).put(answer.getBytes(StandardCharsets.UTF_8));
     AtomicInteger length = new AtomicInteger(LIMIT);
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
@@ -45,7 +49,7 @@ class ResponseLimitTest {
             .timeout(Expect.PATIENCE)
             .build()) {
       JsonRpc eth = client.eth().orElseThrow();
-      assertEquals(7, eth.call("eth_chainId").integer());
+      assertEquals(hex.length(), eth.call("eth_chainId").text().length());
 
       length.incrementAndGet();
       String tooLarge = "exceeds the limit of " + LIMIT + " bytes";

@@ -34,13 +34,20 @@ final class Network implements AutoCloseable {
   private long nonce;
 
   Network(Settings settings) {
+    this(settings, Genesis.DEFAULT_MAX_BLOCK_BYTES);
+  }
+
+  Network(Settings settings, int maxBlockBytes) {
     this.settings = settings;
     for (Set<Quirk> quirks : settings.quirks()) {
       members.add(new Member(this, members.size(), quirks));
     }
     Hash first = members.get(0).client.genesisHash();
     List<PublicKey> keys = members.stream().map(member -> member.key.publicKey()).toList();
-    genesis = Genesis.of(Committee.ofEqualStake(keys)).withInitialState(first);
+    genesis =
+        Genesis.of(Committee.ofEqualStake(keys))
+            .withInitialState(first)
+            .withMaxBlockBytes(maxBlockBytes);
     invariants = new Invariants(first);
     members.forEach(member -> member.start(StartMode.FOUNDING));
   }

@@ -24,6 +24,13 @@ class MessageInboxTest {
   private final MessageInbox inbox = new MessageInbox(List.of(ALICE, BOB), new InboxLimits(4, 100));
 
   @Test
+  void aPeerHasRoomForTwoOfTheLargestBlocksAndNoMoreThanBeforeForTheDefault() {
+    assertEquals(16 << 20, InboxLimits.of(5, (4 << 20) + (64 << 10)).bytes());
+    assertEquals(34 << 20, InboxLimits.of(5, 17 << 20).bytes());
+    assertEquals(17 << 20, InboxLimits.of(100, 17 << 20).bytes());
+  }
+
+  @Test
   void aFloodDelaysOthersByOneFrameEach() {
     for (int i = 0; i < 4; i++) {
       assertTrue(inbox.offer(ALICE, Bytes.ofUtf8("a" + i)));

@@ -296,6 +296,25 @@ class EpochsTest extends CdnTestBase {
   }
 
   @Test
+  void limitsFollowAGenesisThatTheServerAdopts() {
+    Genesis large = ends.genesis().withMaxBlockBytes(Genesis.MOST_BLOCK_BYTES);
+    CdnServer server = server(2);
+    CdnQueues smallest = new CdnQueues(64 << 10, 8 << 20);
+    Node sender = node(0, server, options -> options.withStoredGenesis(large).withQueues(smallest));
+    Node receiver = node(1, server);
+    assertEquals(large, sender.network().genesis());
+    assertEquals(large, receiver.network().genesis());
+    settle(sender.start(), receiver.start());
+    Transport transport = sender.client.transport();
+    int longest = Wire.maxPayload(Genesis.MOST_BLOCK_BYTES, Committee.MAX_MEMBERS);
+    assertEquals(longest, transport.maxFrameLength());
+    Await.until(
+        "the bulk connection",
+        () -> transport.send(receiver.peer(), ByteBuffer.allocate(longest)) == SendResult.SENT);
+    receiver.inbox.expect(sender.peer(), "\0".repeat(longest));
+  }
+
+  @Test
   void anOlderClientIsNotSentFramesAboveItsLimit() throws IOException, DecodeException {
     CdnServer server = fixed();
     Node sender = restarted(0, server, List.of());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -118,6 +120,19 @@ class PiecesTest {
   private void expectAll(int whole) {
     RECIPIENTS.forEach(id -> assertEquals(frame, delivered.get(id), id.toString()));
     assertEquals(whole, wholeFrames);
+  }
+
+  @Test
+  void theLargestBlockIsRestoredFromPieces() throws DecodeException {
+    byte[] block = new byte[Genesis.MOST_BLOCK_BYTES];
+    new Random(0).nextBytes(block);
+    underWay.clear();
+    RECIPIENTS.forEach(
+        id -> assemblers.put(id, new Assembler(id, members(id), coder, Runnable::run, 20 << 20)));
+    splitter.send(ByteBuffer.wrap(block), RECIPIENTS);
+    carry(sent -> sent.from().equals(ORIGIN) || sent.to().equals(LAST));
+    assertEquals(0, wholeFrames);
+    assertEquals(Bytes.wrap(block), delivered.get(LAST));
   }
 
   @Test

@@ -1,0 +1,194 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.client.NamespaceStream;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.examples.common.cli.LogLevel;
+import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.testkit.FreePorts;
+import io.hotshot4j.transport.cdn.CdnServer;
+import io.hotshot4j.transport.cdn.CdnServerOptions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/**
+ * Two members decide a full block of 16 MiB. The mesh has its own tests, because TLS is too slow
+ * for this one in the tests' JVM.
+ */
+@Tag("slow")
+class LargestBlockTest {
+  private static final int MIB = 1 << 20;
+
+  /** Sixteen of these nearly fill a block. The others make up for any that are forwarded first. */
+  private static final int TRANSACTION_BYTES = MIB - 32;
+
+  private static final int TRANSACTIONS = 20;
+
+  private final Deque<AutoCloseable> running = new ArrayDeque<>();
+  private final int port = FreePorts.next();
+
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void writeGenesis() throws IOException {
+    List<String> entries = new ArrayList<>();
+    for (int node = 0; node < 3; node++) {
+      entries.add(Run.of(KeygenProgram.commandLine(Map.of()), "--member", key(node)).out());
+    }
+    Files.writeString(
+        directory.resolve("genesis.json"),
+        "{\"maxBlockBytes\": %d, \"members\": [%s]}"
+            .formatted(Genesis.MOST_BLOCK_BYTES, String.join(",", entries.subList(0, 2))));
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    // The commands set the level for the whole JVM.
+    LogLevel.INFO.apply();
+    for (AutoCloseable part : running) {
+      part.close();
+    }
+  }
+
+  @Test
+  void crossesACdnServerAndIsServedVerifiedAndRestored() throws Exception {
+    running.push(
+        CdnServer.start(
+            CdnServerOptions.of(port, 2)
+                .withAddress(InetAddress.getLoopbackAddress())
+                .withGenesis(genesis())
+                .withStartDelay(Duration.ZERO)
+                .withTiming(Timing.defaults()),
+            Ed25519.verifier()));
+    String[] options = {"--cdn-url=tcp://127.0.0.1:" + port, "--transport=cdn"};
+    startWithFullPool(options);
+    awaitFullBlock(node(1, options));
+    Sequencer late = node(2, options); // An observer, which has to catch up.
+    awaitFullBlock(late);
+    long height = fullBlock(late).orElseThrow();
+
+    String proof = "/v0/availability/block/%d/namespace/1".formatted(height);
+    try (Http http = new Http("test", 64 * MIB)) {
+      for (String route : List.of("/v0/availability/block/" + height, proof)) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url(late).resolve(route));
+        assertTrue(http.send(request, Duration.ofSeconds(60)).body().length > 21 * MIB, route);
+      }
+    }
+    try (HotShotClient client = HotShotClient.of(genesis(), List.of(url(late)));
+        NamespaceStream stream = client.stream(1, height)) {
+      assertTrue(stream.next(Duration.ofSeconds(60)).orElseThrow().transactions().size() >= 16);
+    }
+
+    Path backup = directory.resolve("backup");
+    succeeds("backup", directory.resolve("state-2"), backup);
+    succeeds("restore", backup, directory.resolve("restored"));
+    succeeds("check", directory.resolve("restored"));
+    assertTrue(Files.size(backup) > Genesis.MOST_BLOCK_BYTES);
+  }
+
+  @Test
+  void crossesANatsServerWithItsDefaultLimits() {
+    Optional<Path> server = Program.find("nats-server", "/usr/sbin");
+    assumeTrue(server.isPresent(), "nats-server is not installed");
+    List<String> command = List.of(server.get().toString(), "--addr=127.0.0.1", "--port=" + port);
+    Program program = new Program("nats-server", directory.resolve("nats.log"), command);
+    running.push(program);
+    program.start();
+    String[] options = {"--nats-url=nats://127.0.0.1:" + port, "--transport=nats"};
+    startWithFullPool(options);
+    awaitFullBlock(node(1, options));
+  }
+
+  private void startWithFullPool(String... options) {
+    NodeClient client = new NodeClient(node(0, options).port());
+    for (int i = 0; i < TRANSACTIONS; i++) {
+      client.submit(1, Character.toString('a' + i).repeat(TRANSACTION_BYTES));
+    }
+  }
+
+  private static void awaitFullBlock(Sequencer node) {
+    Eventually.until("a full block is decided", () -> fullBlock(node).isPresent());
+  }
+
+  private static OptionalLong fullBlock(Sequencer node) {
+    NodeClient client = new NodeClient(node.port());
+    for (long height = 1; ; height++) {
+      NodeClient.Answer summary =
+          client.get("/v0/availability/block/summary/" + height).orElseThrow();
+      if (summary.status() != 200) {
+        return OptionalLong.empty();
+      } else if (summary.body().path("size").asInt() > Genesis.MOST_BLOCK_BYTES - 1024) {
+        return OptionalLong.of(height);
+      }
+    }
+  }
+
+  private static void succeeds(String command, Path... files) {
+    CommandLine program =
+        StatePrograms.commandLine(
+                command, Map.of(), InputStream.nullInputStream(), OutputStream.nullOutputStream())
+            .orElseThrow();
+    Run run = Run.of(program, Stream.of(files).map(Path::toString).toArray(String[]::new));
+    assertEquals(0, run.exitCode(), run.err());
+  }
+
+  private static URI url(Sequencer node) {
+    return URI.create(new NodeClient(node.port()).base());
+  }
+
+  private Genesis genesis() {
+    return GenesisFile.read(directory.resolve("genesis.json"));
+  }
+
+  private String key(int node) {
+    return directory.resolve(node + ".pem").toString();
+  }
+
+  private Sequencer node(int number, String... options) {
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.addAll(
+        List.of(
+            "--host=127.0.0.1",
+            "--port=" + FreePorts.next(),
+            "--key=" + key(number),
+            "--genesis=" + directory.resolve("genesis.json"),
+            "--storage=" + directory.resolve("state-" + number)));
+    CommandLine program = SequencerProgram.commandLine(Map.of());
+    program.parseArgs(arguments.toArray(String[]::new));
+    Sequencer node = Sequencer.start(program.<SequencerProgram>getCommand().settings());
+    running.push(node);
+    return node;
+  }
+}
