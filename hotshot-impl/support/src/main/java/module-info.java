@@ -59,6 +59,8 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.thread to
+      io.hotshot4j.client,
+      io.hotshot4j.engine,
       io.hotshot4j.node,
       io.hotshot4j.query,
       io.hotshot4j.runtime,

@@ -2,6 +2,7 @@ package io.hotshot4j.client;
 
 import io.hotshot4j.support.internal.http.BoundedBody;
 import io.hotshot4j.support.internal.http.ClientThreads;
+import io.hotshot4j.support.internal.thread.Futures;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -15,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -101,7 +101,7 @@ final class Connections implements AutoCloseable {
                 })
             .exceptionally(
                 failure -> {
-                  throw fault(cause(failure), patience);
+                  throw fault(Futures.cause(failure), patience);
                 }));
   }
 
@@ -114,13 +114,6 @@ final class Connections implements AutoCloseable {
           }
         });
     return result;
-  }
-
-  /** What a stage failed with, without the wrapping of those after it. */
-  static Throwable cause(Throwable failure) {
-    Throwable cause = failure.getCause();
-    boolean wraps = failure instanceof CompletionException || failure instanceof ExecutionException;
-    return wraps && cause != null ? cause(cause) : failure;
   }
 
   private static RuntimeException fault(Throwable failure, Duration patience) {

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.support.internal.thread.Futures;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -293,7 +294,7 @@ public final class HotShotClient implements AutoCloseable {
     } catch (CancellationException e) {
       throw unanswered(node, e);
     } catch (ExecutionException e) {
-      Throwable cause = Connections.cause(e);
+      Throwable cause = Futures.cause(e);
       if (cause instanceof NodeFault fault) {
         throw fault;
       }

@@ -3,6 +3,7 @@ package io.hotshot4j.client;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.support.internal.thread.Futures;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class SubmitQueue {
                 if (failure == null) {
                   answered(load, results);
                 } else {
-                  failed(load, Connections.cause(failure));
+                  failed(load, Futures.cause(failure));
                 }
               },
               completer);
@@ -127,7 +128,7 @@ final class SubmitQueue {
         .single(entry.transaction())
         .exceptionallyCompose(
             failure ->
-                Connections.cause(failure) instanceof NodeFault fault
+                Futures.cause(failure) instanceof NodeFault fault
                         && fault.isRefusal()
                         && !entry.isOversized()
                     ? retryAsBatch(entry.transaction(), fault)
@@ -144,7 +145,7 @@ final class SubmitQueue {
   }
 
   private static boolean isUndelivered(Throwable failure) {
-    return Connections.cause(failure) instanceof NodeFault fault && fault.isUndelivered();
+    return Futures.cause(failure) instanceof NodeFault fault && fault.isUndelivered();
   }
 
   /** Sends the next request first, because completing a result runs the caller's code. */

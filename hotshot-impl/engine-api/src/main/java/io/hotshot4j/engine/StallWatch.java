@@ -1,8 +1,8 @@
 package io.hotshot4j.engine;
 
+import io.hotshot4j.support.internal.thread.Futures;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 
 /**
  * Notices that no execution block is decided. The node cannot, because leaders that fail to build
@@ -30,8 +30,7 @@ final class StallWatch {
   }
 
   void onBuildFailed(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    buildFailure = Optional.ofNullable(cause).map(Throwable::getMessage);
+    buildFailure = Optional.ofNullable(failure).map(Futures::cause).map(Throwable::getMessage);
   }
 
   Optional<String> stall() {

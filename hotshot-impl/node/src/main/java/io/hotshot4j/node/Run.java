@@ -21,12 +21,12 @@ import io.hotshot4j.node.internal.TimingFile;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -249,10 +249,7 @@ final class Run implements NodeRun, AutoCloseable {
   @Override
   public void fail(@Nullable Throwable cause) {
     if (cause != null && !isClosed()) {
-      outcome.failed(
-          cause instanceof CompletionException && cause.getCause() != null
-              ? cause.getCause()
-              : cause);
+      outcome.failed(Futures.cause(cause));
     }
   }
 

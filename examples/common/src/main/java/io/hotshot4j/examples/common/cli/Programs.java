@@ -6,12 +6,12 @@ import io.hotshot4j.examples.common.log.LogOutput;
 import io.hotshot4j.examples.common.text.OperatorText;
 import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.transport.TransportException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -80,10 +80,7 @@ public final class Programs {
 
   /** Returns the message to show for a failure. */
   public static String message(Throwable failure) {
-    Throwable told =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable told = Futures.cause(failure);
     return String.valueOf(told.getMessage());
   }
 

@@ -6,11 +6,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.support.internal.time.WaitLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -136,8 +136,7 @@ public final class Relay {
     var unused =
         answer.whenComplete(
             (result, failure) -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
+              Throwable cause = Futures.cause(failure);
               if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
                 LOG.warn("transactions stay in the execution client: {}", cause.getMessage());
               }

@@ -11,13 +11,13 @@ import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.DecidedLog.Entry;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.thread.Futures;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -320,7 +320,7 @@ public final class Backlog implements ArchiveWriter {
       if (!wasDamaged && database.damage().isPresent()) {
         return true; // The next step replaces the files.
       }
-      Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+      Throwable cause = Futures.cause(e);
       patience.note(
           cause instanceof QueryException
               ? String.valueOf(cause.getMessage())

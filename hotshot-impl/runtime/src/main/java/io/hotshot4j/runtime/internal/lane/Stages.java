@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.lane;
 
+import io.hotshot4j.support.internal.thread.Futures;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -61,8 +62,6 @@ public final class Stages {
   }
 
   private static @Nullable Throwable unwrapped(@Nullable Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
+    return failure == null ? null : Futures.cause(failure);
   }
 }

@@ -13,6 +13,7 @@ import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
+import io.hotshot4j.support.internal.thread.Futures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -259,7 +259,7 @@ final class Flights<R> {
       Envelope request,
       @Nullable SubmitResult result,
       @Nullable Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = failure == null ? null : Futures.cause(failure);
     if (cause instanceof NotAdmittedException) {
       fail(flight, Reason.UNAVAILABLE, flight.isShared, String.valueOf(cause.getMessage()));
     } else if (result == SubmitResult.TOO_LARGE) {

@@ -6,12 +6,12 @@ import io.hotshot4j.state.receipt.ReceiptHandler;
 import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.thread.Futures;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -72,7 +72,7 @@ public final class Subscriptions {
   public synchronized void stop(@Nullable Throwable failure) {
     if (!isStopped) {
       isStopped = true;
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      Throwable cause = failure == null ? null : Futures.cause(failure);
       open.forEach(follower -> follower.stop(cause));
     }
   }
