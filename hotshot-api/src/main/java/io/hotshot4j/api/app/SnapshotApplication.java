@@ -21,6 +21,14 @@ public interface SnapshotApplication extends Application {
   CompletionStage<Bytes> snapshot(DecidedBlock at);
 
   /**
+   * Returns whether a snapshot can be taken after a block; the default is true. If not, one that is
+   * due is postponed to the next block for which this returns true. Must be quick, and not throw.
+   */
+  default boolean canSnapshot(Block at) {
+    return true;
+  }
+
+  /**
    * Replaces the state with a snapshot (A5). May be called before {@link #onStart}, which must then
    * return the height of this block.
    *

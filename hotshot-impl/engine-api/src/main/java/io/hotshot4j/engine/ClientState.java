@@ -25,7 +25,10 @@ final class ClientState {
   private final ClockGuard clockGuard;
 
   /** The block at which the network begins. Its number is 0 until the client is identified. */
-  private BlockId anchor;
+  private volatile BlockId anchor;
+
+  /** The block 0 of a client that had the anchor. */
+  private Optional<Hash> genesisHash = Optional.empty();
 
   private volatile ForkChoice confirmed;
 
@@ -33,7 +36,7 @@ final class ClientState {
   private ForkChoice claimed;
 
   /** Signals a client that must not be used, however often it is asked. */
-  static final class Refusal extends RuntimeException {
+  static sealed class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final RuntimeException reason;
@@ -45,6 +48,23 @@ final class ClientState {
 
     RuntimeException reason() {
       return reason;
+    }
+  }
+
+  /** Refuses a client without the anchor, unless the caller finds that it may yet get that. */
+  static final class MissingAnchor extends Refusal {
+    private static final long serialVersionUID = 1L;
+
+    /** Describes what the client lacks. */
+    final String lack;
+
+    /** Whether it has another block 0 than an earlier client that had the anchor. */
+    final boolean isForeign;
+
+    MissingAnchor(Refusal refusal, String lack, boolean isForeign) {
+      super(refusal.reason());
+      this.lack = lack;
+      this.isForeign = isForeign;
     }
   }
 
@@ -60,6 +80,16 @@ final class ClientState {
   /** Returns the confirmed fork choice. Any thread. */
   ForkChoice confirmed() {
     return confirmed;
+  }
+
+  /** Returns the anchor, with the number 0 until a client has had it. Any thread. */
+  BlockId anchor() {
+    return anchor;
+  }
+
+  /** Returns whether a client has had the anchor since the start. */
+  boolean isIdentified() {
+    return genesisHash.isPresent();
   }
 
   /** Checks the client's chain and methods, and returns the anchor. */
@@ -95,32 +125,49 @@ final class ClientState {
                   + " algorithm, and write a new genesis with its last block as the anchor")
               .formatted(found.id()));
     }
+    genesisHash = Optional.of(genesis.id().hash());
     return found;
   }
 
   private Tip laterAnchor(Tip genesis) throws JsonException {
-    Optional<Tip> found = api.anchor(anchor.hash());
-    if (found.isEmpty()
-        || !api.block(Json.quantity(found.get().id().number())).equals(found.map(Tip::id))) {
-      throw refusal(
-          ("belongs to another chain: its genesis block is %s, and its chain lacks the network's first"
-                  + " block, %s. Initialize it with the network's execution genesis. If the network"
-                  + " continues an earlier chain, also sync it up to that block")
-              .formatted(genesis.id().hash(), anchor.hash()));
+    Optional<Tip> found = canonical(anchor.hash());
+    if (found.isEmpty()) {
+      Hash first = genesis.id().hash();
+      String lack =
+          "its genesis block is %s, and its chain lacks the network's first block, %s"
+              .formatted(first, anchor.hash());
+      throw new MissingAnchor(
+          refusal(
+              ("belongs to another chain: %s. Initialize it with the network's execution genesis. If"
+                      + " the network continues an earlier chain, also sync it up to that block, or"
+                      + " connect it to peers that have it")
+                  .formatted(lack)),
+          lack + " (unless the network continues an earlier chain, it has the wrong genesis)",
+          !genesisHash.orElse(first).equals(first));
     }
     return found.get();
+  }
+
+  /** Returns a block of the client's own chain, as a tip without a HotShot block. */
+  Optional<Tip> canonical(Hash hash) throws JsonException {
+    Optional<Tip> found = api.anchor(hash);
+    return found.isPresent()
+            && api.block(Json.quantity(found.get().id().number())).equals(found.map(Tip::id))
+        ? found
+        : Optional.empty();
   }
 
   private Refusal refusal(String what) {
     return new Refusal(new EngineException("the execution client at " + api + " " + what));
   }
 
-  /**
-   * Finds out where the client is, and returns the number of its latest block. It may not have
-   * executed that block, so its position counts only if it answers VALID to it.
-   */
-  long locate() throws JsonException {
-    BlockId latest = api.block("latest").orElse(anchor);
+  /** Returns the client's latest block, which it may not have executed. */
+  BlockId latest() throws JsonException {
+    return api.block("latest").orElse(anchor);
+  }
+
+  /** Finds out where the client is. Its position counts only if it answers VALID to it. */
+  void locate(BlockId latest) throws JsonException {
     BlockId finalized = marked("finalized", marks().finalized());
     BlockId safe = marked("safe", marks().safe());
     BlockId lowest = upTo(latest, finalized, anchor);
@@ -128,7 +175,6 @@ final class ClientState {
     if (!choose(claimed).isValid()) {
       confirmed = new ForkChoice(anchor, anchor, anchor);
     }
-    return latest.number();
   }
 
   /** A transient error looks like a missing label, and must not move the label back. */

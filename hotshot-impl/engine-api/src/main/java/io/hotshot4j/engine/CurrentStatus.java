@@ -6,6 +6,7 @@ import java.util.Optional;
 record CurrentStatus(
     Optional<String> trouble,
     long decidedNumber,
+    long anchorNumber,
     long safeNumber,
     long finalizedNumber,
     long builtBlocks,

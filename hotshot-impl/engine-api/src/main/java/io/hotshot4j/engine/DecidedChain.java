@@ -20,9 +20,9 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
     }
   }
 
-  /** Returns the latest execution block up to a height, or empty if that is the genesis. */
+  /** Returns the latest execution block up to a height, unless there is none or it is pruned. */
   Optional<Carried> upTo(BlockHeight height) {
-    for (long at = height.value(); at > 0; at--) {
+    for (long at = height.value(); at > 0 && has(at); at--) {
       Optional<Carried> found = carried(block(at));
       if (found.isPresent()) {
         return found;
@@ -31,23 +31,32 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
     return Optional.empty();
   }
 
+  /** Returns whether the node has the block at a height. */
+  boolean has(long height) {
+    return blocks.apply(new BlockHeight(height)).isPresent();
+  }
+
   /** Returns the execution block after one that is not the latest. */
   Carried after(Carried previous) {
     return from(previous.carrier().height().value() + 1);
   }
 
-  /** Returns the execution block with a number above the anchor's, and at most the tip's. */
+  /**
+   * Returns the lowest stored execution block that has at least this number.
+   *
+   * @param tip a stored block with at least that number
+   */
   Carried numbered(long number, Tip tip) {
     // Start at the tip, where most searches end and where nothing is pruned.
     long high = tip.height().value();
     long low = high;
-    for (long step = 1; low > 1 && from(low).number() > number; step *= 2) {
+    for (long step = 1; low > 1 && has(low) && from(low).number() > number; step *= 2) {
       high = low;
       low = Math.max(1, low - step);
     }
     while (low < high) {
       long middle = (low + high) >>> 1;
-      if (from(middle).number() >= number) {
+      if (has(middle) && from(middle).number() >= number) {
         high = middle;
       } else {
         low = middle + 1;
@@ -69,10 +78,6 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
     return blocks
         .apply(new BlockHeight(height))
         .orElseThrow(
-            () ->
-                new EngineException(
-                    ("the node does not have the block at height %d; if it is pruned, restore the"
-                            + " execution client from a more recent backup")
-                        .formatted(height)));
+            () -> new EngineException("the node has pruned the block at height " + height));
   }
 }

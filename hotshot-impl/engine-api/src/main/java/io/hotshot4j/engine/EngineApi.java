@@ -164,6 +164,15 @@ final class EngineApi {
     }
   }
 
+  /** Returns whether the client reports that it is syncing. Some answer an error without peers. */
+  boolean isSyncing() throws JsonException {
+    try {
+      return rpc.call("eth_syncing").isObject();
+    } catch (RpcErrorException e) {
+      return false;
+    }
+  }
+
   private static BlockId id(Json block) throws JsonException {
     return new BlockId(block.field("number").counter(), block.field("hash").hash());
   }

@@ -9,9 +9,11 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
@@ -37,7 +39,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,17 +48,19 @@ import org.slf4j.LoggerFactory;
  * hash of the latest execution block.
  *
  * <p>A {@code Node} of hotshot-node manages it. Start a bare engine with the {@link #timing} and
- * the {@linkplain #wrapTransport wrapped transport}, and then {@link #attach} it. The node must
- * keep all blocks, because a client that has lost its data gets them again. To stop, close the
+ * the {@linkplain #wrapTransport wrapped transport}, and then {@link #attach} it. To stop, close the
  * node, this application and the client, in that order.
  *
  * <p>While the client is unavailable the member does not vote, and it resumes by itself. The node
  * stops if the client belongs to another chain or rejects a decided block.
  *
+ * <p>The node may prune its blocks, and start from a snapshot. A client that needs blocks that the
+ * node does not have is told to sync from its own peers, and the member does not vote meanwhile.
+ *
  * <p>The application's part of headers is neither used nor checked, so an application that wraps
  * this one may use it.
  */
-public final class EngineApplication implements ManagedApplication {
+public final class EngineApplication implements ManagedApplication, SnapshotApplication {
   private static final Logger LOG = LoggerFactory.getLogger(EngineApplication.class);
 
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
@@ -76,10 +79,9 @@ public final class EngineApplication implements ManagedApplication {
   private final Fees fees;
   private final Peers peers;
 
-  /** The height that L1 has settled, until the client is told. */
-  private final AtomicLong settled = new AtomicLong();
+  private final PeerSync peerSync;
+  private final Decisions decisions;
 
-  private volatile BlockHeight resumed = BlockHeight.GENESIS;
   private volatile ProposerSchedule proposers;
   private volatile @Nullable HotShotNode node;
 
@@ -97,7 +99,9 @@ public final class EngineApplication implements ManagedApplication {
         builder.buildTime.orElse(Duration.ofMillis(Math.min(100, period.toMillis() / 4)));
     proposers = ProposerSchedule.of(builder.genesis);
     client = new ClientState(api, builder.forks, builder.genesis.initialState(), clock);
-    follower = new Follower(client, chain, builder.finalizesOnSettlement, clock, this::onProgress);
+    peerSync = new PeerSync(api, builder.client.eth(), builder.forks, builder.finalizesOnSettlement);
+    follower =
+        new Follower(client, chain, peerSync, builder.finalizesOnSettlement, clock, this::onProgress);
     worker = new Worker(newThread(), follower::synchronize);
     pacer = new Pacer(pace, clock, newThread(), this::usableTip);
     pool =
@@ -107,6 +111,7 @@ public final class EngineApplication implements ManagedApplication {
     forkCheck = new ForkCheck(api, builder.forks, clock);
     Parts parts = new Parts(api, client, follower, chain, worker, rules, pace);
     producer = new BlockProducer(parts, buildTime, clock, pool::fill);
+    decisions = new Decisions(parts, stalls, producer.headStart);
     GasLimitWarning gasLimit = new GasLimitWarning(builder.genesis, builder.forks);
     checker =
         new BlockChecker(
@@ -302,7 +307,7 @@ public final class EngineApplication implements ManagedApplication {
     }
     node = running;
     running.termination().thenAccept(ended -> ended.cause().ifPresent(this::onNodeFailed));
-    worker.start();
+    decisions.start();
     pacer.start(running);
     pool.start(running);
     stalls.onProgress();
@@ -323,16 +328,7 @@ public final class EngineApplication implements ManagedApplication {
    * follows once the node has reached that height. Does not block.
    */
   public void onSettled(BlockHeight height) {
-    settled.accumulateAndGet(height.value(), Math::max);
-    var unused = worker.call(() -> worker.ensure(this::settle));
-  }
-
-  private void settle() throws JsonException {
-    long height = settled.get();
-    if (height > 0 && height <= follower.height().value()) {
-      settled.compareAndSet(height, 0);
-      follower.settle(new BlockHeight(height));
-    }
+    decisions.onSettled(height);
   }
 
   /** Returns the current status. */
@@ -341,6 +337,7 @@ public final class EngineApplication implements ManagedApplication {
     return new CurrentStatus(
         worker.trouble(),
         follower.tip().map(tip -> tip.id().number()).orElse(0L),
+        client.anchor().number(),
         confirmed.safe().number(),
         confirmed.finalized().number(),
         producer.built(),
@@ -390,22 +387,43 @@ public final class EngineApplication implements ManagedApplication {
   public BlockHeight onStart(BlockHeight lastDecided) {
     try {
       client.identify(clock.instant().getEpochSecond());
+    } catch (ClientState.MissingAnchor e) {
+      // It may get an anchor from its peers. If the node has blocks, they tell more once attached.
+      if (lastDecided.equals(BlockHeight.GENESIS) && peerSync.peers().orElse(0L) == 0) {
+        throw e.reason();
+      }
     } catch (ClientState.Refusal e) {
       throw e.reason();
     } catch (JsonException e) {
       LOG.debug("starting without the execution client: {}", e.getMessage());
     }
-    follower.record(lastDecided, Optional.empty());
-    resumed = lastDecided;
+    decisions.resume(lastDecided);
     return lastDecided;
   }
 
-  /**
-   * An application around this one may resume lower. The node then replays decided blocks during
-   * its start, so they cannot wait until it is attached.
-   */
-  private boolean isReplayed(BlockHeight height) {
-    return node == null && !height.isAfter(resumed);
+  /** A snapshot is empty: its header has the hash of the execution block, which says the rest. */
+  @Override
+  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+    return CompletableFuture.completedStage(Bytes.EMPTY);
+  }
+
+  /** Continues after a decided block. It does not wait for the client to get there. */
+  @Override
+  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    return snapshot.isEmpty()
+        ? decisions.restore(at).thenApply(done -> at.header().stateCommitment())
+        : CompletableFuture.failedStage(
+            new EngineException(
+                "a snapshot must be empty, but has " + snapshot.length() + " bytes"));
+  }
+
+  /** Keeps the latest execution block, which all clients could lose in a crash. */
+  @Override
+  public Optional<BlockHeight> oldestNeededBlock() {
+    Optional<Tip> tip = follower.tip();
+    return tip.isEmpty()
+        ? Optional.of(BlockHeight.GENESIS)
+        : tip.filter(Tip::isCarried).map(Tip::height);
   }
 
   @Override
@@ -433,7 +451,7 @@ public final class EngineApplication implements ManagedApplication {
   }
 
   private CompletionStage<Verdict> validate(ProposedBlock block, boolean isForVote) {
-    if (isReplayed(block.block().height())) {
+    if (decisions.isReplayed(block.block().height())) {
       StateRef decided = StateRef.of(block.block().header().stateCommitment());
       return CompletableFuture.completedStage(Verdict.accept(decided));
     }
@@ -447,30 +465,13 @@ public final class EngineApplication implements ManagedApplication {
         });
   }
 
-  /** Completes once the client has answered VALID, however long it is unavailable. */
+  /** Waits until the client has answered VALID, unless it is syncing from its peers. */
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
-    if (isReplayed(block.height())) {
+    if (decisions.isReplayed(block.height())) {
       return CompletableFuture.completedStage(null);
     }
-    return worker.run(() -> decide(block)).thenCompose(done -> done).thenRun(pacer::consider);
-  }
-
-  private CompletableFuture<Void> decide(DecidedBlock block) {
-    if (!block.height().isAfter(follower.height())) {
-      return CompletableFuture.completedFuture(null);
-    }
-    Optional<Carried> carried = DecidedChain.carried(block);
-    follower.record(block.height(), carried);
-    carried.ifPresent(any -> stalls.onProgress());
-    return worker.ensure(
-        () -> {
-          if (carried.isPresent()) {
-            follower.announce(carried.get());
-            producer.headStart.consider();
-          }
-          settle();
-        });
+    return decisions.onDecide(block).thenRun(pacer::consider);
   }
 
   /** Admits Ethereum transactions, and sends them to the client's pool. */

@@ -10,6 +10,11 @@ public interface EngineStatus {
   /** Returns the number of the latest decided execution block that the node has passed on. */
   long decidedNumber();
 
+  /** Returns the number of the block after which the network begins, or 0 until that is known. */
+  default long anchorNumber() {
+    return 0;
+  }
+
   /** Returns the number of the block that the client has confirmed as {@code safe}. */
   long safeNumber();
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.engine;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.EngineApi.Status;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Follower {
   private final ClientState client;
   private final DecidedChain chain;
+  private final PeerSync peers;
   private final InstantSource clock;
   private final Consumer<String> progress;
 
@@ -32,10 +34,13 @@ final class Follower {
   /** What L1 has settled; empty if blocks are finalized when they are decided. */
   private Optional<BlockId> settled;
 
-  /** The latest decided execution block; null until the client has told the anchor. */
+  /** The latest decided execution block; null until the node or the client has told it. */
   private volatile @Nullable Tip tip;
 
   private BlockHeight height = BlockHeight.GENESIS;
+
+  /** The state commitment of the latest snapshot, whose block the node may not have stored yet. */
+  private Optional<Hash> restored = Optional.empty();
 
   /** The decided block that the client has rejected once during synchronization. */
   private Optional<BlockId> rejected = Optional.empty();
@@ -48,11 +53,13 @@ final class Follower {
   Follower(
       ClientState client,
       DecidedChain chain,
+      PeerSync peers,
       boolean finalizesOnSettlement,
       InstantSource clock,
       Consumer<String> progress) {
     this.client = client;
     this.chain = chain;
+    this.peers = peers;
     this.clock = clock;
     this.progress = progress;
     this.settled =
@@ -89,6 +96,13 @@ final class Follower {
                     && !kept.equals(Optional.of(each.block().hash())));
   }
 
+  /** Continues after a later block, without those in between. Synchronization must follow. */
+  void skipTo(Block decided) {
+    record(decided.height(), Optional.empty());
+    restored = Optional.of(decided.header().stateCommitment());
+    tip = null;
+  }
+
   /** Executes the block that was just recorded, if necessary, and makes it safe. */
   void announce(Carried decided) throws JsonException {
     Carried validated = executed.remove(decided.block().hash());
@@ -113,22 +127,110 @@ final class Follower {
 
   /**
    * Identifies the client, finds out where it is, and sends it the decided blocks that it lacks.
+   *
+   * @throws PeerSync.Underway if the node does not have them
    */
   void synchronize() throws JsonException {
-    Tip anchor = client.identify(clock.instant().getEpochSecond());
     if (tip == null) {
-      tip = chain.upTo(height).map(Carried::tip).orElse(anchor);
+      tip = chain.upTo(height).map(Carried::tip).orElse(null);
+    }
+    Tip anchor = identify();
+    if (tip == null) {
+      Hash decided = decidedHash();
+      tip = decided.equals(anchor.id().hash()) ? anchor : client.canonical(decided).orElse(null);
     }
     Tip target = tip;
-    long latest = client.locate();
-    long first = anchor.id().number() + 1;
-    if (target.id().number() < first) {
-      return;
+    BlockId latest = client.latest();
+    if (target == null || peers.isBusy()) {
+      throw syncFromPeers(latest);
     }
-    Carried block = chain.numbered(Math.max(first, Math.min(latest, target.id().number())), target);
+    if (target.isCarried()) {
+      catchUp(latest, anchor.id().number() + 1, target);
+    } else if (target.id().equals(anchor.id())) {
+      client.locate(latest);
+    } else {
+      confirm(latest, target.id());
+    }
+    peers.onSynchronized();
+  }
+
+  /** A client without the anchor may sync if its chain could end below that. */
+  private Tip identify() throws JsonException {
+    try {
+      return client.identify(clock.instant().getEpochSecond());
+    } catch (ClientState.MissingAnchor e) {
+      if (e.isForeign || client.latest().number() >= highestAnchor()) {
+        throw e;
+      }
+      throw syncFromPeers(e.lack);
+    }
+  }
+
+  /** Returns the highest number that the anchor may have. The genesis has only its hash. */
+  private long highestAnchor() {
+    if (client.isIdentified()) {
+      return client.anchor().number();
+    }
+    Optional<Tip> stored = tip().filter(Tip::isCarried);
+    if (stored.isPresent()) {
+      return chain.numbered(0, stored.get()).number() - 1;
+    }
+    // Nothing tells a new client from one of another chain. Without peers, it cannot be used
+    // anyway.
+    boolean isPruned = height.value() > 0 && !chain.has(1);
+    return isPruned || peers.peers().orElse(0L) > 0 ? Long.MAX_VALUE : 0;
+  }
+
+  private Hash decidedHash() {
+    return tip()
+        .map(known -> known.id().hash())
+        .or(() -> restored)
+        .orElseGet(
+            () ->
+                height.value() == 0
+                    ? client.anchor().hash()
+                    : chain.block(height.value()).block().header().stateCommitment());
+  }
+
+  private PeerSync.Underway syncFromPeers(BlockId latest) throws JsonException {
+    return syncFromPeers(
+        "it is at block %d and this node does not have the blocks that it needs"
+            .formatted(latest.number()));
+  }
+
+  private PeerSync.Underway syncFromPeers(String lack) throws JsonException {
+    Optional<Carried> stored = tip().flatMap(known -> chain.upTo(known.height()));
+    return peers.request(decidedHash(), stored.map(Carried::block), lack);
+  }
+
+  /** Checks that the client has executed a decided block that the node does not have. */
+  private void confirm(BlockId latest, BlockId decided) throws JsonException {
+    if (client.canonical(decided.hash()).isEmpty()) {
+      throw syncFromPeers(latest);
+    }
+    client.locate(latest);
+    if (!advance(decided).isValid() || client.confirmed().safe().number() < decided.number()) {
+      throw syncFromPeers(latest);
+    }
+  }
+
+  private void catchUp(BlockId latest, long first, Tip target) throws JsonException {
+    long start = Math.max(first, Math.min(latest.number(), target.id().number()));
+    Carried block = chain.numbered(start, target);
+    if (block.number() > Math.max(first, latest.number() + 1)) {
+      throw syncFromPeers(latest);
+    }
+    client.locate(latest);
     Status status = send(block, block.number() == first);
     for (long step = 1; !status.isValid() && block.number() > first; step *= 2) {
-      block = chain.numbered(Math.max(first, block.number() - step), target);
+      Carried lower = chain.numbered(Math.max(first, block.number() - step), target);
+      if (lower.number() == block.number()) {
+        if (status.isInvalid()) {
+          break;
+        }
+        throw syncFromPeers(latest);
+      }
+      block = lower;
       status = send(block, block.number() == first);
     }
     requireExecuted(status, block);

@@ -28,6 +28,11 @@ record Tip(
         block.fields().attributes().hasSecondRules(carrier.view()));
   }
 
+  /** Returns false for the anchor, and for a block that is known only from the client. */
+  boolean isCarried() {
+    return height.value() > 0;
+  }
+
   static Tip genesis(BlockId id, long timestamp) {
     return new Tip(id, timestamp, BlockHeight.GENESIS, View.GENESIS, 1000 * timestamp, false);
   }

@@ -36,7 +36,7 @@ final class Worker {
   private volatile Optional<String> trouble = Optional.empty();
   private volatile Optional<RuntimeException> fatal = Optional.empty();
 
-  /** Completes when the client is next synchronized. */
+  /** Completes when the client is next synchronized, or syncs from its peers. */
   private volatile CompletableFuture<Void> usable = new CompletableFuture<>();
 
   // On the thread.
@@ -113,7 +113,8 @@ final class Worker {
   /**
    * Runs a step that synchronization can replace. On the thread.
    *
-   * @return completes once either has succeeded, and fails only if the member must stop
+   * @return completes once either has succeeded or the client syncs from its peers, and fails only
+   *     if the member must stop
    */
   CompletableFuture<Void> ensure(Step step) {
     if (trouble.isEmpty()) {
@@ -136,7 +137,8 @@ final class Worker {
     }
   }
 
-  private void synchronize() {
+  /** Synchronizes the client, or keeps trying in the background. On the thread. */
+  void synchronize() {
     if (fatal.isPresent()) {
       return;
     }
@@ -150,16 +152,23 @@ final class Worker {
       usable.complete(null);
     } catch (ClientState.Refusal e) {
       stop(e.reason());
+    } catch (PeerSync.Underway e) {
+      retry(String.valueOf(e.getMessage()));
+      usable.complete(null); // The client's target must follow the decided blocks.
     } catch (JsonException | HotShotException | UncheckedIOException e) {
       failures.incrementAndGet();
-      report("the execution client is unavailable: " + e.getMessage());
-      if (!retrying) {
-        retrying = true;
-        retryLater(new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS));
-      }
+      retry("the execution client is unavailable: " + e.getMessage());
     } catch (RuntimeException e) {
       // Failure policy: a defect stops the member. Otherwise it would wait for ever in silence.
       stop(e);
+    }
+  }
+
+  private void retry(String problem) {
+    report(problem);
+    if (!retrying) {
+      retrying = true;
+      retryLater(new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS));
     }
   }
 

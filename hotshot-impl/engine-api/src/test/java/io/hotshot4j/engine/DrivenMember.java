@@ -74,6 +74,10 @@ final class DrivenMember implements AutoCloseable {
   EngineApplication application;
   int maxEntries = NETWORK.maxTransactions();
   int maxBytes = NETWORK.maxBlockBytes();
+
+  /** The lowest height that the node has. */
+  volatile long prunedBelow;
+
   private final List<DecidedBlock> decided = new CopyOnWriteArrayList<>();
 
   DrivenMember(Setup setup, boolean relays, Consumer<EngineApplication.Builder> settings) {
@@ -100,7 +104,9 @@ final class DrivenMember implements AutoCloseable {
     EngineApplication started = builder.build();
     started.onStart(new BlockHeight(decided.size()));
     started.attach(node());
-    await("synchronization", () -> started.status().trouble().isEmpty());
+    await(
+        "synchronization",
+        () -> started.status().trouble().map(it -> it.contains("from its peers")).orElse(true));
     return started;
   }
 
@@ -112,7 +118,10 @@ final class DrivenMember implements AutoCloseable {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "decided" ->
-                      decided.stream().filter(each -> each.height().equals(arguments[0])).findAny();
+                      decided.stream()
+                          .filter(each -> each.height().equals(arguments[0]))
+                          .filter(each -> each.height().value() >= prunedBelow)
+                          .findAny();
                   case "submit" -> {
                     submitted.add((Transaction) arguments[0]);
                     yield CompletableFuture.completedFuture(SubmitResult.ACCEPTED);
@@ -254,6 +263,14 @@ final class DrivenMember implements AutoCloseable {
 
   void decide(ProposedBlock... blocks) {
     Stream.of(blocks).forEach(block -> result(startDeciding(block)));
+  }
+
+  /** Restores a snapshot after the last of these blocks, and keeps only that one. */
+  void restore(List<ProposedBlock> chain) {
+    Block at = chain.get(chain.size() - 1).block();
+    assertEquals(at.header().stateCommitment(), result(application.restore(at, Bytes.EMPTY)));
+    prunedBelow = chain.size();
+    chain.stream().skip(decided.size()).map(DrivenMember::withProof).forEach(decided::add);
   }
 
   /** Builds, validates and decides a block. */

@@ -201,8 +201,10 @@ class FollowerTest {
   private void restartAt(long height, boolean settles) {
     state = new ClientState(toClient.api(), FORKS, first.hash(), () -> Instant.EPOCH);
     DecidedChain chain = new DecidedChain(at -> Optional.ofNullable(decided.get(at)));
+    PeerSync peers = new PeerSync(toClient.api(), Optional.empty(), FORKS, settles);
     follower =
-        new Follower(state, chain, settles, InstantSource.fixed(Instant.EPOCH), progress -> {});
+        new Follower(
+            state, chain, peers, settles, InstantSource.fixed(Instant.EPOCH), progress -> {});
     follower.record(new BlockHeight(height), Optional.empty());
   }
 

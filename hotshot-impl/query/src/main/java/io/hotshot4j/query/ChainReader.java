@@ -78,6 +78,11 @@ public interface ChainReader extends BlockReader {
   /** Returns the tree over the blocks below a stored block. */
   BlockTree treeBelow(long height);
 
+  /** Returns the root of that tree for a block that ends an epoch, if this database pruned it. */
+  default Optional<Hash> rootBelowPrunedEnd(long height) {
+    return Optional.empty();
+  }
+
   /** Returns the proof that one stored block is an ancestor of another. */
   BlockProof proofOf(long height, long below);
 

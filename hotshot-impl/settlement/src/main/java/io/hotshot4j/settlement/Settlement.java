@@ -143,6 +143,18 @@ public final class Settlement implements NodeExtension {
     return Optional.ofNullable(committees.get(epoch));
   }
 
+  /**
+   * Waits up to 5 s until members with more than a third of the stake have signed a {@linkplain
+   * Builder#root root} for a recent decided block. Use it for a root that no header commits to and
+   * that comes from a peer, before this node signs it.
+   *
+   * @return true if they have; false at once if too few members have an address to settle at all
+   * @throws IOException if too few have signed that root, or the node is not running
+   */
+  public boolean confirm(Block block, Hash root) throws IOException, InterruptedException {
+    return exchange().requireRunning().confirm(block, root);
+  }
+
   /** Returns the signatures that this node has for the end of an epoch. */
   public Optional<EndSignatures> endSignatures(Epoch epoch) {
     return exchange.flatMap(it -> it.signatures(epoch));

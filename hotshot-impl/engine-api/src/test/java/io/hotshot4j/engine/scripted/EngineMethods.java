@@ -21,6 +21,11 @@ final class EngineMethods {
   final Pool pool = new Pool();
   ToyChain chain;
 
+  /** The unknown head of the last fork choice. */
+  @Nullable Hash syncTarget;
+
+  int peers;
+
   /** Not empty in a client that diverges. */
   String salt = "";
 
@@ -49,9 +54,22 @@ final class EngineMethods {
 
   void crash(long lostBlocks) {
     chain.crash(lostBlocks);
+    syncTarget = null;
     pool.clear();
     builds.clear();
     ownBlocks.clear();
+  }
+
+  /** Executes a peer's chain up to the target, if that has it. */
+  void download(List<ToyBlock> blocks) {
+    int last = blocks.stream().map(ToyBlock::hash).toList().indexOf(syncTarget);
+    if (last > 0 && blocks.get(0).hash().equals(chain.genesis.hash())) {
+      blocks.subList(1, last + 1).forEach(this::execute);
+      if (chain.executed.containsKey(syncTarget)) {
+        chain.moveHead(blocks.get(last));
+        syncTarget = null;
+      }
+    }
   }
 
   JsonNode call(String method, JsonNode params, boolean overlaps) {
@@ -149,6 +167,7 @@ final class EngineMethods {
     Hash safeHash = Json.hash(state.path("safeBlockHash"));
     Hash finalizedHash = Json.hash(state.path("finalizedBlockHash"));
     ToyBlock head = chain.executed.get(headHash);
+    syncTarget = head == null ? headHash : null;
     if (head == null) {
       ToyBlock waiting = chain.waiting.get(headHash);
       if (waiting != null && setup.has(Quirk.SYNCING_MOVES_LATEST)) {

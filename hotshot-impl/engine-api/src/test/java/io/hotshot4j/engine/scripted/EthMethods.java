@@ -41,6 +41,7 @@ final class EthMethods {
       case "eth_getFilterChanges" -> Json.array(pool.changes(params.path(0).asText()));
       case "eth_uninstallFilter" -> BooleanNode.valueOf(pool.uninstall(params.path(0).asText()));
       case "eth_getTransactionByHash" -> transaction(Json.hash(params.path(0)));
+      case "net_peerCount" -> new TextNode(Json.hex(engine.peers));
       case "txpool_content" -> pool.content();
       default -> common(method, params);
     };

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** An execution client with a toy chain, on two free ports of the loopback interface. */
 public final class ScriptedClient implements AutoCloseable {
@@ -47,6 +48,7 @@ public final class ScriptedClient implements AutoCloseable {
   private final LongAdder busyNanos = new LongAdder();
   private volatile Duration delay = Duration.ZERO;
   private volatile Duration clockOffset = Duration.ZERO;
+  private volatile @Nullable ScriptedClient peer;
   private boolean hung;
   private boolean closed;
 
@@ -181,6 +183,14 @@ public final class ScriptedClient implements AutoCloseable {
     rules.clear();
   }
 
+  /** Connects a peer. After a fork choice with an unknown head, its blocks arrive from there. */
+  public void syncFrom(ScriptedClient other) {
+    synchronized (lock) {
+      engine.peers = 1;
+    }
+    peer = other;
+  }
+
   /** Delays every call. */
   public void slow(Duration perCall) {
     delay = perCall;
@@ -300,7 +310,10 @@ public final class ScriptedClient implements AutoCloseable {
       }
       TimeUnit.NANOSECONDS.sleep(delay.toNanos());
       Answer answer = hooked(call, () -> carryOut(call, onEnginePort, overlaps, born));
+      ScriptedClient source = call.is("forkchoice") ? peer : null;
+      List<ToyBlock> offered = source == null ? List.of() : source.chain();
       synchronized (lock) {
+        engine.download(offered);
         log.add(new Exchange(call, answer));
       }
       return answer;

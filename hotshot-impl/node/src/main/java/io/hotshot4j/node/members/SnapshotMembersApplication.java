@@ -21,6 +21,12 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
     this.isTree = host.format() == ChainFormat.BLOCK_TREE;
   }
 
+  /** A header without a payload or data does not show whether a change is due. */
+  @Override
+  public boolean canSnapshot(Block at) {
+    return (isTree || !ChainFormat.isEmpty(at.header())) && inner.canSnapshot(at);
+  }
+
   /** Fails at the engine's fallback block, which does not commit to the members. */
   @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {

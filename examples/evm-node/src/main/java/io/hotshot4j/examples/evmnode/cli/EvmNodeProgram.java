@@ -114,6 +114,11 @@ public final class EvmNodeProgram extends NodeProgram {
   public static Sequencer start(List<String> arguments) {
     CommandLine program = commandLine(Map.of());
     program.parseArgs(arguments.toArray(String[]::new));
+    return start(program);
+  }
+
+  /** Starts the node of a command line that has been parsed. */
+  static Sequencer start(CommandLine program) {
     return program.<EvmNodeProgram>getCommand().start(settings -> {});
   }
 

@@ -35,8 +35,6 @@ final class NodeOptions {
           "transactions are sent to the execution client",
           "--retrieval",
           "an EVM chain has no DA committee",
-          "--retain",
-          "an execution client that has lost its data needs every block again",
           "--query-db",
           "this node needs the embedded query database",
           "--block-spacing",
@@ -58,6 +56,10 @@ final class NodeOptions {
           "--peer-observers",
           "Number of non-members that may attach to this node over the mesh. They can read the"
               + " chain and relay transactions. [default: 0]",
+          "--retain",
+          "HotShot blocks to retain: 'all', a number of recent blocks (at least 1000), or a duration"
+              + " such as 30d (at least 1h). With a limit, a new node starts from a"
+              + " snapshot, and its execution client syncs from its own peers. [default: all]",
           "--page-origins",
           "Origins whose web pages may read the HTTP API from a browser (CORS), such as"
               + " https://explorer.example, or '*' for all. [default: only the node's own origin]");

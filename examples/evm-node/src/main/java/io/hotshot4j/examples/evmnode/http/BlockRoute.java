@@ -17,6 +17,8 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Says which HotShot block carries an execution block, and what made it final. */
 public final class BlockRoute {
@@ -24,11 +26,19 @@ public final class BlockRoute {
   private static final int SEARCHES = 4;
 
   private final ExecutionIndex index;
+  private final ChainReader chain;
+  private final LongSupplier anchor;
   private final NodeGateway node;
   private final Lookups lookups;
 
-  /** Creates the route. */
-  public BlockRoute(ChainReader chain, NodeGateway node) {
+  /**
+   * Creates the route.
+   *
+   * @param anchor gives the number of the block after which the network begins, or 0 if unknown
+   */
+  public BlockRoute(ChainReader chain, NodeGateway node, LongSupplier anchor) {
+    this.chain = chain;
+    this.anchor = anchor;
     this.index = new ExecutionIndex(chain);
     this.node = node;
     this.lookups = new Lookups(chain, node);
@@ -96,13 +106,49 @@ public final class BlockRoute {
 
   private Found find(Context context) {
     if (context.pathParam("number").equals("latest")) {
-      return lookups.inBlocks(index::latest).orElseThrow(() -> unknown(1, 0));
+      return lookups.inBlocks(index::latest).orElseThrow(this::noneStored);
     }
     long number = Parameters.height(context, "number");
-    long latest = lookups.inBlocks(index::latest).map(it -> it.block().number()).orElse(0L);
+    return index.find(number).orElseGet(() -> findLate(number));
+  }
+
+  /** Reads the latest block first, because the one that is wanted may arrive meanwhile. */
+  private Found findLate(long number) {
+    if (number <= anchor.getAsLong()) {
+      throw notCarried(number);
+    }
+    Optional<Long> latest = lookups.inBlocks(index::latest).map(it -> it.block().number());
+    if (latest.isEmpty() && isPruned()) {
+      throw noneStored();
+    }
+    long highest = latest.orElse(anchor.getAsLong());
+    if (number > highest) {
+      throw unknown(number, highest);
+    }
     return lookups
         .inBlocks(() -> index.find(number))
-        .orElseThrow(() -> number <= latest ? notCarried(number) : unknown(number, latest));
+        .orElseThrow(
+            () ->
+                isPruned()
+                    ? pruned("execution block " + number + " has been pruned")
+                    : notCarried(number));
+  }
+
+  private boolean isPruned() {
+    return chain.oldest() > 1;
+  }
+
+  private ApiError noneStored() {
+    return isPruned()
+        ? pruned("all execution blocks so far have been pruned")
+        : unknown(anchor.getAsLong() + 1, anchor.getAsLong());
+  }
+
+  private ApiError pruned(String what) {
+    return ApiError.notFound(
+        "pruned",
+        "%s; this node has the HotShot blocks from height %s on; try another node"
+            .formatted(what, chain.oldest()));
   }
 
   private static ApiError notCarried(long number) {

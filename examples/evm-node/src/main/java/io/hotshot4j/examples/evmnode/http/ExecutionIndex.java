@@ -29,7 +29,7 @@ final class ExecutionIndex {
 
   /** Bisects the heights. Each execution block has its own, which narrows the range further. */
   Optional<Found> find(long number) {
-    long low = 1;
+    long low = chain.oldest();
     long high = chain.height();
     while (low <= high) {
       long middle = (low + high) >>> 1;

@@ -92,7 +92,8 @@ public final class EngineExecution implements Execution {
 
   @Override
   public void register(RoutesConfig routes, String base, ChainReader chain, NodeGateway node) {
-    new BlockRoute(chain, node).register(routes, base);
+    new BlockRoute(chain, node, () -> status().map(EngineStatus::anchorNumber).orElse(0L))
+        .register(routes, base);
   }
 
   @Override

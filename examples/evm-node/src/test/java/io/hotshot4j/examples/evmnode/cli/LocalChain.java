@@ -15,6 +15,7 @@ import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.testkit.FreePorts;
@@ -29,6 +30,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 
 /** An EVM chain in this process: nodes that are started from their options, on scripted clients. */
 public final class LocalChain implements AutoCloseable {
@@ -79,11 +81,15 @@ public final class LocalChain implements AutoCloseable {
 
   /** Makes a running node a member, with the approval of all founders. */
   public void admit(Node newcomer) throws IOException {
+    admit(newcomer, founders);
+  }
+
+  public void admit(Node newcomer, List<Node> approving) throws IOException {
     String url = "--url=http://127.0.0.1:" + node(0).port;
     Path change = file("change.json");
     Files.writeString(
         change, Command.run("members", "propose", url, "--add=" + newcomer.entry()).output());
-    for (Node member : founders) {
+    for (Node member : approving) {
       Command.run("members", "approve", change.toString(), "--key=" + member.keyFile()).output();
     }
     Command.run("members", "submit", change.toString(), url, "--timeout=60s").output();
@@ -172,6 +178,14 @@ public final class LocalChain implements AutoCloseable {
       Sequencer started = EvmNodeProgram.start(options(options));
       running = started;
       return started;
+    }
+
+    /** Starts with a retention below the option's limit. */
+    public void startRetaining(long blocks, String... options) {
+      CommandLine program = EvmNodeProgram.commandLine(Map.of());
+      program.parseArgs(options(options).toArray(String[]::new));
+      program.getCommandSpec().findOption("--retain").setValue(Retention.ofBlocks(blocks));
+      running = EvmNodeProgram.start(program);
     }
 
     public void stop() {

@@ -109,7 +109,6 @@ class OptionsTest {
     "--chain-id, 1",
     "--submit-tokens, tokens",
     "--retrieval, true",
-    "--retain, 100000",
     "--query-db, postgresql://localhost/db",
     "--block-spacing, 1s",
     "--min-propose-time, 1s",
@@ -127,8 +126,8 @@ class OptionsTest {
     Path file =
         Files.writeString(directory.resolve("node.conf"), "block-period = 2s\nchain-id = 1\n");
     run("--config=" + file).assertFails(2, "--chain-id (from", "node.conf", "is not supported");
-    environment.put(PREFIX + "RETAIN", "100000");
-    run().assertFails(2, PREFIX + "RETAIN", "is not supported");
+    environment.put(PREFIX + "RETRIEVAL", "true");
+    run().assertFails(2, PREFIX + "RETRIEVAL", "is not supported");
   }
 
   @Test

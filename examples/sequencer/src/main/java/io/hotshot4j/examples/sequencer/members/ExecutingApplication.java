@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * The application of a node that executes blocks. The executor validates payloads and state
  * commitments, and the sequencer's application only archives the decided blocks.
  */
-public final class ExecutingApplication implements Application {
+public class ExecutingApplication implements Application {
   private final Application executor;
   private final Application archive;
 

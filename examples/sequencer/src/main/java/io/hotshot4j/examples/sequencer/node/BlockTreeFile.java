@@ -23,9 +23,17 @@ public final class BlockTreeFile {
 
   private BlockTreeFile() {}
 
+  /**
+   * Returns the file. That of an executed chain has another name, because no header commits to its
+   * tree, so the tools for checks and backups could not verify it.
+   */
+  static Path in(Path directory, boolean isExecuted) {
+    return directory.resolve(isExecuted ? "executed-" + NAME : NAME);
+  }
+
   /** Returns the tree, or empty if the file is missing or unreadable. */
-  public static Optional<BlockTree> read(Path directory) {
-    try (InputStream in = Files.newInputStream(directory.resolve(NAME))) {
+  public static Optional<BlockTree> read(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(BlockTree.decode(Bytes.wrap(in.readNBytes(MAX_BYTES))));
     } catch (IOException | DecodeException e) {
       return Optional.empty(); // The database warns about the proofs that it then lacks.
@@ -33,7 +41,7 @@ public final class BlockTreeFile {
   }
 
   /** Replaces the file atomically and durably. */
-  public static void write(Path directory, BlockTree tree) throws IOException {
-    DurableFiles.rewrite(directory.resolve(NAME), out -> out.write(tree.encoded().toByteArray()));
+  public static void write(Path file, BlockTree tree) throws IOException {
+    DurableFiles.rewrite(file, out -> out.write(tree.encoded().toByteArray()));
   }
 }

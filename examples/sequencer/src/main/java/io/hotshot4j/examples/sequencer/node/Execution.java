@@ -15,8 +15,8 @@ import java.util.function.Function;
 /**
  * Makes a {@link Sequencer} a node of an {@link ExecutedChain}: another application builds and
  * executes the payloads, and headers commit to its state instead of the block tree. The node still
- * provides transports, storage, queries and changes of members. It must keep all blocks and use the
- * embedded query database. Implementations must be thread-safe.
+ * provides transports, storage, queries and changes of members. It must use the embedded query
+ * database. Implementations must be thread-safe.
  */
 public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   /**
@@ -39,7 +39,8 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
     /**
      * Returns the application. It must commit to payloads as a sequencer does, change its state
      * commitment in exactly the blocks that have a payload, ignore the application's part of
-     * headers, and resume at the last decided block.
+     * headers, and resume at the last decided block. If the node prunes blocks, it must be a {@code
+     * SnapshotApplication} whose snapshots are empty.
      */
     ManagedApplication application();
 

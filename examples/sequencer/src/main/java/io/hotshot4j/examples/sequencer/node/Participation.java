@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
@@ -26,6 +27,7 @@ import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.nats.NatsOptions;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -61,6 +63,7 @@ final class Participation implements NodeExtension {
   // The parts of the current run, in the order of their creation.
   private @Nullable Retainer retainer;
   private @Nullable ArchiveWriter archive;
+  private volatile Optional<TreeCheck> treeCheck = Optional.empty();
   private Duration spacing = Duration.ZERO;
   private Optional<Execution.Run> executing = Optional.empty();
 
@@ -122,9 +125,10 @@ final class Participation implements NodeExtension {
             .withStartMode(settings.startMode())
             .withRetrieval(settings.retrieval());
     // Blocks that the engine no longer needs are kept as long as the database has them.
+    long every = Math.min(SNAPSHOT_EVERY, settings.retention().blocks());
     return settings.retention().isAll()
         ? options
-        : options.withRetainedBlocks(0).withSnapshotEvery(SNAPSHOT_EVERY);
+        : options.withRetainedBlocks(0).withSnapshotEvery(every);
   }
 
   private Transport connect(NodeRun run) {
@@ -169,7 +173,7 @@ final class Participation implements NodeExtension {
 
   @Override
   public ConsensusStorage wrapStorage(NodeRun run, ConsensusStorage opened) {
-    retainer = new Retainer(settings, state, database, payloads);
+    retainer = new Retainer(settings, state, database, payloads, execution.isPresent());
     return payloads.map(log -> log.track(opened)).orElse(opened);
   }
 
@@ -204,9 +208,16 @@ final class Participation implements NodeExtension {
 
   @Override
   public Application wrapApplication(NodeRun run, Application application) {
-    return executing.isPresent()
-        ? new ExecutingApplication(application, new SequencerApplication(decideLog()))
-        : application;
+    if (executing.isEmpty()) {
+      return application;
+    }
+    if (Retainer.needsSnapshots(settings, state)
+        && application instanceof SnapshotApplication able) {
+      TreeCheck check = new TreeCheck(run.file(TreeCheck.FILE), run.storage(), database.chain());
+      treeCheck = Optional.of(check);
+      return new PruningExecution(able, decideLog(), check);
+    }
+    return new ExecutingApplication(application, new SequencerApplication(decideLog()));
   }
 
   @Override
@@ -228,6 +239,7 @@ final class Participation implements NodeExtension {
     if (Retainer.needsSnapshots(settings, state)) {
       run.own(requireNonNull(retainer).begin(node));
     }
+    treeCheck.ifPresent(check -> run.own(check.begin(this::confirmTree)));
     LOG.info("node is running in view {}", node.status().view());
     gate.follow(node.epochs());
     gateway.started(node, run.options().timing());
@@ -255,12 +267,22 @@ final class Participation implements NodeExtension {
     }
     long height = block.height().value();
     try {
-      return database.height() < height || height < database.chain().provableFrom()
-          ? Optional.empty()
-          : Optional.of(database.chain().treeBelow(height).root());
+      Optional<Hash> root =
+          block.header().end().flatMap(end -> database.chain().rootBelowPrunedEnd(height));
+      if (root.isEmpty()
+          && height <= database.height()
+          && height >= database.chain().provableFrom()) {
+        root = Optional.of(database.chain().treeBelow(height).root());
+      }
+      // Checked last, because a snapshot withdraws the confirmation before it replaces the tree.
+      return root.filter(any -> treeCheck.map(TreeCheck::isConfirmed).orElse(true));
     } catch (QueryException e) {
       return Optional.empty(); // It is pruned, or the database reports its trouble itself.
     }
+  }
+
+  private boolean confirmTree(Block block) throws IOException, InterruptedException {
+    return settlement.confirm(block, database.chain().treeBelow(block.height().value()).root());
   }
 
   private void observeQueries() {

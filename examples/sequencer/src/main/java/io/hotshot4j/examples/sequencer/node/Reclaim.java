@@ -56,7 +56,7 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
       long last = storage.recover().lastDecided().map(BlockHeight::value).orElse(0L);
       // A database that began at a snapshot may still be waiting for the blocks below it.
       if (database.pruner().needsNoneBelow(cutoff) && hasSnapshot(storage, cutoff, last)) {
-        Retainer.keepTree(state.path(), database, cutoff);
+        Retainer.keepTree(BlockTreeFile.in(state.path(), isExecuted()), database, cutoff);
         storage.prune(View.GENESIS, new BlockHeight(cutoff));
       }
     } catch (DecodeException e) {
@@ -72,6 +72,7 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
       return stored <= last;
     }
     ChainReader chain = database.pruner().stored();
+    boolean isExecuted = isExecuted();
     long lowest = Math.max(cutoff, chain.provableFrom());
     for (long height = Math.min(last, database.height()); height >= lowest; height--) {
       Optional<StoredBlock> found = storage.decided(new BlockHeight(height));
@@ -80,8 +81,12 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
       }
       Block block = StoredRecords.block(found.get().block()).block();
       BlockTree tree = chain.treeBelow(height);
-      if (tree.root().equals(block.header().stateCommitment())
-          && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
+      // In an executed chain, such a header shows that no change of members is under way.
+      boolean fits =
+          isExecuted
+              ? block.header().payloadLength() > 0 && block.header().application().isEmpty()
+              : tree.root().equals(block.header().stateCommitment());
+      if (fits && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
         Bytes snapshot =
             TreeSnapshots.create(block, tree.encoded(), epochs(storage), storage, chain::headerAt);
         storage.keepSnapshot(StoredRecords.encodeSnapshot(found.get(), snapshot));
@@ -89,6 +94,10 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
       }
     }
     return false;
+  }
+
+  private boolean isExecuted() {
+    return state.genesis().filter(ExecutedChain::is).isPresent();
   }
 
   private EpochHistory epochs(ConsensusStorage storage) throws IOException, DecodeException {

@@ -35,6 +35,7 @@ final class Retainer implements AutoCloseable {
 
   private final SequencerSettings settings;
   private final Optional<Path> directory;
+  private final Optional<Path> treeFile;
   private final QueryStore database;
   private final Optional<LogPayloads> payloads;
   private final ScheduledExecutorService thread =
@@ -51,10 +52,12 @@ final class Retainer implements AutoCloseable {
       SequencerSettings settings,
       Optional<NodeHome> state,
       QueryStore database,
-      Optional<LogPayloads> payloads) {
+      Optional<LogPayloads> payloads,
+      boolean isExecuted) {
     this.payloads = payloads;
     this.settings = settings;
     this.directory = state.map(NodeHome::path);
+    this.treeFile = directory.map(path -> BlockTreeFile.in(path, isExecuted));
     this.database = database;
   }
 
@@ -83,7 +86,7 @@ final class Retainer implements AutoCloseable {
     }
     LongUnaryOperator backfill =
         database.backfill(
-            height -> read(node, height), () -> directory.flatMap(BlockTreeFile::read));
+            height -> read(node, height), () -> treeFile.flatMap(BlockTreeFile::read));
     thread.scheduleWithFixedDelay(() -> run(node, backfill), 0, 1, TimeUnit.SECONDS);
     return this;
   }
@@ -136,8 +139,8 @@ final class Retainer implements AutoCloseable {
     // Right after a snapshot the database has no block at that height yet.
     if (needed != floor && needed <= database.height()) {
       try {
-        if (directory.isPresent()) {
-          keepTree(directory.get(), database, needed);
+        if (treeFile.isPresent()) {
+          keepTree(treeFile.get(), database, needed);
         }
         floor = needed;
       } catch (QueryException e) {
@@ -150,11 +153,11 @@ final class Retainer implements AutoCloseable {
   }
 
   /** Must precede the pruning of the log below a height. */
-  static void keepTree(Path directory, QueryStore database, long height) throws IOException {
+  static void keepTree(Path file, QueryStore database, long height) throws IOException {
     ChainReader chain = database.pruner().stored();
     long from = Math.max(height, chain.provableFrom());
     if (height > 1 && from <= database.height()) {
-      BlockTreeFile.write(directory, chain.treeBelow(from));
+      BlockTreeFile.write(file, chain.treeBelow(from));
     }
   }
 

@@ -108,10 +108,10 @@ public final class Sequencer implements AutoCloseable {
    * Starts a node that executes blocks. The node closes the execution, even if it fails to start.
    */
   public static Sequencer start(SequencerSettings settings, Execution execution) {
-    if (!settings.retention().isAll() || settings.queryServer().isPresent()) {
+    if (settings.queryServer().isPresent()) {
       execution.close();
       throw new IllegalArgumentException(
-          "a node that executes blocks must keep them all, in an embedded query database");
+          "a node that executes blocks needs the embedded query database");
     }
     return new Sequencer(settings, Optional.of(execution), Disk::of);
   }

@@ -70,7 +70,7 @@ public final class SequencerChain {
     }
     if (block.height().equals(snapshotHeight)) {
       below = snapshotTree;
-      if (below.size() != block.height().value() || !below.root().equals(state)) {
+      if (below.size() != block.height().value() || (!isExecuted && !below.root().equals(state))) {
         return Optional.of("the snapshot at this height belongs to another chain");
       }
     }

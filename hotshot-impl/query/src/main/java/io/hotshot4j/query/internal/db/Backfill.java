@@ -199,7 +199,7 @@ public final class Backfill {
             ? BlockTree.EMPTY
             : earlierTree
                 .get()
-                .flatMap(tree -> verified(tree, oldest, known.size()))
+                .flatMap(tree -> verified(tree, oldest, known))
                 .orElseGet(() -> prefix(known, oldest));
     BlockTree tree = start;
     while (tree.size() < known.size()) {
@@ -233,11 +233,11 @@ public final class Backfill {
     return start.size();
   }
 
-  /** Grows a tree to the oldest block, and on until the root in a header confirms it. */
-  private Optional<BlockTree> verified(BlockTree earlier, long oldest, long until) {
+  /** Grows a tree to the oldest block, and on until a header or the known tree confirms it. */
+  private Optional<BlockTree> verified(BlockTree earlier, long oldest, BlockTree known) {
     Optional<BlockTree> atOldest = Optional.empty();
     BlockTree tree = earlier;
-    while (tree.size() < until) {
+    while (tree.size() < known.size()) {
       Optional<Block> next = header(tree.size() + 1);
       if (next.isEmpty()) {
         break;
@@ -250,7 +250,7 @@ public final class Backfill {
         return atOldest;
       }
     }
-    return Optional.empty();
+    return tree.root().equals(known.root()) ? atOldest : Optional.empty();
   }
 
   /** The smallest tree of at least this size whose peaks are all peaks of a larger one. */

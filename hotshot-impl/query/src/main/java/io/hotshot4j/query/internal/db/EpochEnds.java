@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.query.QueryException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,7 +27,35 @@ final class EpochEnds {
 
   private static final String END_OF = "end_of_epoch_";
 
+  /** The first epoch whose ending block has not been pruned. */
+  private static final String UNPRUNED = "unpruned_epoch";
+
+  private static final String ROOT_BELOW = "root_below_";
+
   private EpochEnds() {}
+
+  /**
+   * Keeps the root of the block tree below each ending block that is about to be pruned. Members
+   * sign that root for contracts, and only a sequencer's header has it.
+   */
+  static void keepRoots(Connection connection, long oldest, long until) throws SQLException {
+    Epoch epoch = Schema.number(connection, UNPRUNED).map(Epoch::new).orElse(Epoch.FIRST);
+    for (List<EpochEnd> next = read(connection, epoch, 1);
+        !next.isEmpty() && next.get(0).block().height().value() < until;
+        next = read(connection, epoch, 1)) {
+      long height = next.get(0).block().height().value();
+      if (height >= Math.max(oldest, Schema.number(connection, Backfill.TREE_FROM).orElse(0L))) {
+        Hash root = ChainWriter.treeBelow(connection, height).root();
+        Schema.putSetting(connection, ROOT_BELOW + height, root.toString());
+      }
+      epoch = epoch.next();
+      Schema.putSetting(connection, UNPRUNED, Long.toString(epoch.value()));
+    }
+  }
+
+  static Optional<Hash> keptRoot(Connection connection, long height) throws SQLException {
+    return Schema.setting(connection, ROOT_BELOW + height).map(Hash::parse);
+  }
 
   /** Adds the ends that the database lacks. Reads nothing while the first epoch lasts. */
   static void complete(Connection connection, EpochHistory known) throws SQLException {

@@ -27,6 +27,7 @@ final class Pruning {
 
   /** Forgets the blocks from the oldest one that is kept up to another, exclusive. */
   static long forget(Connection connection, long oldest, long until) throws SQLException {
+    EpochEnds.keepRoots(connection, oldest, until);
     NamespaceIndex.forget(connection, oldest, until);
     for (String table : BY_HEIGHT) {
       Sql.update(

@@ -205,6 +205,11 @@ public final class SqlChainReader implements ChainReader {
   }
 
   @Override
+  public Optional<Hash> rootBelowPrunedEnd(long height) {
+    return with(connection -> EpochEnds.keptRoot(connection, height));
+  }
+
+  @Override
   public BlockProof proofOf(long height, long below) {
     return new BlockProof(BlockTree.path(height, below, this::node));
   }

@@ -107,7 +107,10 @@ public final class WholeSnapshots extends Snapshots {
   @Override
   public CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided) {
     SnapshotApplication able = application;
-    if (able == null || writing || !claimDue(block, decided, isUrgent(block))) {
+    if (able == null
+        || writing
+        || !able.canSnapshot(block.block())
+        || !claimDue(block, decided, isUrgent(block))) {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Void> taken = new CompletableFuture<>();

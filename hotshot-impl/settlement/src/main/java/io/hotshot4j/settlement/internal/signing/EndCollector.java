@@ -1,5 +1,6 @@
 package io.hotshot4j.settlement.internal.signing;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
@@ -289,13 +290,22 @@ final class EndCollector {
     for (Epoch end : lacking) {
       boolean maySign =
           chain.committees().apply(end).map(it -> it.stakeOf(key.address()) > 0).orElse(true);
-      if (maySign || end.next().equals(current)) {
+      if ((maySign || end.next().equals(current)) && !isOutOfReach(end)) {
         return Optional.of(
             "contracts need the signatures on the end of epoch %s, but %s"
                 .formatted(end, whyLacking(end)));
       }
     }
     return Optional.empty();
+  }
+
+  /** A root that no header has is lost with its block, so the node can never sign that end. */
+  private boolean isOutOfReach(Epoch end) {
+    Block last = membership(end.next()).root();
+    long height = last.height().value();
+    return chain.roots().apply(last).isEmpty()
+        && height < chain.decidedHeight().getAsLong()
+        && chain.blocks().apply(height).isEmpty();
   }
 
   private String whyLacking(Epoch end) {

@@ -1,6 +1,8 @@
 package io.hotshot4j.settlement.internal.signing;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.internal.signing.Inbox.Received;
 import io.hotshot4j.settlement.internal.signing.Message.Sign;
 import io.hotshot4j.settlement.internal.signing.Message.Signed;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -77,19 +80,49 @@ final class PeerCertificates implements Certificates {
     if (committee.stakeOf(key.address()) > 0) {
       certificate.add(key.sign(state.signingHash(chain.genesis())));
     }
+    ask(certificate);
+    return certificate;
+  }
+
+  private void ask(StateCertificate certificate) {
     synchronized (this) {
       pending = certificate;
       ticks = 0;
     }
-    peers.broadcast(requestFor(state));
-    return certificate;
+    peers.broadcast(requestFor(certificate.state()));
+  }
+
+  /** Has the members confirm a root that this node does not sign; false if they cannot sign. */
+  boolean confirm(Block block, Hash root) throws IOException, InterruptedException {
+    EthereumCommittee committee = chain.committee(block.leaf().epoch());
+    if (!committee.canSign()) {
+      return false;
+    }
+    Hash next = chain.committee(FinalizedState.epochAfter(block)).hash();
+    StateCertificate certificate =
+        new StateCertificate(chain.genesis(), FinalizedState.at(block, root, next), committee);
+    turn.lockInterruptibly();
+    try {
+      ask(certificate);
+      await(certificate, certificate::hasHonestSigner, TIMEOUT_NANOS);
+      return true;
+    } finally {
+      turn.unlock();
+    }
   }
 
   synchronized AbiWriter await(StateCertificate certificate, long nanos)
       throws IOException, InterruptedException {
+    await(certificate, certificate::isComplete, nanos);
+    return certificate.arguments();
+  }
+
+  private synchronized void await(
+      StateCertificate certificate, BooleanSupplier suffices, long nanos)
+      throws IOException, InterruptedException {
     long deadline = System.nanoTime() + nanos;
     try {
-      while (!certificate.isComplete()) {
+      while (!suffices.getAsBoolean()) {
         long left = deadline - System.nanoTime();
         if (left <= 0) {
           FinalizedState state = certificate.state();
@@ -101,7 +134,6 @@ final class PeerCertificates implements Certificates {
         }
         TimeUnit.NANOSECONDS.timedWait(this, left);
       }
-      return certificate.arguments();
     } finally {
       pending = null;
     }
@@ -120,9 +152,8 @@ final class PeerCertificates implements Certificates {
         certificate.add(answer.signature());
       }
     }
-    if (certificate.isComplete()) {
-      notifyAll();
-    } else if (++ticks % REPEAT_TICKS == 0) {
+    notifyAll();
+    if (!certificate.isComplete() && ++ticks % REPEAT_TICKS == 0) {
       peers.broadcast(requestFor(certificate.state()));
     }
   }

@@ -1,6 +1,8 @@
 package io.hotshot4j.settlement.internal.signing;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -73,6 +75,11 @@ public final class SignatureExchange implements AutoCloseable {
   /** Returns the source of certificates for writers. */
   public Certificates certificates() {
     return certificates;
+  }
+
+  /** Has the members confirm the root for a block, and returns false if they cannot sign. */
+  public boolean confirm(Block block, Hash root) throws IOException, InterruptedException {
+    return certificates.confirm(block, root);
   }
 
   /** Returns the signatures that this node has for the end of an epoch. */

@@ -60,6 +60,12 @@ public final class StateCertificate {
     return committee.progress(signatures.keySet());
   }
 
+  /** Returns whether the signers have more than a third of the stake, so that one is honest. */
+  boolean hasHonestSigner() {
+    long total = committee.stakes().values().stream().mapToLong(Long::longValue).sum();
+    return signatures.keySet().stream().mapToLong(committee::stakeOf).sum() > total / 3;
+  }
+
   /** Returns whether contracts accept it. */
   public boolean isComplete() {
     return committee.isQuorum(signatures.keySet());

@@ -1,0 +1,96 @@
+package io.hotshot4j.examples.evmnode.cli;
+
+import static com.google.common.io.RecursiveDeleteOption.ALLOW_INSECURE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.io.MoreFiles;
+import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members that prune, and a node that joins them after a change of members. */
+@Tag("slow")
+class PruningTest {
+  private static final int RETAINED = 60;
+  private static final String[] OPTIONS = {"--block-period=20ms", "--peer-observers=2"};
+
+  @Test
+  void aNewNodeStartsFromASnapshotAndBecomesAMember(@TempDir Path directory) throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1)) {
+      Node first = chain.node(0);
+      Node second = chain.add();
+      first.start(OPTIONS);
+      second.startRetaining(RETAINED, OPTIONS);
+      second.get("/readyz");
+      chain.admit(second);
+      JsonNode end = certifiedEnd(chain, first, 1);
+      first.stop();
+      first.startRetaining(RETAINED, OPTIONS);
+      long endHeight = end.path("height").asLong();
+      for (Node node : List.of(first, second)) {
+        awaitAnswer(chain, node, "/v0/availability/leaf/" + (endHeight + 20), "pruned");
+      }
+      awaitAnswer(chain, first, "/v0/evm/block/1", "execution block 1 has been pruned");
+      awaitAnswer(chain, first, "/v0/evm/block/0", "genesis_block");
+      awaitAnswer(chain, first, "/v0/evm/block/99999999", "unknown_number");
+      first.stop();
+      first.startRetaining(RETAINED, OPTIONS);
+      assertEquals(end, certifiedEnd(chain, first, 1));
+
+      Node third = chain.add();
+      third.startRetaining(RETAINED, OPTIONS);
+      awaitAnswer(chain, third, "/readyz", "It has no peers");
+      third.stop();
+      third.startRetaining(RETAINED, OPTIONS);
+      awaitAnswer(chain, third, "/readyz", "It has no peers");
+      third.client.syncFrom(first.client);
+      assertFollows(chain, third);
+      assertFalse(
+          third.client.log("newPayload").stream()
+              .anyMatch(it -> Long.decode(it.call().params().at("/0/blockNumber").asText()) < 10));
+
+      // All three must vote, and sign the same block tree.
+      chain.await(
+          "the tree is confirmed", () -> Files.exists(third.storage().resolve("tree-confirmed")));
+      chain.admit(third, List.of(first, second));
+      assertEquals(certifiedEnd(chain, first, 2), certifiedEnd(chain, third, 2));
+      second.client.syncFrom(third.client);
+      second.client.wipe();
+      assertFollows(chain, second);
+
+      first.stop();
+      Command.run("check", first.storage().toString()).output();
+      MoreFiles.deleteRecursively(first.storage().resolve("query"), ALLOW_INSECURE);
+      first.startRetaining(RETAINED, OPTIONS);
+      assertFollows(chain, first);
+      assertTrue(Files.exists(first.storage().resolve("tree-confirmed")));
+      long height = first.get("/v0/evm/block/latest").path("height").asLong();
+      first.get("/v0/block-state/" + height + "/" + (height - 10));
+    }
+  }
+
+  private static JsonNode certifiedEnd(LocalChain chain, Node node, int epoch) {
+    String route = "/v0/state-signature/epoch/" + epoch;
+    chain.await("the end is certified", () -> node.get(route).at("/end/complete").asBoolean());
+    return node.get(route).at("/end/state");
+  }
+
+  private static void awaitAnswer(LocalChain chain, Node node, String route, String part) {
+    chain.await(route + " says " + part, () -> node.ask(route).toString().contains(part));
+  }
+
+  private static void assertFollows(LocalChain chain, Node node) {
+    long number = chain.node(0).client.safe().number() + 5;
+    chain.await("the client follows", () -> node.client.safe().number() >= number);
+    assertEquals(
+        node.client.chain().get((int) number).hash().toString(),
+        node.get("/v0/evm/block/" + number).path("hash").asText());
+  }
+}

@@ -1,0 +1,134 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks whether the block tree of an executed chain may be signed for contracts. A tree from a
+ * peer's snapshot or a backup may be forged, so the members must confirm it first. For one run of
+ * the engine. Thread-safe.
+ */
+final class TreeCheck {
+  /** Exists while the tree is the node's own, or confirmed. */
+  static final String FILE = "tree-confirmed";
+
+  private static final Logger LOG = LoggerFactory.getLogger(TreeCheck.class);
+
+  /** An attempt that fails takes about 6 s. */
+  private static final int ATTEMPTS_PER_WARNING = 10;
+
+  private final Optional<Path> file;
+  private final ConsensusStorage storage;
+  private final ChainReader chain;
+
+  // Guarded by this.
+  private boolean isConfirmed;
+  private boolean isRunning;
+
+  /** The height of the latest snapshot from a peer. */
+  private long restored;
+
+  // On the thread.
+  private int failures;
+
+  /** Has the members confirm the tree below a block, as {@link Settlement#confirm} does. */
+  interface Members {
+    boolean confirm(Block block) throws IOException, InterruptedException;
+  }
+
+  TreeCheck(Optional<Path> file, ConsensusStorage storage, ChainReader chain) {
+    this.file = file;
+    this.storage = storage;
+    this.chain = chain;
+    this.isConfirmed = file.filter(Files::exists).isPresent();
+  }
+
+  /** A node that has every block has computed the tree itself. The storage must be open. */
+  synchronized void onStart(BlockHeight lastDecided) {
+    if (!isConfirmed && (lastDecided.value() == 0 ? chain.height() == 0 : stores(1))) {
+      try {
+        confirm(0);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private boolean stores(long height) {
+    try {
+      return storage.decided(new BlockHeight(height)).isPresent();
+    } catch (UncheckedIOException e) {
+      return true; // It is damaged, not pruned.
+    }
+  }
+
+  synchronized boolean isConfirmed() {
+    return isConfirmed;
+  }
+
+  /** Withdraws the confirmation, unless the node is starting from its own snapshot. */
+  synchronized void beforeRestore(Block at) throws IOException {
+    if (isRunning || !stores(at.height().value())) {
+      isConfirmed = false;
+      restored = at.height().value();
+      if (file.isPresent() && Files.deleteIfExists(file.get())) {
+        DurableFiles.syncDirectory(file.get().toAbsolutePath().resolveSibling("."));
+      }
+    }
+  }
+
+  /** Records that the tree at a height is right, unless a later one has replaced it. */
+  private synchronized void confirm(long height) throws IOException {
+    if (height >= restored) {
+      if (file.isPresent()) {
+        DurableFiles.rewrite(file.get(), out -> {});
+      }
+      isConfirmed = true;
+    }
+  }
+
+  /** Asks the members whenever that is needed, until the result is closed. */
+  synchronized AutoCloseable begin(Members members) {
+    isRunning = true;
+    ScheduledExecutorService thread =
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sequencer-tree-check"));
+    var unused = thread.scheduleWithFixedDelay(() -> attempt(members), 0, 1, TimeUnit.SECONDS);
+    return thread::shutdownNow;
+  }
+
+  void attempt(Members members) {
+    try {
+      Optional<Block> latest = isConfirmed() ? Optional.empty() : chain.headerAt(chain.height());
+      if (latest.isPresent() && members.confirm(latest.get())) {
+        confirm(latest.get().height().value());
+        failures = 0;
+        LOG.info("the members have confirmed the block tree at block {}", latest.get().height());
+      }
+    } catch (IOException | QueryException e) {
+      if (++failures % ATTEMPTS_PER_WARNING == 0) {
+        LOG.warn(
+            "the members have not confirmed the block tree of this node's snapshot, so it signs no"
+                + " state for L1: {}",
+            e.getMessage());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.support.internal.json.JsonException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Passes what the node decides, and what L1 settles, to the worker thread. Thread-safe. */
+final class Decisions {
+  private final Follower follower;
+  private final Worker worker;
+  private final StallWatch stalls;
+  private final HeadStart headStart;
+
+  /** The height that L1 has settled, until the client is told. */
+  private final AtomicLong settled = new AtomicLong();
+
+  // Guarded by this. Until the start, the follower is too.
+  private BlockHeight resumed = BlockHeight.GENESIS;
+  private boolean isStarted;
+
+  Decisions(Parts parts, StallWatch stalls, HeadStart headStart) {
+    this.follower = parts.follower();
+    this.worker = parts.worker();
+    this.stalls = stalls;
+    this.headStart = headStart;
+  }
+
+  /** Resumes after the node's last decided block. */
+  synchronized void resume(BlockHeight lastDecided) {
+    follower.record(lastDecided, Optional.empty());
+    resumed = lastDecided;
+  }
+
+  synchronized void start() {
+    isStarted = true;
+    worker.start();
+  }
+
+  /**
+   * An application around this one may resume lower. The node then replays decided blocks during
+   * its start, so they cannot wait until it is attached.
+   */
+  synchronized boolean isReplayed(BlockHeight height) {
+    return !isStarted && !height.isAfter(resumed);
+  }
+
+  /** Continues after the block of a snapshot, unless that is behind. */
+  synchronized CompletableFuture<?> restore(Block at) {
+    if (isStarted) {
+      return worker.run(
+          () -> {
+            if (at.height().isAfter(follower.height())) {
+              follower.skipTo(at);
+              stalls.onProgress();
+              worker.synchronize();
+            }
+            return at;
+          });
+    }
+    if (at.height().isAfter(resumed)) {
+      follower.skipTo(at);
+      resumed = at.height();
+    }
+    return CompletableFuture.completedFuture(at);
+  }
+
+  CompletableFuture<Void> onDecide(DecidedBlock block) {
+    return worker.run(() -> decide(block)).thenCompose(done -> done);
+  }
+
+  private CompletableFuture<Void> decide(DecidedBlock block) {
+    if (!block.height().isAfter(follower.height())) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Optional<Carried> carried = DecidedChain.carried(block);
+    follower.record(block.height(), carried);
+    carried.ifPresent(any -> stalls.onProgress());
+    return worker.ensure(
+        () -> {
+          if (carried.isPresent()) {
+            follower.announce(carried.get());
+            headStart.consider();
+          }
+          settle();
+        });
+  }
+
+  void onSettled(BlockHeight height) {
+    settled.accumulateAndGet(height.value(), Math::max);
+    var unused = worker.call(() -> worker.ensure(this::settle));
+  }
+
+  private void settle() throws JsonException {
+    long height = settled.get();
+    if (height > 0 && height <= follower.height().value()) {
+      settled.compareAndSet(height, 0);
+      follower.settle(new BlockHeight(height));
+    }
+  }
+}
