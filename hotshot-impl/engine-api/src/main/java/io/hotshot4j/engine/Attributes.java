@@ -5,12 +5,15 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.json.Json;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
 /** The values of an execution block that consensus chooses and the client takes as given. */
 record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beaconRoot) {
   static final int ADDRESS_LENGTH = 20;
+  private static final int VIEW_OFFSET = Hash.LENGTH - Long.BYTES;
 
   Attributes {
     if (feeRecipient.length() != ADDRESS_LENGTH) {
@@ -26,18 +29,32 @@ record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beac
    */
   static Attributes of(
       long timestamp, Bytes feeRecipient, View view, Hash parentLeaf, boolean hasSecondRules) {
-    String tag = hasSecondRules ? "hotshot4j/prev-randao-2" : "hotshot4j/prev-randao";
     Hash randao =
-        CanonicalWriter.tagged(tag, Long.BYTES + Hash.LENGTH)
-            .i64(view.value())
-            .hash(parentLeaf)
-            .sha256();
+        hasSecondRules
+            ? secondRandao(parentLeaf, view.value())
+            : CanonicalWriter.tagged("hotshot4j/prev-randao", Long.BYTES + Hash.LENGTH)
+                .i64(view.value())
+                .hash(parentLeaf)
+                .sha256();
     return new Attributes(timestamp, feeRecipient, randao, parentLeaf);
+  }
+
+  private static Hash secondRandao(Hash parentLeaf, long view) {
+    Hash base =
+        CanonicalWriter.tagged("hotshot4j/prev-randao-2", Hash.LENGTH).hash(parentLeaf).sha256();
+    ByteBuffer bytes = ByteBuffer.wrap(base.toByteArray());
+    return Hash.of(bytes.putLong(VIEW_OFFSET, bytes.getLong(VIEW_OFFSET) ^ view).array());
   }
 
   /** Returns whether these are attributes of a view's block under the second rules. */
   boolean hasSecondRules(View view) {
     return equals(of(timestamp, feeRecipient, view, beaconRoot, true));
+  }
+
+  /** The same for a decided block whose view is not known, because it is pruned. */
+  static boolean hasSecondRules(Hash prevRandao, Hash beaconRoot) {
+    byte[] expected = secondRandao(beaconRoot, 0).toByteArray();
+    return Arrays.equals(prevRandao.toByteArray(), 0, VIEW_OFFSET, expected, 0, VIEW_OFFSET);
   }
 
   /** Returns the Engine API's {@code PayloadAttributesV3}. */

@@ -150,7 +150,7 @@ final class ClientState {
 
   /** Returns a block of the client's own chain, as a tip without a HotShot block. */
   Optional<Tip> canonical(Hash hash) throws JsonException {
-    Optional<Tip> found = api.anchor(hash);
+    Optional<Tip> found = hash.equals(anchor.hash()) ? api.anchor(hash) : api.decided(hash);
     return found.isPresent()
             && api.block(Json.quantity(found.get().id().number())).equals(found.map(Tip::id))
         ? found

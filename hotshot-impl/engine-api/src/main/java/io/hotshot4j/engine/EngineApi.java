@@ -131,6 +131,17 @@ final class EngineApi {
     return block.isNull() ? Optional.empty() : Optional.of(first(block));
   }
 
+  /** Returns a block of the network as a tip without a HotShot block, if the client has it. */
+  Optional<Tip> decided(Hash hash) throws JsonException {
+    Json block = rpc.call("eth_getBlockByHash", hash, false);
+    if (block.isNull()) {
+      return Optional.empty();
+    }
+    Hash beaconRoot = block.field("parentBeaconBlockRoot").hash();
+    boolean isSecond = Attributes.hasSecondRules(block.field("mixHash").hash(), beaconRoot);
+    return Optional.of(first(block).withSecondRules(isSecond));
+  }
+
   private static Tip first(Json block) throws JsonException {
     return Tip.genesis(id(block), Math.min(block.field("timestamp").counter(), 1L << 50));
   }

@@ -48,8 +48,8 @@ import org.slf4j.LoggerFactory;
  * hash of the latest execution block.
  *
  * <p>A {@code Node} of hotshot-node manages it. Start a bare engine with the {@link #timing} and
- * the {@linkplain #wrapTransport wrapped transport}, and then {@link #attach} it. To stop, close the
- * node, this application and the client, in that order.
+ * the {@linkplain #wrapTransport wrapped transport}, and then {@link #attach} it. To stop, close
+ * the node, this application and the client, in that order.
  *
  * <p>While the client is unavailable the member does not vote, and it resumes by itself. The node
  * stops if the client belongs to another chain or rejects a decided block.
@@ -99,9 +99,11 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
         builder.buildTime.orElse(Duration.ofMillis(Math.min(100, period.toMillis() / 4)));
     proposers = ProposerSchedule.of(builder.genesis);
     client = new ClientState(api, builder.forks, builder.genesis.initialState(), clock);
-    peerSync = new PeerSync(api, builder.client.eth(), builder.forks, builder.finalizesOnSettlement);
+    peerSync =
+        new PeerSync(api, builder.client.eth(), builder.forks, builder.finalizesOnSettlement);
     follower =
-        new Follower(client, chain, peerSync, builder.finalizesOnSettlement, clock, this::onProgress);
+        new Follower(
+            client, chain, peerSync, builder.finalizesOnSettlement, clock, this::onProgress);
     worker = new Worker(newThread(), follower::synchronize);
     pacer = new Pacer(pace, clock, newThread(), this::usableTip);
     pool =

@@ -274,6 +274,10 @@ final class Follower {
     } else if (status.isValid() && rejected.equals(Optional.of(decided.block().id()))) {
       rejected = Optional.empty();
     }
+    if (!status.isValid() && !status.isInvalid() && peers.peers().orElse(0L) > 0) {
+      // Besu executes no payload while a peer is more than five blocks ahead.
+      throw syncFromPeers("it answers %s for %s".formatted(status, decided.block()));
+    }
     require(status, decided);
   }
 

@@ -28,6 +28,10 @@ record Tip(
         block.fields().attributes().hasSecondRules(carrier.view()));
   }
 
+  Tip withSecondRules(boolean isSecond) {
+    return new Tip(id, timestamp, height, view, proposedMillis, isSecond);
+  }
+
   /** Returns false for the anchor, and for a block that is known only from the client. */
   boolean isCarried() {
     return height.value() > 0;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.engine.scripted.Answer;
@@ -149,6 +150,34 @@ class PeerSyncTest {
     member.awaitTrouble("must sync from its peers");
     member.client.clearHooks();
     member.awaitRecovery();
+  }
+
+  @Test
+  void aClientThatExecutesNothingWhileItsPeersAreAheadSyncs() {
+    member.decide(chain.get(0));
+    member.client.syncFrom(leader.client);
+    member.client.always(
+        call ->
+            call.is("newPayload")
+                && !member.client.hasExecuted(Json.hash(call.params().path(0).path("blockHash"))),
+        SYNCING);
+    member.restart(all());
+    member.awaitRecovery();
+    member.assertLabels(5, 5, 5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theRulesForFeesAreReadFromTheClientIfTheBlockIsPruned(boolean isSecond) {
+    Genesis plain = leader.genesis;
+    leader.genesis = isSecond ? FeeRecipients.allowFeeAddresses(plain) : plain;
+    leader.restart(all());
+    grow();
+    growEmpty();
+    member.restore(chain);
+    member.client.syncFrom(leader.client);
+    member.awaitRecovery();
+    assertEquals(isSecond, member.application.status().allowsFeeAddresses());
   }
 
   @Test
