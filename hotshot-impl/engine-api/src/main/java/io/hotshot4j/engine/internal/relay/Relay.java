@@ -136,7 +136,7 @@ public final class Relay {
     var unused =
         answer.whenComplete(
             (result, failure) -> {
-              Throwable cause = Futures.cause(failure);
+              Throwable cause = failure == null ? null : Futures.cause(failure);
               if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
                 LOG.warn("transactions stay in the execution client: {}", cause.getMessage());
               }
