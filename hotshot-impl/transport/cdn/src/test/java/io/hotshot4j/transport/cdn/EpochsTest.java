@@ -305,6 +305,10 @@ class EpochsTest extends CdnTestBase {
     assertEquals(large, sender.network().genesis());
     assertEquals(large, receiver.network().genesis());
     settle(sender.start(), receiver.start());
+    Transport back = receiver.client.transport();
+    Await.until(
+        "the receiver's bulk connection",
+        () -> back.send(sender.peer(), ByteBuffer.allocate(20_000)) == SendResult.SENT);
     Transport transport = sender.client.transport();
     int longest = Wire.maxPayload(Genesis.MOST_BLOCK_BYTES, Committee.MAX_MEMBERS);
     assertEquals(longest, transport.maxFrameLength());
