@@ -282,8 +282,10 @@ public final class RelayClient implements AutoCloseable {
   /** Sizes frames and the bulk queue for the network, as far as it is known. */
   private void carry(ClientLink link) {
     transport.carry(Wire.maxPayload(link.version(), genesis));
-    if (bulk != null) {
-      bulk.queue().growTo(2 * Wire.blockBytes(genesis));
+    int blockBytes = Wire.blockBytes(genesis);
+    if (bulk != null && blockBytes > Genesis.DEFAULT_MAX_BLOCK_BYTES) {
+      // As many blocks as by default: a leader may queue a payload and all its shares at once.
+      bulk.queue().growTo(8 * blockBytes);
     }
   }
 
