@@ -44,7 +44,7 @@ final class Fees {
     this.isFromGenesis = GenesisRules.of(genesis).rules() >= SECOND_RULES.rules();
     this.recipients = recipients;
     this.address = address;
-    this.attempts = Interval.ofSeconds(30, clock);
+    this.attempts = Interval.doubling(30, 3600, clock);
     this.warnings = Interval.ofSeconds(3600, clock);
   }
 

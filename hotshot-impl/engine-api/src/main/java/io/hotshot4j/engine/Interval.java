@@ -2,19 +2,27 @@ package io.hotshot4j.engine;
 
 import java.time.InstantSource;
 
-/** A fixed time during which something is not repeated. Thread-safe. */
+/** A time during which something is not repeated. Thread-safe. */
 final class Interval {
-  private final long millis;
+  private final long leastMillis;
+  private final long mostMillis;
   private final InstantSource clock;
+  private long millis;
   private long began = Long.MIN_VALUE / 2;
 
-  private Interval(long millis, InstantSource clock) {
-    this.millis = millis;
+  private Interval(long leastMillis, long mostMillis, InstantSource clock) {
+    this.leastMillis = leastMillis;
+    this.mostMillis = mostMillis;
     this.clock = clock;
   }
 
   static Interval ofSeconds(long seconds, InstantSource clock) {
-    return new Interval(1000 * seconds, clock);
+    return doubling(seconds, seconds, clock);
+  }
+
+  /** Returns an interval that doubles each time it begins, between two numbers of seconds. */
+  static Interval doubling(long first, long most, InstantSource clock) {
+    return new Interval(1000 * first, 1000 * most, clock);
   }
 
   /** A clock that is set far back also ends it. */
@@ -25,7 +33,10 @@ final class Interval {
   /** Begins the next interval if the last one is over, and returns whether it was. */
   synchronized boolean begin() {
     boolean isOver = isOver();
-    began = isOver ? clock.millis() : began;
+    if (isOver) {
+      began = clock.millis();
+      millis = Math.max(leastMillis, Math.min(2 * millis, mostMillis));
+    }
     return isOver;
   }
 }

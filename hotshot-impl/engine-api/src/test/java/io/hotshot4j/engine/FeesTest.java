@@ -130,14 +130,15 @@ class FeesTest {
   }
 
   @Test
-  void aFailedSwitchIsNotProposedAgainForHalfAMinute() {
+  void thePauseAfterAFailedSwitchDoublesUpToAnHour() {
     survey("yyyy");
-    assertEquals(Optional.empty(), fees.onProposed(FIRST, tip(true)));
-
-    second = 29;
-    assertEquals(OF_KEY, fees.own(FIRST, place(2), 5).feeRecipient());
-    second = 30;
-    assertEquals(Bytes.ofHex(COLD), fees.own(FIRST, place(2), 5).feeRecipient());
+    for (int pause : new int[] {30, 60, 120, 240, 480, 960, 1920, 3600, 3600}) {
+      assertEquals(Optional.empty(), fees.onProposed(FIRST, tip(true)));
+      second += pause - 1;
+      assertEquals(OF_KEY, fees.own(FIRST, place(2), 5).feeRecipient());
+      second++;
+      assertEquals(Bytes.ofHex(COLD), fees.own(FIRST, place(2), 5).feeRecipient());
+    }
   }
 
   @Test
