@@ -115,7 +115,9 @@ final class GenesisProgram extends Program {
       throw new ProgramException(
           ("the client is at block %d. To continue that chain with a new network, stop the old one"
                   + " and add --anchor latest. To print the genesis of the network that has built these"
-                  + " blocks, add its anchor, usually --anchor 0, and its --max-block-size")
+                  + " blocks, add the options that it was written with and its anchor, usually"
+                  + " --anchor 0. For a genesis of release 3, also add --fee-addresses=false"
+                  + " --max-block-size 4M")
               .formatted(latest));
     }
     long number = anchor == null || anchor.equals("latest") ? latest : Long.parseLong(anchor);
