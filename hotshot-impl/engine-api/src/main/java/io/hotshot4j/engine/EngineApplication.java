@@ -25,7 +25,6 @@ import io.hotshot4j.engine.internal.relay.Relay;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ClientThreads;
-import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
@@ -40,8 +39,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An application whose state is that of an Ethereum execution client. The state commitment is the
@@ -61,8 +58,6 @@ import org.slf4j.LoggerFactory;
  * this one may use it.
  */
 public final class EngineApplication implements ManagedApplication, SnapshotApplication {
-  private static final Logger LOG = LoggerFactory.getLogger(EngineApplication.class);
-
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
   private final InstantSource clock;
@@ -79,7 +74,6 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
   private final Fees fees;
   private final Peers peers;
 
-  private final PeerSync peerSync;
   private final Decisions decisions;
 
   private volatile ProposerSchedule proposers;
@@ -99,7 +93,7 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
         builder.buildTime.orElse(Duration.ofMillis(Math.min(100, period.toMillis() / 4)));
     proposers = ProposerSchedule.of(builder.genesis);
     client = new ClientState(api, builder.forks, builder.genesis.initialState(), clock);
-    peerSync =
+    PeerSync peerSync =
         new PeerSync(api, builder.client.eth(), builder.forks, builder.finalizesOnSettlement);
     follower =
         new Follower(
@@ -387,18 +381,7 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
    */
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
-    try {
-      client.identify(clock.instant().getEpochSecond());
-    } catch (ClientState.MissingAnchor e) {
-      // It may get an anchor from its peers. If the node has blocks, they tell more once attached.
-      if (lastDecided.equals(BlockHeight.GENESIS) && peerSync.peers().orElse(0L) == 0) {
-        throw e.reason();
-      }
-    } catch (ClientState.Refusal e) {
-      throw e.reason();
-    } catch (JsonException e) {
-      LOG.debug("starting without the execution client: {}", e.getMessage());
-    }
+    follower.checkClient(lastDecided);
     decisions.resume(lastDecided);
     return lastDecided;
   }

@@ -15,6 +15,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the client on the decided chain. A client can restart or be replaced between any two calls,
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 final class Follower {
+  private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
+
   private final ClientState client;
   private final DecidedChain chain;
   private final PeerSync peers;
@@ -154,6 +158,22 @@ final class Follower {
     peers.onSynchronized();
   }
 
+  /** Refuses a client of another chain, if it answers, before the node's blocks can be read. */
+  void checkClient(BlockHeight lastDecided) {
+    try {
+      client.identify(clock.instant().getEpochSecond());
+    } catch (ClientState.MissingAnchor e) {
+      // It may get an anchor from its peers. If the node has blocks, they tell more later.
+      if (lastDecided.equals(BlockHeight.GENESIS) && !peers.hasPeers()) {
+        throw e.reason();
+      }
+    } catch (ClientState.Refusal e) {
+      throw e.reason();
+    } catch (JsonException e) {
+      LOG.debug("starting without the execution client: {}", e.getMessage());
+    }
+  }
+
   /** A client without the anchor may sync if its chain could end below that. */
   private Tip identify() throws JsonException {
     try {
@@ -178,7 +198,7 @@ final class Follower {
     // Nothing tells a new client from one of another chain. Without peers, it cannot be used
     // anyway.
     boolean isPruned = height.value() > 0 && !chain.has(1);
-    return isPruned || peers.peers().orElse(0L) > 0 ? Long.MAX_VALUE : 0;
+    return isPruned || peers.hasPeers() ? Long.MAX_VALUE : 0;
   }
 
   private Hash decidedHash() {
@@ -274,7 +294,7 @@ final class Follower {
     } else if (status.isValid() && rejected.equals(Optional.of(decided.block().id()))) {
       rejected = Optional.empty();
     }
-    if (!status.isValid() && !status.isInvalid() && peers.peers().orElse(0L) > 0) {
+    if (!status.isValid() && !status.isInvalid() && peers.hasPeers()) {
       // Besu executes no payload while a peer is more than five blocks ahead.
       throw syncFromPeers("it answers %s for %s".formatted(status, decided.block()));
     }

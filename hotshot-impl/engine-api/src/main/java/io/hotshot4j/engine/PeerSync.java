@@ -89,8 +89,13 @@ final class PeerSync {
             .formatted(peers.map(count -> count + " connected").orElse("number unknown"));
   }
 
+  /** Returns whether the client reports a peer. */
+  boolean hasPeers() {
+    return peers().orElse(0L) > 0;
+  }
+
   /** Returns the number of the client's peers, if it tells. The Engine API's port does not. */
-  Optional<Long> peers() {
+  private Optional<Long> peers() {
     try {
       return eth.isEmpty()
           ? Optional.empty()

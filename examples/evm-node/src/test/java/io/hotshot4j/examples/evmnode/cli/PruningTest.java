@@ -76,6 +76,25 @@ class PruningTest {
     }
   }
 
+  @Test
+  void aNodeThatMissedPrunedBlocksContinuesFromASnapshot(@TempDir Path directory) throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1)) {
+      Node member = chain.node(0);
+      Node observer = chain.add();
+      member.startRetaining(RETAINED, OPTIONS);
+      observer.startRetaining(RETAINED, OPTIONS);
+      assertFollows(chain, observer);
+      observer.stop();
+      long left = member.get("/v0/status/block-height").asLong();
+      awaitAnswer(chain, member, "/v0/availability/leaf/" + (left + 2 * RETAINED), "pruned");
+
+      observer.startRetaining(RETAINED, OPTIONS);
+      awaitAnswer(chain, observer, "/readyz", "It has no peers");
+      observer.client.syncFrom(member.client);
+      assertFollows(chain, observer);
+    }
+  }
+
   private static JsonNode certifiedEnd(LocalChain chain, Node node, int epoch) {
     String route = "/v0/state-signature/epoch/" + epoch;
     chain.await("the end is certified", () -> node.get(route).at("/end/complete").asBoolean());

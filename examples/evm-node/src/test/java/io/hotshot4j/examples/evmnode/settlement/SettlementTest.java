@@ -58,6 +58,18 @@ class SettlementTest {
     }
   }
 
+  @Test
+  void aNodeThatStartedFromASnapshotPostsStatesAndProvesRetainedBlocks(@TempDir Path directory)
+      throws Exception {
+    LocalL1.assumeInstallable();
+    try (LocalL1 l1 = new LocalL1(directory);
+        LocalChain chain = new LocalChain(directory, 1)) {
+      chain.await("anvil answers", l1::answers);
+      chain.add();
+      new Scenario(l1, chain).aLateWriterSettlesAPrunedChain();
+    }
+  }
+
   private record Deployed(EthereumAddress lightClient, EthereumAddress executionBlocks) {}
 
   /** Each step continues where the previous one ended. */
@@ -96,6 +108,28 @@ class SettlementTest {
       Map<String, String> call = Map.of("to", contracts.executionBlocks().toString(), "data", data);
       assertEquals(
           "0x%064x".formatted(height(2)), l1.direct.call("eth_call", call, "latest").text());
+    }
+
+    void aLateWriterSettlesAPrunedChain() {
+      String fast = "--block-period=20ms";
+      writer.startRetaining(100, fast, "--peer-observers=1");
+      chain.await(
+          "it prunes", () -> writer.ask("/v0/evm/block/1").toString().contains("been pruned"));
+      writer.stop();
+      writer.startRetaining(100, "--peer-observers=1");
+      follower.client.syncFrom(writer.client);
+      follower.startRetaining(
+          1000,
+          PAYER,
+          "--l1-provider=" + l1.url(),
+          "--light-client=" + contracts.lightClient(),
+          "--batch-interval=200ms");
+      follower.get("/readyz");
+      long number = awaitBlocks(2);
+      String only = "--sequencer-url=" + url(follower);
+      chain.await("it is settled", () -> prove(number, only).exitCode() == 0);
+      assertProven(number, prove(number, only));
+      assertRefused("execution block 1 has been pruned", prove(1));
     }
 
     void aNodeCannotPassOneBlockOffAsAnother() throws IOException {

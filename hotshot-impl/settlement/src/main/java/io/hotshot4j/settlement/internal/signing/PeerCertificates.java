@@ -94,13 +94,10 @@ final class PeerCertificates implements Certificates {
 
   /** Has the members confirm a root that this node does not sign; false if they cannot sign. */
   boolean confirm(Block block, Hash root) throws IOException, InterruptedException {
-    EthereumCommittee committee = chain.committee(block.leaf().epoch());
-    if (!committee.canSign()) {
+    if (!chain.committee(block.leaf().epoch()).canSign()) {
       return false;
     }
-    Hash next = chain.committee(FinalizedState.epochAfter(block)).hash();
-    StateCertificate certificate =
-        new StateCertificate(chain.genesis(), FinalizedState.at(block, root, next), committee);
+    StateCertificate certificate = unsigned(block, root);
     turn.lockInterruptibly();
     try {
       ask(certificate);
@@ -109,6 +106,12 @@ final class PeerCertificates implements Certificates {
     } finally {
       turn.unlock();
     }
+  }
+
+  StateCertificate unsigned(Block block, Hash root) throws IOException {
+    Hash next = chain.committee(FinalizedState.epochAfter(block)).hash();
+    FinalizedState state = FinalizedState.at(block, root, next);
+    return new StateCertificate(chain.genesis(), state, chain.committee(block.leaf().epoch()));
   }
 
   synchronized AbiWriter await(StateCertificate certificate, long nanos)

@@ -24,11 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -52,6 +54,7 @@ class EndCollectorTest {
   private final Map<Integer, Node> running = new TreeMap<>();
   private final Map<Epoch, FinalizedState> states = new HashMap<>();
   private int sent;
+  private final Set<Integer> pruned = new HashSet<>();
   private int lostPercent = 20;
   private long bytesToOutsiders;
 
@@ -66,10 +69,12 @@ class EndCollectorTest {
           new EndCollector(
               new OwnChain(
                   chain.epochs(),
-                  () -> 0,
+                  () -> pruned.contains(number) ? Long.MAX_VALUE : 0,
                   height -> Optional.empty(),
                   epoch -> Optional.ofNullable(committees.get(epoch)),
-                  block -> Optional.of(block.header().stateCommitment())),
+                  block ->
+                      Optional.of(block.header().stateCommitment())
+                          .filter(root -> !pruned.contains(number))),
               key(number),
               new SignatureFile(Optional.of(file(number))),
               inbox,
@@ -181,6 +186,15 @@ class EndCollectorTest {
   private void assertMustStay(int number, String reason) {
     String obstacle = node(number).collector.obstacle().orElse("");
     assertTrue(obstacle.contains(reason), obstacle);
+  }
+
+  @Test
+  void aMemberThatHasLostTheRootOfAnEndIsNotKeptForIt() throws IOException {
+    pruned.add(3);
+    start(0, 1, 2, 3);
+    change(SampleChain.KEYS.subList(0, 3));
+    run();
+    assertMayLeave(3);
   }
 
   @Test

@@ -31,6 +31,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,6 +125,20 @@ class StateSigningTest implements Peers {
     }
     ask(1, flood);
     assertEquals(1 + StateSigner.FOR_MEMBERS_PER_TICK + StateSigner.FOR_OTHERS_PER_TICK, reads);
+  }
+
+  @Test
+  void aRootIsConfirmedByMoreThanAThirdOfTheStakeWithoutTheOwnSignature() throws Exception {
+    Hash root = decided.header().stateCommitment();
+    assertTrue(confirms(root, 1, 2));
+    assertFalse(confirms(root, 1, 1, 4));
+    assertFalse(confirms(Hash.ZERO.equals(root) ? decided.commitment() : Hash.ZERO, 1, 2, 3));
+  }
+
+  private boolean confirms(Hash root, int... members) throws IOException {
+    StateCertificate certificate = writer.unsigned(decided, root);
+    Arrays.stream(members).forEach(member -> certificate.add(signature(member)));
+    return certificate.hasHonestSigner();
   }
 
   @Test

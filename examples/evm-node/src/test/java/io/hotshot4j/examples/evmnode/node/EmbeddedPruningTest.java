@@ -1,0 +1,90 @@
+package io.hotshot4j.examples.evmnode.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.engine.EngineApplication;
+import io.hotshot4j.engine.EngineClient;
+import io.hotshot4j.engine.ForkSchedule;
+import io.hotshot4j.engine.JwtSecret;
+import io.hotshot4j.engine.scripted.ScriptedClient;
+import io.hotshot4j.engine.scripted.Setup;
+import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Embedded nodes that keep as few blocks as possible. */
+@Tag("slow")
+class EmbeddedPruningTest {
+  @AutoClose private final ScriptedClient old = ScriptedClient.start(Setup.prague().subsecond());
+  @AutoClose private final ScriptedClient fresh = ScriptedClient.start(Setup.prague().subsecond());
+  private final MemoryNetwork network = MemoryNetwork.create();
+
+  @Test
+  void anObserverJoinsAnIdleChain(@TempDir Path directory) throws Exception {
+    NodeHome home = NodeHome.of(directory.resolve("member"));
+    Genesis genesis =
+        Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())))
+            .withInitialState(old.genesisHash());
+    try (EngineClient first = connect(old);
+        EngineClient second = connect(fresh);
+        Node member = start(home, genesis, first, StartMode.FOUNDING)) {
+      for (int nonce = 0; nonce < 30; nonce++) {
+        Bytes transfer = Transactions.transfer(nonce);
+        old.send(transfer);
+        Eventually.until("it is included", () -> old.includes(transfer));
+      }
+      long idle = member.engine().status().decidedHeight().value() + 30;
+      Eventually.until("it idles", () -> member.engine().status().decidedHeight().value() > idle);
+      assertTrue(member.engine().decided(new BlockHeight(1)).isEmpty());
+
+      NodeHome other = NodeHome.of(directory.resolve("observer"));
+      try (Node observer = start(other, genesis, second, StartMode.EXISTING)) {
+        Eventually.until("it says why", () -> observer.readiness().toString().contains("no peers"));
+        fresh.syncFrom(old);
+        Eventually.until("it has synced", () -> fresh.safe().equals(old.safe()));
+        assertEquals(List.of(), fresh.log("newPayload"));
+
+        Bytes transfer = Transactions.transfer(30);
+        old.send(transfer);
+        Eventually.until("it follows", () -> fresh.includes(transfer));
+      }
+    }
+  }
+
+  private static EngineClient connect(ScriptedClient client) {
+    return EngineClient.builder(client.engineUrl(), JwtSecret.of(client.jwtSecret()))
+        .ethUrl(client.ethUrl())
+        .build();
+  }
+
+  private Node start(NodeHome home, Genesis genesis, EngineClient client, StartMode mode) {
+    return Node.builder(home)
+        .genesis(genesis)
+        .transport(run -> network.endpoint(run.id()))
+        .options(it -> it.withSnapshotEvery(10).withRetainedBlocks(0).withStartMode(mode))
+        .application(
+            run ->
+                EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
+                    .blockPeriod(Duration.ofMillis(20))
+                    .idlePeriod(Duration.ofHours(1))
+                    .build())
+        .with(Members.create())
+        .start();
+  }
+}
