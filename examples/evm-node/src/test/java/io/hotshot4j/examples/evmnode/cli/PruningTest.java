@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members that prune, and a node that joins them after a change of members. */
 @Tag("slow")
 class PruningTest {
-  private static final int RETAINED = 60;
+  private static final int RETAINED = 30;
   private static final String[] OPTIONS = {"--block-period=20ms", "--peer-observers=2"};
 
   @Test
@@ -35,7 +35,7 @@ class PruningTest {
       first.startRetaining(RETAINED, OPTIONS);
       long endHeight = end.path("height").asLong();
       for (Node node : List.of(first, second)) {
-        awaitAnswer(chain, node, "/v0/availability/leaf/" + (endHeight + 20), "pruned");
+        awaitPruned(chain, node, endHeight + 20);
       }
       awaitAnswer(chain, first, "/v0/evm/block/1", "execution block 1 has been pruned");
       awaitAnswer(chain, first, "/v0/evm/block/0", "genesis_block");
@@ -86,12 +86,22 @@ class PruningTest {
       assertFollows(chain, observer);
       observer.stop();
       long left = member.get("/v0/status/block-height").asLong();
-      awaitAnswer(chain, member, "/v0/availability/leaf/" + (left + 2 * RETAINED), "pruned");
+      awaitPruned(chain, member, left + 2 * RETAINED);
 
       observer.startRetaining(RETAINED, OPTIONS);
       awaitAnswer(chain, observer, "/readyz", "It has no peers");
       observer.client.syncFrom(member.client);
       assertFollows(chain, observer);
+
+      // As after the restore of a backup: nobody is left to confirm the only member's tree.
+      member.stop();
+      Files.delete(member.storage().resolve("tree-confirmed"));
+      member.startRetaining(RETAINED, OPTIONS);
+      member.get("/readyz");
+      String route =
+          "/v0/state-signature/block/" + member.get("/v0/evm/block/latest").path("height");
+      String refusal = member.ask(route).toString();
+      assertTrue(refusal.contains("not confirmed its block tree"), refusal);
     }
   }
 
@@ -103,6 +113,15 @@ class PruningTest {
 
   private static void awaitAnswer(LocalChain chain, Node node, String route, String part) {
     chain.await(route + " says " + part, () -> node.ask(route).toString().contains(part));
+  }
+
+  /** Waits in steps, so that a slow machine does not time out. */
+  private static void awaitPruned(LocalChain chain, Node node, long height) {
+    while (!node.ask("/v0/availability/leaf/" + height).toString().contains("pruned")) {
+      long now = node.get("/v0/status/block-height").asLong();
+      assertTrue(now < height + 2_000, "block " + height + " is not pruned");
+      chain.await("blocks follow", () -> node.get("/v0/status/block-height").asLong() > now);
+    }
   }
 
   private static void assertFollows(LocalChain chain, Node node) {

@@ -112,11 +112,12 @@ class SettlementTest {
 
     void aLateWriterSettlesAPrunedChain() {
       String fast = "--block-period=20ms";
-      writer.startRetaining(100, fast, "--peer-observers=1");
+      writer.startRetaining(30, fast, "--peer-observers=1");
       chain.await(
           "it prunes", () -> writer.ask("/v0/evm/block/1").toString().contains("been pruned"));
       writer.stop();
       writer.startRetaining(100, "--peer-observers=1");
+      writer.get("/readyz");
       follower.client.syncFrom(writer.client);
       follower.startRetaining(
           1000,

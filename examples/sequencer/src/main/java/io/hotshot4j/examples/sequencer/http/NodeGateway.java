@@ -92,6 +92,11 @@ public interface NodeGateway {
   /** Returns the signatures for contracts that this node has on the end of an epoch. */
   Optional<EndSignatures> endSignatures(Epoch epoch);
 
+  /** Returns false while the block tree may be forged, because no header commits to it. */
+  default boolean trustsBlockTree() {
+    return true;
+  }
+
   /** With which this node signs for contracts, whether or not it is a member. */
   EthereumKey ethereumKey();
 

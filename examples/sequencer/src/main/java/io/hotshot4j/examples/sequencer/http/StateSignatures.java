@@ -83,6 +83,9 @@ record StateSignatures(Chain chain, NodeGateway node) {
             block,
             chain.reader().treeBelow(height).root(),
             forContracts(roster(genesis, FinalizedState.epochAfter(block))).hash());
+    if (!node.trustsBlockTree()) { // After the read: a snapshot withdraws the trust first.
+      throw Lookups.cannotTell("database", "the members have not confirmed its block tree");
+    }
     Json.write(
         context,
         new Signed(

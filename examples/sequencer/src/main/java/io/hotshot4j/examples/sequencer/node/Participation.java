@@ -101,7 +101,7 @@ final class Participation implements NodeExtension {
     identity.genesis().ifPresent(node::genesis);
     gateway.submissions().guardWith(gate);
     gateway.changesWith(members);
-    gateway.settlesWith(settlement);
+    gateway.settlesWith(settlement, this::trustsTree);
     return node.key(identity.key())
         .transport(this::connect)
         .application(this::application)
@@ -275,10 +275,17 @@ final class Participation implements NodeExtension {
         root = Optional.of(database.chain().treeBelow(height).root());
       }
       // Checked last, because a snapshot withdraws the confirmation before it replaces the tree.
-      return root.filter(any -> treeCheck.map(TreeCheck::isConfirmed).orElse(true));
+      return root.filter(any -> trustsTree());
     } catch (QueryException e) {
       return Optional.empty(); // It is pruned, or the database reports its trouble itself.
     }
+  }
+
+  /** The API also asks before the first run has looked at the tree. */
+  private boolean trustsTree() {
+    return treeCheck
+        .map(TreeCheck::isConfirmed)
+        .orElseGet(() -> execution.isEmpty() || !Retainer.needsSnapshots(settings, state));
   }
 
   private boolean confirmTree(Block block) throws IOException, InterruptedException {

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
@@ -44,6 +45,7 @@ public final class SequencerGateway implements NodeGateway {
   private final Activity activity = new Activity(Clock.systemUTC());
   private final boolean retrieves;
   private final EthereumKey ethereumKey;
+  private volatile BooleanSupplier trustsTree = () -> false;
   private volatile Optional<Settlement> settlement = Optional.empty();
   private volatile Optional<Links> links = Optional.empty();
   private volatile Optional<Members> members = Optional.empty();
@@ -233,8 +235,14 @@ public final class SequencerGateway implements NodeGateway {
   }
 
   /** Connects the collector of end signatures, before the engine is {@linkplain #started}. */
-  void settlesWith(Settlement extension) {
+  void settlesWith(Settlement extension, BooleanSupplier trustsTree) {
     settlement = Optional.of(extension);
+    this.trustsTree = trustsTree;
+  }
+
+  @Override
+  public boolean trustsBlockTree() {
+    return trustsTree.getAsBoolean();
   }
 
   @Override
