@@ -20,6 +20,9 @@ final class Fees {
   private static final Logger LOG = LoggerFactory.getLogger(Fees.class);
   private static final int SURVEYS_BEFORE_WARNING = 30;
 
+  /** The voters learn of the last approval up to two surveys after the leader. */
+  private static final int SURVEYS_BEFORE_SWITCH = 4;
+
   /** The genesis rules of a network that starts with fee addresses. */
   static final GenesisRules SECOND_RULES = new GenesisRules(2, 1);
 
@@ -36,7 +39,10 @@ final class Fees {
   private volatile Optional<String> obstacle =
       Optional.of("no member is known to approve the switch");
 
+  private volatile boolean proposesSwitch;
+
   // On the thread of the surveys.
+  private long unanimous;
   private long surveys;
   private boolean hasLoggedSwitch;
 
@@ -56,7 +62,7 @@ final class Fees {
   /** Returns the attributes of this member's block. */
   Attributes own(Tip parent, Place place, long timestamp) {
     boolean isSecond =
-        allowsAddressesAfter(Optional.of(parent)) || (obstacle.isEmpty() && attempts.isOver());
+        allowsAddressesAfter(Optional.of(parent)) || (proposesSwitch && attempts.isOver());
     return attributes(place, timestamp, isSecond, address);
   }
 
@@ -98,6 +104,8 @@ final class Fees {
             ? Optional.empty()
             : Optional.of("the switch lacks the approval of " + survey.names(missing));
     obstacle = found;
+    unanimous = found.isEmpty() ? unanimous + 1 : 0;
+    proposesSwitch = unanimous >= SURVEYS_BEFORE_SWITCH;
     if (allowsAddressesAfter(decided)) {
       if (!hasLoggedSwitch) {
         LOG.info("the chain allows fee addresses");

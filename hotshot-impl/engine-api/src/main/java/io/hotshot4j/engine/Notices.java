@@ -49,7 +49,9 @@ final class Notices extends SideChannel {
       return;
     }
     try {
-      if (heard.put(from, new Heard(Notice.decode(Bytes.wrap(frame)), now)) == null) {
+      Notice notice = Notice.decode(Bytes.wrap(frame));
+      Heard before = heard.put(from, new Heard(notice, now));
+      if (before == null || !before.notice().equals(notice)) {
         nextBroadcast = now; // It has probably just started.
       }
     } catch (DecodeException e) {

@@ -117,7 +117,7 @@ class FeesTest {
     "nyny, 'members 0 (01010101), 2 (03030303)'"
   })
   void theSwitchNeedsAllMembers(String approvals, String missing) {
-    survey(approvals);
+    survey(approvals, 4);
 
     assertEquals(
         missing.isEmpty() ? Bytes.ofHex(COLD) : OF_KEY,
@@ -131,7 +131,7 @@ class FeesTest {
 
   @Test
   void thePauseAfterAFailedSwitchDoublesUpToAnHour() {
-    survey("yyyy");
+    survey("yyyy", 4);
     for (int pause : new int[] {30, 60, 120, 240, 480, 960, 1920, 3600, 3600}) {
       assertEquals(Optional.empty(), fees.onProposed(FIRST, tip(true)));
       second += pause - 1;
@@ -154,13 +154,15 @@ class FeesTest {
         () -> builder.feeAddress("0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAee"));
   }
 
-  private void survey(String approvals) {
+  private void survey(String approvals, int times) {
     List<Optional<Notice>> notices =
         approvals
             .chars()
             .mapToObj(c -> Optional.of(new Notice(c == 'y', List.of())).filter(any -> c != '-'))
             .toList();
-    fees.onSurvey(new Survey(DrivenMember.NETWORK.committee(), notices), Optional.of(FIRST));
+    for (int i = 0; i < times; i++) {
+      fees.onSurvey(new Survey(DrivenMember.NETWORK.committee(), notices), Optional.of(FIRST));
+    }
   }
 
   private static Tip tip(boolean isSecond) {

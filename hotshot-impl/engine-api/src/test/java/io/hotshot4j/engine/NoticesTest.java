@@ -74,6 +74,10 @@ class NoticesTest {
       heardAfter(1);
     }
     assertEquals(3, calls.size());
+
+    hear(1, new Notice(false, OWN.times()));
+    heardAfter(1);
+    assertEquals(4, calls.size());
   }
 
   @Test
