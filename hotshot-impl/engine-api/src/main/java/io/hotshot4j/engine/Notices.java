@@ -73,7 +73,8 @@ final class Notices extends SideChannel {
       heard.keySet().retainAll(members);
       heard.values().removeIf(each -> now - each.tick() > LIFETIME_TICKS);
       isDue = members.contains(self) && now >= nextBroadcast;
-      nextBroadcast = isDue ? now + REPEAT_TICKS : nextBroadcast;
+      // The first notices follow each other sooner, because the links may not be up yet.
+      nextBroadcast = isDue ? now + Math.min(now, REPEAT_TICKS) : nextBroadcast;
       survey =
           new Survey(
               committee,

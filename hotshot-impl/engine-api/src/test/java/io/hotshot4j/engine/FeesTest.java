@@ -142,6 +142,16 @@ class FeesTest {
   }
 
   @Test
+  void aLeaderWaitsUntilTheVotersHaveTheApprovalsToo() {
+    survey("yyyy", 4);
+    survey("yyy-", 1);
+    survey("yyyy", 3);
+
+    assertEquals(OF_KEY, fees.own(FIRST, place(2), 5).feeRecipient());
+    assertEquals(Optional.empty(), fees.onProposed(FIRST, tip(true)));
+  }
+
+  @Test
   void aMistypedAddressIsRefused() {
     DrivenMember member = members.start();
     var builder =

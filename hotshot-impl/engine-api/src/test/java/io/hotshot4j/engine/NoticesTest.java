@@ -66,8 +66,11 @@ class NoticesTest {
   @Test
   void aMemberBroadcastsEveryTenSecondsAndForANewcomerButAnObserverNever() {
     of(PeerId.of(new byte[1])).tick(MEMBERS);
+    heardAfter(15);
+    assertEquals(List.of("broadcast", "broadcast", "broadcast", "broadcast"), calls);
+    calls.clear();
     heardAfter(11);
-    assertEquals(List.of("broadcast", "broadcast"), calls);
+    assertEquals(2, calls.size());
 
     for (int i = 0; i < 5; i++) {
       hear(1, SAME);
