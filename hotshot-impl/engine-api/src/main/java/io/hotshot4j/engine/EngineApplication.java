@@ -13,7 +13,6 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
@@ -51,19 +50,18 @@ import org.jspecify.annotations.Nullable;
  * <p>While the client is unavailable the member does not vote, and it resumes by itself. The node
  * stops if the client belongs to another chain or rejects a decided block.
  *
- * <p>The node may prune its blocks, and start from a snapshot. A client that needs blocks that the
- * node does not have is told to sync from its own peers, and the member does not vote meanwhile.
+ * <p>The node must keep all blocks, unless {@linkplain Builder#snapshots snapshots} are enabled.
  *
  * <p>The application's part of headers is neither used nor checked, so an application that wraps
  * this one may use it.
  */
-public final class EngineApplication implements ManagedApplication, SnapshotApplication {
+public sealed class EngineApplication implements ManagedApplication permits PrunableApplication {
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
   private final InstantSource clock;
   private final SlotSchedule pace;
   private final ClientState client;
-  private final Follower follower;
+  final Follower follower;
   private final Worker worker;
   private final Pacer pacer;
   private final BlockProducer producer;
@@ -74,12 +72,12 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
   private final Fees fees;
   private final Peers peers;
 
-  private final Decisions decisions;
+  final Decisions decisions;
 
   private volatile ProposerSchedule proposers;
   private volatile @Nullable HotShotNode node;
 
-  private EngineApplication(Builder builder) {
+  EngineApplication(Builder builder) {
     EngineApi api = builder.client.api();
     Duration period = builder.blockPeriod;
     pace = new SlotSchedule(period.toMillis(), builder.idlePeriod.orElse(period).toMillis());
@@ -94,7 +92,12 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
     proposers = ProposerSchedule.of(builder.genesis);
     client = new ClientState(api, builder.forks, builder.genesis.initialState(), clock);
     PeerSync peerSync =
-        new PeerSync(api, builder.client.eth(), builder.forks, builder.finalizesOnSettlement);
+        new PeerSync(
+            api,
+            builder.client.eth(),
+            builder.forks,
+            builder.finalizesOnSettlement,
+            builder.hasSnapshots);
     follower =
         new Follower(
             client, chain, peerSync, builder.finalizesOnSettlement, clock, this::onProgress);
@@ -145,6 +148,7 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
     private Optional<Bytes> feeAddress = Optional.empty();
     private boolean approvesFeeAddresses;
     private boolean finalizesOnSettlement;
+    private boolean hasSnapshots;
     private InstantSource clock = InstantSource.system();
 
     private Builder(EngineClient client, Genesis genesis, ForkSchedule forks) {
@@ -232,6 +236,16 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
       return this;
     }
 
+    /**
+     * Makes the application a {@link SnapshotApplication}, so that the node may prune its blocks. A
+     * node with empty storage then starts from a peer's snapshot. A client that needs blocks that
+     * its node lacks is told to sync, so it must have peers of its own. Off by default.
+     */
+    public Builder snapshots(boolean enabled) {
+      hasSnapshots = enabled;
+      return this;
+    }
+
     Builder clock(InstantSource source) {
       clock = source;
       return this;
@@ -253,7 +267,7 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
             "the idle period must be at least the block period of %d ms"
                 .formatted(blockPeriod.toMillis()));
       }
-      return new EngineApplication(this);
+      return hasSnapshots ? new PrunableApplication(this) : new EngineApplication(this);
     }
 
     private static Duration requireRange(String what, Duration value) {
@@ -384,31 +398,6 @@ public final class EngineApplication implements ManagedApplication, SnapshotAppl
     follower.checkClient(lastDecided);
     decisions.resume(lastDecided);
     return lastDecided;
-  }
-
-  /** A snapshot is empty: its header has the hash of the execution block, which says the rest. */
-  @Override
-  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
-    return CompletableFuture.completedStage(Bytes.EMPTY);
-  }
-
-  /** Continues after a decided block. It does not wait for the client to get there. */
-  @Override
-  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
-    return snapshot.isEmpty()
-        ? decisions.restore(at).thenApply(done -> at.header().stateCommitment())
-        : CompletableFuture.failedStage(
-            new EngineException(
-                "a snapshot must be empty, but has " + snapshot.length() + " bytes"));
-  }
-
-  /** Keeps the latest execution block, which all clients could lose in a crash. */
-  @Override
-  public Optional<BlockHeight> oldestNeededBlock() {
-    Optional<Tip> tip = follower.tip();
-    return tip.isEmpty()
-        ? Optional.of(BlockHeight.GENESIS)
-        : tip.filter(Tip::isCarried).map(Tip::height);
   }
 
   @Override

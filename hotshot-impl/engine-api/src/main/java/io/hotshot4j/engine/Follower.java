@@ -164,7 +164,7 @@ final class Follower {
       client.identify(clock.instant().getEpochSecond());
     } catch (ClientState.MissingAnchor e) {
       // It may get an anchor from its peers. If the node has blocks, they tell more later.
-      if (lastDecided.equals(BlockHeight.GENESIS) && !peers.hasPeers()) {
+      if (!peers.isEnabled || lastDecided.equals(BlockHeight.GENESIS) && !peers.hasPeers()) {
         throw e.reason();
       }
     } catch (ClientState.Refusal e) {
@@ -179,8 +179,12 @@ final class Follower {
     try {
       return client.identify(clock.instant().getEpochSecond());
     } catch (ClientState.MissingAnchor e) {
-      if (e.isForeign || client.latest().number() >= highestAnchor()) {
+      if (e.isForeign || !peers.isEnabled) {
         throw e;
+      }
+      if (client.latest().number() >= highestAnchor()) {
+        // It is refused, unless it has imported the anchor since the first question.
+        return client.identify(clock.instant().getEpochSecond());
       }
       throw syncFromPeers(e.lack);
     }

@@ -20,6 +20,9 @@ final class PeerSync {
   private final ForkSchedule forks;
   private final boolean finalizesOnSettlement;
 
+  /** Whether the operator expects the client to get blocks from peers. */
+  final boolean isEnabled;
+
   /** The hash that the client is syncing to. */
   private Optional<Hash> target = Optional.empty();
 
@@ -35,7 +38,12 @@ final class PeerSync {
   }
 
   PeerSync(
-      EngineApi api, Optional<JsonRpc> eth, ForkSchedule forks, boolean finalizesOnSettlement) {
+      EngineApi api,
+      Optional<JsonRpc> eth,
+      ForkSchedule forks,
+      boolean finalizesOnSettlement,
+      boolean isEnabled) {
+    this.isEnabled = isEnabled;
     this.api = api;
     this.eth = eth;
     this.forks = forks;
@@ -89,9 +97,9 @@ final class PeerSync {
             .formatted(peers.map(count -> count + " connected").orElse("number unknown"));
   }
 
-  /** Returns whether the client reports a peer. */
+  /** Returns whether the client may sync, and reports a peer. */
   boolean hasPeers() {
-    return peers().orElse(0L) > 0;
+    return isEnabled && peers().orElse(0L) > 0;
   }
 
   /** Returns the number of the client's peers, if it tells. The Engine API's port does not. */

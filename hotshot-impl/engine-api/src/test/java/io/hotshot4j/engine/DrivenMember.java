@@ -18,6 +18,7 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
@@ -97,6 +98,7 @@ final class DrivenMember implements AutoCloseable {
             .withOsaka(client.setup().osakaTime());
     var builder =
         EngineApplication.builder(connection, genesis, forks)
+            .snapshots(true)
             .clock(() -> Instant.ofEpochMilli(clockMillis.get()))
             .buildTime(Duration.ZERO)
             .feeRecipients((epoch, proposer) -> proposer.key().encoded().slice(0, 20));
@@ -265,10 +267,14 @@ final class DrivenMember implements AutoCloseable {
     Stream.of(blocks).forEach(block -> result(startDeciding(block)));
   }
 
+  SnapshotApplication snapshots() {
+    return (SnapshotApplication) application;
+  }
+
   /** Restores a snapshot after the last of these blocks, and keeps only that one. */
   void restore(List<ProposedBlock> chain) {
     Block at = chain.get(chain.size() - 1).block();
-    assertEquals(at.header().stateCommitment(), result(application.restore(at, Bytes.EMPTY)));
+    assertEquals(at.header().stateCommitment(), result(snapshots().restore(at, Bytes.EMPTY)));
     prunedBelow = chain.size();
     chain.stream().skip(decided.size()).map(DrivenMember::withProof).forEach(decided::add);
   }

@@ -201,7 +201,7 @@ class FollowerTest {
   private void restartAt(long height, boolean settles) {
     state = new ClientState(toClient.api(), FORKS, first.hash(), () -> Instant.EPOCH);
     DecidedChain chain = new DecidedChain(at -> Optional.ofNullable(decided.get(at)));
-    PeerSync peers = new PeerSync(toClient.api(), Optional.empty(), FORKS, settles);
+    PeerSync peers = new PeerSync(toClient.api(), Optional.empty(), FORKS, settles, true);
     follower =
         new Follower(
             state, chain, peers, settles, InstantSource.fixed(Instant.EPOCH), progress -> {});

@@ -4,10 +4,13 @@ import static io.hotshot4j.engine.DrivenMember.hashOf;
 import static io.hotshot4j.engine.Expect.assertFails;
 import static io.hotshot4j.engine.Expect.await;
 import static io.hotshot4j.engine.Expect.result;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
@@ -113,14 +116,14 @@ class PeerSyncTest {
     assertFails(
         EngineException.class,
         "must be empty",
-        () -> result(member.application.restore(last().block(), Bytes.ofHex("00"))));
+        () -> result(member.snapshots().restore(last().block(), Bytes.ofHex("00"))));
     member.assertAccepts(chain.get(0));
   }
 
   @Test
   void anOlderSnapshotChangesNothing() {
     member.decide(all());
-    result(member.application.restore(chain.get(1).block(), Bytes.EMPTY));
+    result(member.snapshots().restore(chain.get(1).block(), Bytes.EMPTY));
     member.assertAccepts(grow());
   }
 
@@ -296,6 +299,57 @@ class PeerSyncTest {
     member.client.syncFrom(leader.client);
     member.anchorAt(hashOf(last()));
     assertSyncs();
+  }
+
+  @Test
+  void aClientThatImportsTheAnchorWhileItIsExaminedIsNotRefused() {
+    member.decide(all());
+    leader.anchorAt(hashOf(last()));
+    member.anchorAt(hashOf(last()));
+    chain.clear();
+    member.client.wipe();
+    member.decide(grow());
+    member.awaitTrouble("lacks the network's first block");
+
+    BlockId head = new BlockId(0, hashOf(last()));
+    Runnable imports =
+        () -> {
+          member.client.syncFrom(leader.client);
+          assertDoesNotThrow(
+              () -> member.connection.api().choose(new EngineApi.ForkChoice(head, head, head)));
+        };
+    result(
+        member.client.once(
+            call -> call.is("ByNumber") && call.params().path(0).asText().equals("latest"),
+            Hook.before(imports)));
+    await(
+        "a verdict", () -> !member.application.status().trouble().orElse("").contains("must sync"));
+    assertFalse(member.application.failure().toCompletableFuture().isDone());
+    assertSyncs();
+  }
+
+  @Test
+  void snapshotsAreOffByDefault() {
+    try (EngineApplication plain =
+        EngineApplication.builder(member.connection, member.genesis, ForkSchedule.cancun())
+            .build()) {
+      assertFalse(plain instanceof SnapshotApplication);
+      assertEquals(Optional.empty(), plain.oldestNeededBlock());
+    }
+  }
+
+  @Test
+  void withoutSnapshotsAClientOfAnotherChainIsRefusedAtTheStartEvenIfItHasPeers() {
+    member.client.syncFrom(leader.client);
+    member.genesis = member.genesis.withInitialState(hashOf(last()));
+    assertFails(
+        EngineException.class,
+        "belongs to another chain",
+        () -> member.restart(it -> it.snapshots(false)));
+    assertFails(
+        EngineException.class,
+        "belongs to another chain",
+        () -> member.restart(it -> it.snapshots(false), all()));
   }
 
   @Test

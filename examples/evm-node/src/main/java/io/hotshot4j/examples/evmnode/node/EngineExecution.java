@@ -46,6 +46,7 @@ public final class EngineExecution implements Execution {
   public Run begin(Genesis genesis, Function<Epoch, Optional<Roster>> rosters) {
     EngineApplication.Builder builder =
         EngineApplication.builder(client, genesis, settings.forks())
+            .snapshots(true) // The engine sees them only if the node prunes.
             .blockPeriod(settings.blockPeriod())
             .idlePeriod(settings.idlePeriod())
             .approveFeeAddresses(settings.approvesFeeAddresses())

@@ -81,6 +81,7 @@ class EmbeddedPruningTest {
         .application(
             run ->
                 EngineApplication.builder(client, genesis, ForkSchedule.cancun().withPrague(0))
+                    .snapshots(true)
                     .blockPeriod(Duration.ofMillis(20))
                     .idlePeriod(Duration.ofHours(1))
                     .build())

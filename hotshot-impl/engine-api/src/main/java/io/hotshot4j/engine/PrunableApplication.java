@@ -1,0 +1,43 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Adds snapshots. It is a class of its own because the engine detects them by the type. */
+final class PrunableApplication extends EngineApplication implements SnapshotApplication {
+  PrunableApplication(Builder builder) {
+    super(builder);
+  }
+
+  /** A snapshot is empty: its header has the hash of the execution block, which says the rest. */
+  @Override
+  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+    return CompletableFuture.completedStage(Bytes.EMPTY);
+  }
+
+  /** Continues after a decided block. It does not wait for the client to get there. */
+  @Override
+  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    return snapshot.isEmpty()
+        ? decisions.restore(at).thenApply(done -> at.header().stateCommitment())
+        : CompletableFuture.failedStage(
+            new EngineException(
+                "a snapshot must be empty, but has " + snapshot.length() + " bytes"));
+  }
+
+  /** Keeps the latest execution block, which all clients could lose in a crash. */
+  @Override
+  public Optional<BlockHeight> oldestNeededBlock() {
+    Optional<Tip> tip = follower.tip();
+    return tip.isEmpty()
+        ? Optional.of(BlockHeight.GENESIS)
+        : tip.filter(Tip::isCarried).map(Tip::height);
+  }
+}
