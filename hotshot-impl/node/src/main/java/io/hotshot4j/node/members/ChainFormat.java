@@ -24,7 +24,10 @@ public enum ChainFormat {
    */
   BLOCK_TREE,
 
-  /** That of the example EVM node, whose state commitment changes only with a payload. */
+  /**
+   * That of the example EVM node, whose state commitment changes only with a payload. The
+   * application's snapshot must be an encoded block tree, or empty.
+   */
   EXECUTED;
 
   /** Returns the application's part of a header with both kinds of data. */

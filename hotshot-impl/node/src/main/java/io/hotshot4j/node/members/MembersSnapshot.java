@@ -14,11 +14,22 @@ import java.util.Optional;
 /**
  * The members' state at a snapshot. It follows from the snapshot's header and the ends of epochs,
  * apart from what they name only by a hash, which is usually nothing. That rest follows the tree in
- * a snapshot of {@link ChainFormat#BLOCK_TREE}. Other snapshots are the application's own bytes, so
- * they are possible only at blocks where there is no rest.
+ * a snapshot that {@linkplain #hasTree has one}. Other snapshots are the application's own bytes,
+ * so they are possible only at blocks where there is no rest.
  */
 final class MembersSnapshot {
   private MembersSnapshot() {}
+
+  /** Returns whether a snapshot starts with a block tree. That of a bare executor is empty. */
+  static boolean hasTree(ChainFormat format, Bytes snapshot) {
+    return format == ChainFormat.BLOCK_TREE
+        || format == ChainFormat.EXECUTED && !snapshot.isEmpty();
+  }
+
+  /** A header without a payload or data may be a fallback, which hides a due change. */
+  static boolean isPossibleAt(ChainFormat format, Block at) {
+    return format == ChainFormat.BLOCK_TREE || !ChainFormat.isEmpty(at.header());
+  }
 
   static Bytes tree(Bytes snapshot) throws DecodeException {
     long size = new CanonicalReader(snapshot).counter("the block count");
@@ -41,11 +52,11 @@ final class MembersSnapshot {
   /** Reads and verifies the state. The application checks its own part of the snapshot. */
   static MembersState read(ChainFormat format, Block at, Bytes snapshot, EpochHistory epochs)
       throws DecodeException {
-    if (format == ChainFormat.BLOCK_TREE) {
-      return read(format, at, tree(snapshot), snapshot, epochs);
-    }
-    if (ChainFormat.isEmpty(at.header())) {
+    if (!isPossibleAt(format, at)) {
       throw new DecodeException("block " + at.height() + " does not show whether a change is due");
+    }
+    if (hasTree(format, snapshot)) {
+      return read(format, at, tree(snapshot), snapshot, epochs);
     }
     try {
       return read(format, at, Bytes.EMPTY, Bytes.EMPTY, epochs);

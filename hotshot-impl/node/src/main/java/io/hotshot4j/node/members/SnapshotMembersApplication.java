@@ -13,18 +13,17 @@ import java.util.concurrent.CompletionStage;
 /** Adds changes of members to an application that takes snapshots in one piece. */
 final class SnapshotMembersApplication extends MembersApplication implements SnapshotApplication {
   private final SnapshotApplication inner;
-  private final boolean isTree;
+  private final ChainFormat format;
 
   SnapshotMembersApplication(SnapshotApplication inner, Host host) {
     super(inner, host);
     this.inner = inner;
-    this.isTree = host.format() == ChainFormat.BLOCK_TREE;
+    this.format = host.format();
   }
 
-  /** A header without a payload or data does not show whether a change is due. */
   @Override
   public boolean canSnapshot(Block at) {
-    return (isTree || !ChainFormat.isEmpty(at.header())) && inner.canSnapshot(at);
+    return MembersSnapshot.isPossibleAt(format, at) && inner.canSnapshot(at);
   }
 
   /** Fails at the engine's fallback block, which does not commit to the members. */
@@ -35,7 +34,7 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
 
   private Bytes completed(Block at, Bytes own) {
     try {
-      if (isTree) {
+      if (MembersSnapshot.hasTree(format, own)) {
         return MembersSnapshot.of(own, stateAt(at));
       }
       verified(at, own);
@@ -50,7 +49,9 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
     try {
       MembersState state = verified(at, snapshot);
       return inner
-          .restore(at, isTree ? MembersSnapshot.tree(snapshot) : snapshot)
+          .restore(
+              at,
+              MembersSnapshot.hasTree(format, snapshot) ? MembersSnapshot.tree(snapshot) : snapshot)
           .thenApply(
               commitment -> {
                 if (commitment.equals(at.header().stateCommitment())) {

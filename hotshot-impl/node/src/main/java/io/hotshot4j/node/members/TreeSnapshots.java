@@ -22,7 +22,8 @@ public final class TreeSnapshots {
   }
 
   /**
-   * Returns the snapshot at a block that commits to an encoded tree.
+   * Returns the snapshot at a block that commits to an encoded tree. It also suits a block of
+   * {@link ChainFormat#EXECUTED} that has a payload.
    *
    * @param copies finds the decided blocks that the storage cannot read
    * @throws DecodeException if a block that is needed is missing or damaged

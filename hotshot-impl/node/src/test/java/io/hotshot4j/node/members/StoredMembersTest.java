@@ -177,6 +177,36 @@ class StoredMembersTest {
     assertTrue(any.newcomer().restores(any.snapshot()));
   }
 
+  @Test
+  void anExecutedChainHasSnapshotsDuringAChangeAndAfterItsWithdrawal() throws Exception {
+    SampleNode executed = new SampleNode(genesis(0, 4), ChainFormat.EXECUTED);
+    for (int number = 1; number <= 2; number++) {
+      executed.carry(approved(executed.membership(), number, roster(0, 6 - number)));
+      Bytes snapshot = executed.snapshot();
+      Bytes tree = MembersSnapshot.tree(snapshot);
+      assertFalse(executed.newcomer().restores(tree), "a hidden change");
+      SampleNode other = executed.newcomer();
+      assertTrue(other.restores(snapshot));
+      assertEquals(observed(executed), observed(other));
+      assertEquals(
+          snapshot,
+          TreeSnapshots.create(
+              executed.tip(),
+              tree,
+              executed.epochs,
+              executed.storage,
+              height -> Optional.of(executed.chain.get((int) height))));
+
+      executed.keepSnapshot();
+      executed.prunedBelow = executed.tip().height().value();
+      executed.restart(executed.prunedBelow);
+      assertEquals(observed(other), observed(executed));
+    }
+    executed.decide(executed.block(1, Bytes.EMPTY));
+    assertFalse(executed.application.canSnapshot(executed.tip()));
+    assertFalse(executed.newcomer().restores(executed.treeBelow(3).encoded()));
+  }
+
   private static void assertNoSnapshot(SampleNode of) {
     assertThrows(CompletionException.class, of::snapshot);
     assertFalse(of.newcomer().restores(of.treeBelow(of.tip().height().value()).encoded()));

@@ -81,10 +81,10 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
       }
       Block block = StoredRecords.block(found.get().block()).block();
       BlockTree tree = chain.treeBelow(height);
-      // In an executed chain, such a header shows that no change of members is under way.
+      // In an executed chain, a block with a payload is not a fallback block.
       boolean fits =
           isExecuted
-              ? block.header().payloadLength() > 0 && block.header().application().isEmpty()
+              ? block.header().payloadLength() > 0
               : tree.root().equals(block.header().stateCommitment());
       if (fits && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
         Bytes snapshot =
