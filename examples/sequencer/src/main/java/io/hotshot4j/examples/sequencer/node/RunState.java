@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.examples.common.text.OperatorText;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import java.time.Duration;
@@ -127,9 +128,17 @@ final class RunState {
         trouble
             .get()
             .filter(why -> engine.ready() || !engine.detail().contains(why))
-            .map(why -> new Readiness(false, why + rest + engine.detail()))
+            .map(
+                why ->
+                    new Readiness(
+                        false, isOnlyTheApplication() ? why : why + rest + engine.detail()))
             .orElse(engine);
     return new Readiness(all.ready(), OperatorText.of(all.detail()));
+  }
+
+  /** The engine then repeats what the application said at its last poll, which may be outdated. */
+  private synchronized boolean isOnlyTheApplication() {
+    return node != null && node.readiness().reason() == NodeReadiness.Reason.APPLICATION_NOT_READY;
   }
 
   /** Returns the engine's readiness, or what its start waits for. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.transport.cdn.CdnAddress;
@@ -96,6 +97,16 @@ class ObstaclesTest {
     using("cdn").ofRelay(Optional.of("no connection"));
     state.start(node, new Health(Timing.defaults(), () -> 4));
     assertEquals("member in view 9", state.readiness().detail());
+  }
+
+  @Test
+  void anOutdatedReasonOfTheApplicationIsNotAddedToItsCurrentOne() {
+    using("none");
+    state.needs(() -> Optional.of("the client must sync"));
+    node.readiness =
+        Optional.of(NodeReadiness.of(NodeReadiness.Reason.APPLICATION_NOT_READY, "connecting"));
+    state.start(node, new Health(Timing.defaults(), () -> 4));
+    assertEquals("the client must sync", state.readiness().detail());
   }
 
   @Test
