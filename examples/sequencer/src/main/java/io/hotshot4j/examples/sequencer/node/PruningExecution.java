@@ -38,6 +38,11 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
   }
 
   @Override
+  public boolean canSnapshot(Block at) {
+    return check.maySnapshot();
+  }
+
+  @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
     return CompletableFuture.completedStage(archive.treeBelow(at.height().value()).encoded());
   }

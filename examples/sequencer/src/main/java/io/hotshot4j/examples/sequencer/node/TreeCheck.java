@@ -28,6 +28,9 @@ final class TreeCheck {
   /** Exists while the tree is the node's own, or confirmed. */
   static final String FILE = "tree-confirmed";
 
+  /** Exists from the restore of a peer's tree until the members have confirmed it. */
+  static final String FROM_PEER = "tree-from-peer";
+
   private static final Logger LOG = LoggerFactory.getLogger(TreeCheck.class);
 
   /** An attempt that fails takes about 6 s. */
@@ -39,6 +42,7 @@ final class TreeCheck {
 
   // Guarded by this.
   private boolean isConfirmed;
+  private boolean isFromPeer;
   private boolean isRunning;
 
   /** The height of the latest snapshot from a peer. */
@@ -46,6 +50,7 @@ final class TreeCheck {
 
   // On the thread.
   private int failures;
+  private volatile boolean canMembersSign = true;
 
   /** Has the members confirm the tree below a block, as {@link Settlement#confirm} does. */
   interface Members {
@@ -57,11 +62,18 @@ final class TreeCheck {
     this.storage = storage;
     this.chain = chain;
     this.isConfirmed = file.filter(Files::exists).isPresent();
+    this.isFromPeer = !isConfirmed && peerMark().filter(Files::exists).isPresent();
   }
 
-  /** A node that has every block has computed the tree itself. The storage must be open. */
+  private Optional<Path> peerMark() {
+    return file.map(path -> path.resolveSibling(FROM_PEER));
+  }
+
+  /** A node with every block and no peer's tree has computed its own. The storage must be open. */
   synchronized void onStart(BlockHeight lastDecided) {
-    if (!isConfirmed && (lastDecided.value() == 0 ? chain.height() == 0 : stores(1))) {
+    if (!isConfirmed
+        && !isFromPeer
+        && (lastDecided.value() == 0 ? chain.height() == 0 : stores(1))) {
       try {
         confirm(0);
       } catch (IOException e) {
@@ -82,12 +94,20 @@ final class TreeCheck {
     return isConfirmed;
   }
 
+  /** A peer's tree is not passed on while it awaits a confirmation that the members can give. */
+  synchronized boolean maySnapshot() {
+    return !isFromPeer || !canMembersSign;
+  }
+
   /** Withdraws the confirmation, unless the node is starting from its own snapshot. */
   synchronized void beforeRestore(Block at) throws IOException {
     if (isRunning || !stores(at.height().value())) {
       isConfirmed = false;
+      isFromPeer = true;
       restored = at.height().value();
-      if (file.isPresent() && Files.deleteIfExists(file.get())) {
+      if (file.isPresent()) {
+        DurableFiles.rewrite(peerMark().orElseThrow(), out -> {});
+        Files.deleteIfExists(file.get());
         DurableFiles.syncDirectory(file.get().toAbsolutePath().resolveSibling("."));
       }
     }
@@ -98,8 +118,10 @@ final class TreeCheck {
     if (height >= restored) {
       if (file.isPresent()) {
         DurableFiles.rewrite(file.get(), out -> {});
+        Files.deleteIfExists(peerMark().orElseThrow());
       }
       isConfirmed = true;
+      isFromPeer = false;
     }
   }
 
@@ -115,12 +137,17 @@ final class TreeCheck {
   void attempt(Members members) {
     try {
       Optional<Block> latest = isConfirmed() ? Optional.empty() : chain.headerAt(chain.height());
-      if (latest.isPresent() && members.confirm(latest.get())) {
+      if (latest.isEmpty()) {
+        return;
+      }
+      canMembersSign = members.confirm(latest.get());
+      if (canMembersSign) {
         confirm(latest.get().height().value());
         failures = 0;
         LOG.info("the members have confirmed the block tree at block {}", latest.get().height());
       }
     } catch (IOException | QueryException e) {
+      canMembersSign |= e instanceof IOException;
       if (++failures % ATTEMPTS_PER_WARNING == 0) {
         LOG.warn(
             "the members have not confirmed the block tree of this node's snapshot, so it signs no"

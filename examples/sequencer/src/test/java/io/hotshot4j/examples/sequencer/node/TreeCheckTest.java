@@ -71,6 +71,31 @@ class TreeCheckTest {
   }
 
   @Test
+  void aRestartDoesNotConfirmAPeersTreeEvenIfTheLogHasEveryBlock() throws IOException {
+    check.beforeRestore(block(5));
+    TreeCheck restarted = reopened();
+    restarted.onStart(new BlockHeight(5));
+    assertFalse(restarted.isConfirmed());
+    assertFalse(restarted.maySnapshot());
+  }
+
+  @Test
+  void aPeersTreeIsNotPassedOnWhileTheMembersCouldConfirmIt() throws IOException {
+    check.beforeRestore(block(5));
+    assertFalse(check.maySnapshot());
+    check.attempt(block -> false);
+    assertTrue(check.maySnapshot(), "the members have no addresses");
+    check.attempt(
+        block -> {
+          throw new IOException("they sign another root");
+        });
+    assertFalse(check.maySnapshot());
+    check.attempt(block -> true);
+    assertTrue(check.maySnapshot());
+    assertTrue(reopened().maySnapshot());
+  }
+
+  @Test
   void aConfirmationDoesNotCoverALaterSnapshot() throws IOException {
     check.beforeRestore(block(5));
     check.attempt(

@@ -53,6 +53,13 @@ final class EpochEnds {
     }
   }
 
+  /**
+   * The roots go with their tree. It may have been forged, and the next one does not check them.
+   */
+  static void forgetRoots(Connection connection) throws SQLException {
+    Sql.update(connection, "DELETE FROM settings WHERE name LIKE ?", ROOT_BELOW + "%");
+  }
+
   static Optional<Hash> keptRoot(Connection connection, long height) throws SQLException {
     return Schema.setting(connection, ROOT_BELOW + height).map(Hash::parse);
   }

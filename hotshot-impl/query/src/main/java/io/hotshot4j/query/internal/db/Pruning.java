@@ -57,6 +57,7 @@ final class Pruning {
     for (String table : List.of("tree_nodes", "totals", "namespace_blocks")) {
       Sql.update(connection, "DELETE FROM " + table);
     }
+    EpochEnds.forgetRoots(connection);
     long height = at.height().value();
     ChainWriter.insert(connection, at, Optional.empty(), PayloadState.MISSING);
     insertNodes(connection, peaks(below));

@@ -102,6 +102,24 @@ class EpochEndsTest {
   }
 
   @Test
+  void aSnapshotDiscardsTheRootsOfTheTreeThatItReplaces() {
+    try (QueryDatabase database = following(kind.fresh())) {
+      add(database, 1, 5);
+      var root = database.reader().treeBelow(3).root();
+      database.change("cannot prune", connection -> Pruning.forget(connection, 1, 5));
+      assertEquals(Optional.of(root), database.reader().rootBelowPrunedEnd(3));
+
+      BlockTree below = BlockTree.EMPTY;
+      for (DecidedBlock block : log.blocks.subList(0, 7)) {
+        below = below.append(block.block().leaf().parent());
+      }
+      database.begin(log.blocks.get(6).block(), below).toCompletableFuture().join();
+      assertEquals(Optional.empty(), database.reader().rootBelowPrunedEnd(3));
+      assertHasEnds(database);
+    }
+  }
+
+  @Test
   void aBacklogRefillsTheEndsWithTheBlocks() throws SQLException {
     try (QueryDatabase database = kind.fresh();
         Backlog backlog = new Backlog(database, log, true, () -> 0)) {
