@@ -3,8 +3,8 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.app.BuildContext;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.engine.internal.relay.RawTransaction;
 import io.hotshot4j.engine.internal.relay.Relay;
 import io.hotshot4j.light.NamespacedTransaction;
 import java.util.List;
@@ -17,7 +17,11 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param relay empty if the clients are peered instead
  */
-record RelayedPool(Optional<Relay> relay) {
+record RelayedPool(Optional<Relay> relay, PoolEntries entries) {
+  RelayedPool(Optional<Relay> relay) {
+    this(relay, new PoolEntries());
+  }
+
   void start(HotShotNode node) {
     relay.ifPresent(
         started ->
@@ -37,26 +41,21 @@ record RelayedPool(Optional<Relay> relay) {
         || relay.isEmpty()) {
       return Optional.of("send transactions to the execution client with eth_sendRawTransaction");
     }
-    relay.get().offer(raw(transaction));
+    relay.get().offer(entries.read(transaction));
     return Optional.empty();
   }
 
   Optional<String> objectionToPending(Transaction transaction) {
-    return relay.isEmpty() || relay.get().expire(raw(transaction))
+    return relay.isEmpty() || relay.get().expire(entries.read(transaction).hash())
         ? Optional.of("no execution client has included the transaction")
         : Optional.empty();
   }
 
   /** Sends the client the transactions for this member's block. */
   CompletableFuture<Void> fill(BuildContext context) {
-    List<Bytes> pending = context.pending().stream().map(RelayedPool::raw).toList();
+    List<RawTransaction> pending = context.pending().stream().map(entries::read).toList();
     return relay
         .map(running -> running.offerAll(pending))
         .orElse(CompletableFuture.completedFuture(null));
-  }
-
-  private static Bytes raw(Transaction transaction) {
-    int prefix = NamespacedTransaction.PREFIX_LENGTH;
-    return transaction.bytes().slice(prefix, transaction.bytes().length() - prefix);
   }
 }

@@ -24,7 +24,8 @@ import picocli.CommandLine;
 class GuideChainTest {
   @Test
   void everyCallOfTheNodeIsParsed() throws Exception {
-    for (List<String> call : GuideCommands.of("evm-node", "evm.md", "evm-operations.md", "evm-takeover.md")) {
+    for (List<String> call :
+        GuideCommands.of("evm-node", "evm.md", "evm-operations.md", "evm-takeover.md")) {
       UnaryOperator<CommandLine> onlyParse =
           program ->
               program.setExecutionStrategy(

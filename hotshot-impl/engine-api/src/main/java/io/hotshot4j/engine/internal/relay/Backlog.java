@@ -30,8 +30,6 @@ final class Backlog {
   private CompletableFuture<Void> preferredSent = CompletableFuture.completedFuture(null);
   private long queuedBytes;
 
-  record Entry(Hash hash, Bytes raw) {}
-
   /** When a transaction was first seen, and when the client may have lost it. */
   private record Seen(long firstNanos, long retryNanos) {}
 
@@ -42,29 +40,27 @@ final class Backlog {
   }
 
   /** Queues a transaction, unless the client has had it lately or the queue is full. */
-  void add(Bytes raw) {
-    Hash hash = RawTransactions.hash(raw);
-    synchronized (this) {
-      if (isDue(hash) && !queued.containsKey(hash) && queuedBytes + size(raw) <= MAX_QUEUED_BYTES) {
-        // A slice would keep its whole frame in memory.
-        queued.put(hash, Bytes.wrap(raw.toByteArray()));
-        queuedBytes += size(raw);
-      }
+  synchronized void add(RawTransaction transaction) {
+    Hash hash = transaction.hash();
+    Bytes raw = transaction.raw();
+    if (isDue(hash) && !queued.containsKey(hash) && queuedBytes + size(raw) <= MAX_QUEUED_BYTES) {
+      // A slice would keep its whole frame in memory.
+      queued.put(hash, Bytes.wrap(raw.toByteArray()));
+      queuedBytes += size(raw);
     }
   }
 
   /** Replaces the preferred transactions, and returns a future for when they have been sent. */
-  CompletableFuture<Void> prefer(List<Bytes> transactions) {
-    Map<Hash, Bytes> byHash = new LinkedHashMap<>();
-    transactions.forEach(raw -> byHash.put(RawTransactions.hash(raw), raw));
-    synchronized (this) {
-      byHash.keySet().removeIf(hash -> !isDue(hash));
-      preferred.clear();
-      preferred.putAll(byHash);
-      preferredSent =
-          preferred.isEmpty() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
-      return preferredSent;
+  synchronized CompletableFuture<Void> prefer(List<RawTransaction> transactions) {
+    preferred.clear();
+    for (RawTransaction each : transactions) {
+      if (isDue(each.hash())) {
+        preferred.put(each.hash(), each.raw());
+      }
     }
+    preferredSent =
+        preferred.isEmpty() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+    return preferredSent;
   }
 
   /** A client that restarts loses its pool, so what is still pending is sent again. */
@@ -82,9 +78,11 @@ final class Backlog {
   }
 
   /** Returns the transaction to send next. It stays queued until it is removed. */
-  synchronized Optional<Entry> next() {
+  synchronized Optional<RawTransaction> next() {
     return (preferred.isEmpty() ? queued : preferred)
-        .entrySet().stream().findFirst().map(first -> new Entry(first.getKey(), first.getValue()));
+        .entrySet().stream()
+            .findFirst()
+            .map(first -> new RawTransaction(first.getKey(), first.getValue()));
   }
 
   void remove(Hash hash) {

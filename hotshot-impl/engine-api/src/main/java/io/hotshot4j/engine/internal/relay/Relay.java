@@ -179,8 +179,8 @@ public final class Relay {
   }
 
   /** Queues a transaction that the node has received for the client. Does not block. */
-  public void offer(Bytes raw) {
-    backlog.add(raw);
+  public void offer(RawTransaction transaction) {
+    backlog.add(transaction);
     send();
   }
 
@@ -189,15 +189,15 @@ public final class Relay {
    *
    * @return completes when they have been sent
    */
-  public CompletableFuture<Void> offerAll(List<Bytes> transactions) {
+  public CompletableFuture<Void> offerAll(List<RawTransaction> transactions) {
     CompletableFuture<Void> sent = backlog.prefer(transactions);
     send();
     return sent;
   }
 
   /** Returns whether the node should stop offering a transaction that no leader has included. */
-  public boolean expire(Bytes raw) {
-    return backlog.expire(RawTransactions.hash(raw));
+  public boolean expire(Hash hash) {
+    return backlog.expire(hash);
   }
 
   /** Each transaction is a task of its own, so that polls get their turn. */
@@ -212,7 +212,7 @@ public final class Relay {
     }
   }
 
-  private void send(Backlog.Entry entry) {
+  private void send(RawTransaction entry) {
     call(
         () -> {
           pool.add(entry.raw());

@@ -27,10 +27,14 @@ class BacklogTest {
 
   private final Backlog backlog = new Backlog(nanos::get, Duration.ofSeconds(1));
 
+  static RawTransaction hashed(Bytes raw) {
+    return new RawTransaction(RawTransactions.hash(raw), raw);
+  }
+
   private List<Bytes> drain() {
     List<Bytes> sent = new ArrayList<>();
     while (!backlog.isEmpty()) {
-      Backlog.Entry next = backlog.next().orElseThrow();
+      RawTransaction next = backlog.next().orElseThrow();
       sent.add(next.raw());
       backlog.onInClient(next.hash());
       backlog.remove(next.hash());
@@ -40,18 +44,18 @@ class BacklogTest {
 
   @Test
   void aTransactionIsSentAgainOnlyAfterTwoPeriods() {
-    List.of(B, A, B).forEach(backlog::add);
+    List.of(B, A, B).forEach(raw -> backlog.add(hashed(raw)));
     assertEquals(List.of(B, A), drain());
 
     for (long step : List.of(0L, 2 * SECOND - 1)) {
       nanos.addAndGet(step);
-      backlog.add(A);
-      assertTrue(backlog.prefer(List.of(B)).isDone());
+      backlog.add(hashed(A));
+      assertTrue(backlog.prefer(List.of(hashed(B))).isDone());
       assertEquals(List.of(), drain());
     }
 
     nanos.incrementAndGet();
-    backlog.add(A);
+    backlog.add(hashed(A));
     assertEquals(List.of(A), drain());
   }
 
@@ -60,23 +64,23 @@ class BacklogTest {
     for (byte i = 0; i < 16; i++) {
       byte[] raw = new byte[(1 << 20) - 200];
       raw[0] = i;
-      backlog.add(Bytes.wrap(raw));
+      backlog.add(hashed(Bytes.wrap(raw)));
     }
-    backlog.add(B);
-    backlog.prefer(List.of(A));
+    backlog.add(hashed(B));
+    backlog.prefer(List.of(hashed(A)));
 
     List<Bytes> sent = drain();
 
     assertEquals(0, sent.indexOf(A));
     assertEquals(17, sent.size());
-    backlog.add(B);
+    backlog.add(hashed(B));
     assertEquals(List.of(B), drain());
   }
 
   @Test
   void theLatestBlocksTransactionsAreAwaitedToTheLast() {
-    backlog.prefer(List.of(Bytes.ofHex("c0")));
-    CompletableFuture<Void> sent = backlog.prefer(List.of(A, B));
+    backlog.prefer(List.of(hashed(Bytes.ofHex("c0"))));
+    CompletableFuture<Void> sent = backlog.prefer(List.of(hashed(A), hashed(B)));
 
     backlog.remove(RawTransactions.hash(A));
     assertFalse(sent.isDone());

@@ -1,6 +1,7 @@
 package io.hotshot4j.engine.internal.relay;
 
 import static io.hotshot4j.engine.Expect.assertFails;
+import static io.hotshot4j.engine.internal.relay.BacklogTest.hashed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -128,7 +129,7 @@ class RelayTest {
     poll(1);
     client.send(Transactions.withBlob(9, Hash.ZERO));
     client.send(B);
-    relay.offer(C);
+    relay.offer(hashed(C));
     thread.runTasks();
     poll(2);
 
@@ -157,7 +158,7 @@ class RelayTest {
     poll(61);
     assertEquals(List.of(A), taken);
 
-    assertTrue(relay.expire(A));
+    assertTrue(relay.expire(RawTransactions.hash(A)));
     poll(15);
 
     assertEquals(isMember ? List.of(A) : List.of(A, A), taken);
@@ -301,8 +302,8 @@ class RelayTest {
 
   @Test
   void aBlocksTransactionsGoFirstAndARejectedOneDoesNotStopTheRest() {
-    relay.offer(A);
-    CompletableFuture<Void> sent = relay.offerAll(List.of(B, C));
+    relay.offer(hashed(A));
+    CompletableFuture<Void> sent = relay.offerAll(List.of(hashed(B), hashed(C)));
     client.once("sendRaw", error("nonce too low"));
     assertFalse(sent.isDone());
 
@@ -315,13 +316,13 @@ class RelayTest {
   @Test
   void anUnreachableClientCostsOneCallAndGetsTheTransactionsForTheNextBlock() {
     client.once("sendRaw", (call, usual) -> Answer.none());
-    CompletableFuture<Void> sent = relay.offerAll(List.of(A, B));
+    CompletableFuture<Void> sent = relay.offerAll(List.of(hashed(A), hashed(B)));
     thread.runTasks();
     assertTrue(sent.isDone());
     assertEquals(1, client.log("sendRaw").size());
 
     poll(1);
-    relay.offerAll(List.of(A, B));
+    relay.offerAll(List.of(hashed(A), hashed(B)));
     thread.runTasks();
 
     assertEquals(List.of(A, B), client.pool());
