@@ -22,6 +22,12 @@ import java.util.function.Function;
  * decide the previous one.
  */
 final class BlockProducer {
+  /**
+   * Besu holds back an empty block for 800 ms if it is still building one with transactions, and
+   * for at most 500 ms otherwise.
+   */
+  private static final long UNFINISHED_MILLIS = 750;
+
   final HeadStart headStart;
   private final Parts parts;
   private final BuildTime buildTime;
@@ -149,9 +155,13 @@ final class BlockProducer {
       return parts.worker().after(wait).thenCompose(over -> parts.worker().call(() -> fetch(id)));
     }
 
-    private void adaptBuildTime(ExecutionBlock block) {
+    private void adaptBuildTime(ExecutionBlock block, long fetchMillis) {
       boolean hadPending = !context.pending().isEmpty();
       boolean isEmpty = block.transactions().isEmpty();
+      if (isEmpty && fetchMillis >= UNFINISHED_MILLIS) {
+        buildTime.onUnfinished(fetchMillis);
+        return;
+      }
       if (begun.isPresent() && hadPending && isEmpty) {
         headStart.skipNext(); // The transactions may have arrived after the client began.
         return;
@@ -164,7 +174,9 @@ final class BlockProducer {
 
     private BlockDraft fetch(Bytes id) throws JsonException {
       Fork fork = parts.rules().forks().at(attributes.timestamp());
+      long asked = clock.millis();
       ExecutionBlock block = parts.api().getPayload(id, attributes.beaconRoot(), fork);
+      long fetchMillis = clock.millis() - asked;
       Optional<String> violation = parts.rules().violation(block, parent, place);
       if (violation.isPresent()) {
         throw new RpcException("the client has built the wrong block: " + violation.get());
@@ -183,7 +195,7 @@ final class BlockProducer {
                     context.maxTransactions(),
                     context.maxPayloadBytes()));
       }
-      adaptBuildTime(block);
+      adaptBuildTime(block, fetchMillis);
       if (block.transactions().isEmpty()
           && place.timestampMillis() < parts.pace().dueIfEmpty(parent)) {
         return empty(context);

@@ -53,7 +53,7 @@ final class BuildTime {
     } else if (!hadPending) {
       startOver();
     } else if (isEmpty) {
-      lengthen();
+      lengthen(millis);
     } else {
       tooShortMillis *= DECAY;
       long needed = Math.min(millis, (long) (1.5 * tooShortMillis));
@@ -61,10 +61,16 @@ final class BuildTime {
     }
   }
 
-  private void lengthen() {
-    tooShortMillis = (double) millis;
+  /** Records an empty block that the client held back for this long, because it was not done. */
+  synchronized void onUnfinished(long heldMillis) {
+    pausedBuilds = Math.max(0, pausedBuilds - 1);
+    lengthen(millis + heldMillis);
+  }
+
+  private void lengthen(long tried) {
+    tooShortMillis = (double) tried;
     if (millis < withinPeriodMillis) {
-      millis = Math.min(withinPeriodMillis, 2 * millis + 1);
+      millis = Math.min(withinPeriodMillis, 2 * tried + 1);
     } else if (millis < LONGEST_MILLIS && pausedBuilds == 0) {
       millis = LONGEST_MILLIS;
     } else {

@@ -91,4 +91,15 @@ class BuildTimeTest {
     assertEquals(12, time.current().toMillis());
     assertTimes(time, true, false, 25, 51, 100);
   }
+
+  @Test
+  void theTimeForWhichAnUnfinishedBlockWasHeldBackWasTooShortAsWell() {
+    BuildTime slow = new BuildTime(Duration.ofMillis(100), Duration.ofSeconds(6));
+
+    slow.onUnfinished(800);
+    assertEquals(Duration.ofMillis(1801), slow.current());
+
+    slow.onBuilt(true, false);
+    assertEquals(Duration.ofMillis(1339), slow.current());
+  }
 }

@@ -61,8 +61,28 @@ class HeadStartTest {
     member.assertAccepts(late);
   }
 
+  private void holdBackBlocks(long millis) {
+    member.client.always(
+        call -> call.is("getPayload"),
+        (call, usual) -> {
+          member.clockMillis.addAndGet(millis);
+          return usual.get();
+        });
+  }
+
+  /** The node need not know the transactions: they may be too large to relay. */
+  @Test
+  void aClientThatHasHeldBackAnEmptyBlockWasStillBuildingAndBeginsEarly() {
+    holdBackBlocks(800);
+
+    reachView5();
+
+    Expect.await("the early build", () -> builds() == 2);
+  }
+
   @Test
   void aClientThatIsFastEnoughBeginsWhenTheBlockIsDue() {
+    holdBackBlocks(500); // As an idle Besu does.
     reachView5();
     member.assertAccepts(other.build(4));
 
