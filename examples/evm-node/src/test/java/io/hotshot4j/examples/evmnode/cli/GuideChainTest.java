@@ -60,6 +60,13 @@ class GuideChainTest {
     }
   }
 
+  @Test
+  void theQbftChainIsOnPragueAfterItsAnchor(@TempDir Path directory) throws IOException {
+    String genesis = "{" + json("evm-takeover.md") + "}";
+    Path file = Files.writeString(directory.resolve("genesis"), genesis);
+    assertEquals(Fork.PRAGUE, ForkSchedule.read(file).at(1798562507));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "geth, --miner.gaslimit=, --authrpc.jwtsecret=jwt.hex, --syncmode=full",
@@ -73,7 +80,11 @@ class GuideChainTest {
   }
 
   private static JsonNode genesis() throws IOException {
-    return new ObjectMapper().readTree(page("evm.md").split("```json\n", 2)[1].split("```", 2)[0]);
+    return new ObjectMapper().readTree(json("evm.md"));
+  }
+
+  private static String json(String page) throws IOException {
+    return page(page).split("```json\n", 2)[1].split("```", 2)[0];
   }
 
   static String page(String name) throws IOException {
