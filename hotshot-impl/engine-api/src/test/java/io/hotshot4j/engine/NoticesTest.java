@@ -85,14 +85,15 @@ class NoticesTest {
 
   @Test
   void malformedNoticesAndThoseOfOtherPeersHaveNoEffect() {
-    heardAfter(1);
+    heardAfter(16);
+    calls.clear();
     notices.receive(PeerId.of(new byte[1]), SAME.encoded().toFrame());
     for (String frame : List.of("e6", "e601", "e60100000001", "e6017fffffff", "e601ffffffff")) {
       notices.receive(peer(1), Bytes.ofHex(frame).toFrame());
     }
 
     assertEquals(List.of(0), heardAfter(1));
-    assertEquals(1, calls.size());
+    assertEquals(List.of(), calls);
   }
 
   @Test
