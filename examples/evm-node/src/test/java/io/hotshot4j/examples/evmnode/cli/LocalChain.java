@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.evmnode.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
@@ -25,7 +24,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -204,10 +205,14 @@ public final class LocalChain implements AutoCloseable {
 
     /** Waits until a route succeeds, and returns the body. */
     public JsonNode get(String route) {
-      await(route + " succeeds on node " + index, () -> answers(route));
-      NodeClient.Answer answer = ask(route).orElseThrow();
-      assertEquals(200, answer.status(), answer.toString());
-      return answer.body();
+      AtomicReference<JsonNode> body = new AtomicReference<>();
+      await(
+          route + " succeeds on node " + index,
+          () -> {
+            ask(route).filter(it -> it.status() == 200).ifPresent(it -> body.set(it.body()));
+            return body.get() != null;
+          });
+      return Objects.requireNonNull(body.get());
     }
   }
 }

@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
+import io.hotshot4j.examples.sequencer.node.BlockTreeFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,12 +23,15 @@ class PruningTest {
   private static final int RETAINED = 30;
   private static final String[] OPTIONS = {"--block-period=20ms", "--peer-observers=2"};
 
+  /** Spares a sole member its wait for peers that might know of a later epoch. */
+  private static final String[] FOUNDING = {OPTIONS[0], OPTIONS[1], "--first-start"};
+
   @Test
   void aNewNodeStartsFromASnapshotAndBecomesAMember(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1)) {
       Node first = chain.node(0);
       Node second = chain.add();
-      first.start(OPTIONS);
+      first.start(FOUNDING);
       second.startRetaining(RETAINED, OPTIONS);
       second.get("/readyz");
       chain.admit(second);
@@ -71,8 +76,12 @@ class PruningTest {
       first.startRetaining(RETAINED, OPTIONS);
       assertFollows(chain, first);
       assertTrue(Files.exists(first.storage().resolve("tree-confirmed")));
-      long height = first.get("/v0/evm/block/latest").path("height").asLong();
-      first.get("/v0/block-state/" + height + "/" + (height - 10));
+      chain.await(
+          "it proves blocks",
+          () -> {
+            long height = latestHeight(first);
+            return first.answers("/v0/block-state/" + height + "/" + (height - 10));
+          });
     }
   }
 
@@ -81,12 +90,15 @@ class PruningTest {
     try (LocalChain chain = new LocalChain(directory, 1)) {
       Node member = chain.node(0);
       Node observer = chain.add();
-      member.startRetaining(RETAINED, OPTIONS);
+      // A member that has offered a snapshot keeps the blocks above it for two minutes.
+      member.start(FOUNDING);
       observer.startRetaining(RETAINED, OPTIONS);
       assertFollows(chain, observer);
       observer.stop();
       long left = member.get("/v0/status/block-height").asLong();
-      awaitPruned(chain, member, left + 2 * RETAINED);
+      member.stop();
+      member.startRetaining(RETAINED, OPTIONS);
+      awaitLogPruned(chain, member, left + 2 * RETAINED);
 
       observer.startRetaining(RETAINED, OPTIONS);
       awaitAnswer(chain, observer, "/readyz", "It has no peers");
@@ -98,10 +110,13 @@ class PruningTest {
       Files.delete(member.storage().resolve("tree-confirmed"));
       member.startRetaining(RETAINED, OPTIONS);
       member.get("/readyz");
-      String route =
-          "/v0/state-signature/block/" + member.get("/v0/evm/block/latest").path("height");
-      String refusal = member.ask(route).toString();
-      assertTrue(refusal.contains("not confirmed its block tree"), refusal);
+      chain.await(
+          "it refuses to sign",
+          () ->
+              member
+                  .ask("/v0/state-signature/block/" + latestHeight(member))
+                  .toString()
+                  .contains("not confirmed its block tree"));
     }
   }
 
@@ -115,11 +130,29 @@ class PruningTest {
     chain.await(route + " says " + part, () -> node.ask(route).toString().contains(part));
   }
 
-  /** Waits in steps, so that a slow machine does not time out. */
+  private static long latestHeight(Node node) {
+    return node.get("/v0/evm/block/latest").path("height").asLong();
+  }
+
   private static void awaitPruned(LocalChain chain, Node node, long height) {
-    while (!node.ask("/v0/availability/leaf/" + height).toString().contains("pruned")) {
+    String route = "/v0/availability/leaf/" + height;
+    awaitInSteps(chain, node, () -> node.ask(route).toString().contains("pruned"));
+  }
+
+  /** The log is pruned within 32 blocks after the node has stored the tree at its new start. */
+  private static void awaitLogPruned(LocalChain chain, Node node, long height) {
+    Path tree = node.storage().resolve("executed-block-tree");
+    awaitInSteps(
+        chain, node, () -> BlockTreeFile.read(tree).filter(it -> it.size() > height).isPresent());
+    long due = latestHeight(node) + 64;
+    awaitInSteps(chain, node, () -> latestHeight(node) > due);
+  }
+
+  /** Counts blocks instead of time, so that a slow machine does not time out. */
+  private static void awaitInSteps(LocalChain chain, Node node, BooleanSupplier isPruned) {
+    for (int step = 0; !isPruned.getAsBoolean(); step++) {
+      assertTrue(step < 2_000, "the blocks are not pruned");
       long now = node.get("/v0/status/block-height").asLong();
-      assertTrue(now < height + 2_000, "block " + height + " is not pruned");
       chain.await("blocks follow", () -> node.get("/v0/status/block-height").asLong() > now);
     }
   }
@@ -127,8 +160,10 @@ class PruningTest {
   private static void assertFollows(LocalChain chain, Node node) {
     long number = chain.node(0).client.safe().number() + 5;
     chain.await("the client follows", () -> node.client.safe().number() >= number);
-    assertEquals(
-        node.client.chain().get((int) number).hash().toString(),
-        node.get("/v0/evm/block/" + number).path("hash").asText());
+    // A block with a given number may be pruned before it is asked for.
+    JsonNode latest = node.get("/v0/evm/block/latest");
+    int served = latest.path("number").asInt();
+    chain.await("the client has it", () -> node.client.safe().number() >= served);
+    assertEquals(node.client.chain().get(served).hash().toString(), latest.path("hash").asText());
   }
 }
