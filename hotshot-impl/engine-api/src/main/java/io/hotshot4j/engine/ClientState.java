@@ -8,6 +8,7 @@ import io.hotshot4j.engine.EngineApi.Status;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
+import java.math.BigInteger;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -125,8 +126,23 @@ final class ClientState {
                   + " algorithm, and write a new genesis with its last block as the anchor")
               .formatted(found.id()));
     }
+    if (found.id().number() > 0 && forks.terminalDifficulty.signum() > 0) {
+      requireTerminal(found.id());
+    }
     genesisHash = Optional.of(genesis.id().hash());
     return found;
+  }
+
+  /** Otherwise Besu applies the earlier algorithm's rules to the next block, and builds none. */
+  private void requireTerminal(BlockId first) throws JsonException {
+    Optional<BigInteger> total = api.totalDifficulty(first.hash());
+    if (total.isPresent() && total.get().compareTo(forks.terminalDifficulty) < 0) {
+      throw refusal(
+          ("has not ended its earlier consensus algorithm at the network's first block, %s. Change"
+                  + " 'terminalTotalDifficulty' in the execution genesis from %s to %s, and restart"
+                  + " the client and the node")
+              .formatted(first, forks.terminalDifficulty, total.get()));
+    }
   }
 
   private Tip laterAnchor(Tip genesis) throws JsonException {

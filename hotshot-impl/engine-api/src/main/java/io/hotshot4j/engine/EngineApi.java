@@ -8,6 +8,7 @@ import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +153,14 @@ final class EngineApi {
     return !block.isNull()
         && !block.field("difficulty").isNull()
         && block.field("difficulty").quantity().signum() != 0;
+  }
+
+  /** Returns the total difficulty at a block, if the client tells it, as Besu does. */
+  Optional<BigInteger> totalDifficulty(Hash hash) throws JsonException {
+    Json block = rpc.call("eth_getBlockByHash", hash, false);
+    return block.isNull() || block.field("totalDifficulty").isNull()
+        ? Optional.empty()
+        : Optional.of(block.field("totalDifficulty").quantity());
   }
 
   /** Returns the client's block with a number or a tag such as "latest", if it has one. */

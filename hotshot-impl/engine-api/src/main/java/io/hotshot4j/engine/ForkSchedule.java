@@ -3,6 +3,7 @@ package io.hotshot4j.engine;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -29,7 +30,11 @@ public final class ForkSchedule {
   /** The times of BPO1 and BPO2, which only the client applies. */
   private final List<Long> blobForks;
 
-  private ForkSchedule(long cancun, long prague, long osaka, List<Long> blobForks) {
+  /** The total difficulty at which an earlier consensus algorithm ends; 0 if it is not known. */
+  final BigInteger terminalDifficulty;
+
+  private ForkSchedule(
+      long cancun, long prague, long osaka, List<Long> blobForks, BigInteger terminalDifficulty) {
     if (prague < 0 || osaka < prague) {
       throw new IllegalArgumentException(
           prague < 0
@@ -40,21 +45,22 @@ public final class ForkSchedule {
     this.prague = prague;
     this.osaka = osaka;
     this.blobForks = blobForks;
+    this.terminalDifficulty = terminalDifficulty;
   }
 
   /** Returns the schedule of a chain that stays at Cancun. */
   public static ForkSchedule cancun() {
-    return new ForkSchedule(0, NEVER, NEVER, List.of());
+    return new ForkSchedule(0, NEVER, NEVER, List.of(), BigInteger.ZERO);
   }
 
   /** Returns a copy in which Prague begins at this Unix time. */
   public ForkSchedule withPrague(long seconds) {
-    return new ForkSchedule(cancun, seconds, osaka, blobForks);
+    return new ForkSchedule(cancun, seconds, osaka, blobForks, terminalDifficulty);
   }
 
   /** Returns a copy in which Osaka begins at this Unix time, which must not precede Prague. */
   public ForkSchedule withOsaka(long seconds) {
-    return new ForkSchedule(cancun, prague, seconds, blobForks);
+    return new ForkSchedule(cancun, prague, seconds, blobForks, terminalDifficulty);
   }
 
   /**
@@ -78,6 +84,7 @@ public final class ForkSchedule {
   private static ForkSchedule parse(Json genesis) throws JsonException {
     Json config = genesis.field("config");
     Map<String, Long> times = new HashMap<>();
+    BigInteger terminalDifficulty = BigInteger.ZERO;
     for (String key : config.keys()) {
       // Geth and Besu both ignore the case of these names.
       String name = key.toLowerCase(Locale.ROOT);
@@ -86,6 +93,9 @@ public final class ForkSchedule {
       }
       if (name.matches("(cancun|prague|osaka|bpo1|bpo2)time")) {
         times.put(name, config.field(key).integer());
+      } else if (name.equals("terminaltotaldifficulty")) {
+        String digits = String.valueOf(config.field(key).plain());
+        terminalDifficulty = new BigInteger(digits.matches("[0-9]{1,78}") ? digits : "0");
       } else if (name.endsWith("time") && !name.equals("shanghaitime")) {
         throw new IllegalArgumentException(
             "it has '%s', but the supported forks are Cancun, Prague, Osaka, BPO1 and BPO2"
@@ -101,7 +111,8 @@ public final class ForkSchedule {
         cancun == 0 || cancun <= seconds(genesis.field("timestamp")) ? 0 : cancun,
         times.getOrDefault("praguetime", NEVER),
         times.getOrDefault("osakatime", NEVER),
-        List.of(times.getOrDefault("bpo1time", NEVER), times.getOrDefault("bpo2time", NEVER)));
+        List.of(times.getOrDefault("bpo1time", NEVER), times.getOrDefault("bpo2time", NEVER)),
+        terminalDifficulty);
   }
 
   private static long seconds(Json timestamp) throws JsonException {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A network that continues the three blocks of an earlier one. */
@@ -103,6 +104,35 @@ class AnchorTest {
         EngineException.class,
         "another consensus algorithm above the network's first, block " + anchor,
         () -> member.anchorAt(member.connection.blockHash(anchor)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, false", "5, true", "'\"5\"', true", "58750000000000000000000, true"})
+  void theEarlierAlgorithmMustHaveEndedAtTheAnchor(
+      String terminal, boolean isRefused, @TempDir Path directory)
+      throws IOException, JsonException {
+    DrivenMember member = withBlocks(3, defaults -> {});
+    member.client.always(
+        call -> call.is("ByHash"),
+        (call, usual) -> {
+          Answer answer = usual.get();
+          ((ObjectNode) answer.result()).put("totalDifficulty", "0x4");
+          return answer;
+        });
+    String genesis =
+        "{\"config\": {\"cancunTime\": 0, \"terminalTotalDifficulty\": " + terminal + "}}";
+    ForkSchedule forks =
+        ForkSchedule.read(Files.writeString(directory.resolve("genesis"), genesis));
+    var client = new ClientState(member.connection.api(), forks, ANCHOR, () -> Instant.EPOCH);
+
+    if (isRefused) {
+      Expect.assertFails(
+          ClientState.Refusal.class,
+          "from " + terminal.replace("\"", "") + " to 4",
+          () -> client.identify(0));
+    } else {
+      assertEquals(new BlockId(3, ANCHOR), client.identify(0).id());
+    }
   }
 
   @Test
