@@ -1,7 +1,6 @@
 package io.hotshot4j.engine;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.Role;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.internal.relay.RawTransaction;
@@ -23,12 +22,8 @@ record RelayedPool(Optional<Relay> relay, PoolEntries entries) {
   }
 
   void start(HotShotNode node) {
-    relay.ifPresent(
-        started ->
-            started.start(
-                raw ->
-                    node.submit(ExecutionBlock.entry(ExecutionBlock.TRANSACTIONS_NAMESPACE, raw)),
-                () -> node.status().role() == Role.MEMBER));
+    Submissions submissions = new Submissions(node);
+    relay.ifPresent(started -> started.start(submissions::submit, submissions::leads));
   }
 
   long relayed() {

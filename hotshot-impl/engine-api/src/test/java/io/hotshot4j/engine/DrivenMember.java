@@ -71,6 +71,7 @@ final class DrivenMember implements AutoCloseable {
   final EngineClient connection;
   Genesis genesis;
   final List<Transaction> submitted = new CopyOnWriteArrayList<>();
+  final List<CompletableFuture<?>> receipts = new CopyOnWriteArrayList<>();
   final AtomicLong clockMillis = new AtomicLong(millisOf(0));
   EngineApplication application;
   int maxEntries = NETWORK.maxTransactions();
@@ -127,6 +128,10 @@ final class DrivenMember implements AutoCloseable {
                   case "submit" -> {
                     submitted.add((Transaction) arguments[0]);
                     yield CompletableFuture.completedFuture(SubmitResult.ACCEPTED);
+                  }
+                  case "submitForReceipt" -> {
+                    receipts.add(new CompletableFuture<>());
+                    yield receipts.get(receipts.size() - 1);
                   }
                   case "termination" -> new CompletableFuture<>();
                   case "status" -> idleStatus();
