@@ -1,6 +1,5 @@
 package io.hotshot4j.engine.network;
 
-
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.engine.scripted.Answer;

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.evmnode.cli;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
