@@ -42,6 +42,7 @@ class OperatorTextTest {
           "PostgreSQL|PgBouncer|[KMGT]iB|HotShot\\b(?!\\.)|WebSocket|JavaScript|OpenAPI|EthereumJS"
               + "|-XX:\\w+|currentSchema|socketTimeout|targetServerType|readOnly|cancunTime"
               + "|chainId|initialState|daCommittee|protocolVersion|maxTransactions|maxBlockBytes"
+              + "|terminalTotalDifficulty"
               + "|stateRules|machineVersion|%n|(eth|engine)_\\w+|FinalizedState\\(.*");
 
   /** Parts of the messages about mistakes that only an embedder's own code can make. */
