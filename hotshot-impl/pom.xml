@@ -20,6 +20,7 @@
     <module>core</module>
     <module>crypto</module>
     <module>engine-api</module>
+    <module>l1</module>
     <module>light</module>
     <module>micrometer</module>
     <module>node</module>

@@ -4,6 +4,7 @@ module io.hotshot4j.client {
   requires transitive io.hotshot4j.light;
   requires transitive java.net.http;
   requires io.hotshot4j.crypto;
+  requires transitive io.hotshot4j.l1;
   requires io.hotshot4j.support;
 
   exports io.hotshot4j.client;

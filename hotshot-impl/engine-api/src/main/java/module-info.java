@@ -3,6 +3,7 @@ module io.hotshot4j.engine {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
   requires io.hotshot4j.client;
+  requires transitive io.hotshot4j.l1;
   requires io.hotshot4j.support;
   requires org.bouncycastle.provider;
   requires org.slf4j;

@@ -10,6 +10,7 @@ module io.hotshot4j.support {
 
   exports io.hotshot4j.support.internal.ethereum to
       io.hotshot4j.engine,
+      io.hotshot4j.l1,
       io.hotshot4j.node,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.file to
@@ -28,10 +29,12 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.http to
       io.hotshot4j.client,
       io.hotshot4j.engine,
+      io.hotshot4j.l1,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.json to
       io.hotshot4j.client,
       io.hotshot4j.engine,
+      io.hotshot4j.l1,
       io.hotshot4j.node,
       io.hotshot4j.settlement,
       io.hotshot4j.storage;
@@ -48,6 +51,7 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.time to
       io.hotshot4j.client,
       io.hotshot4j.engine,
+      io.hotshot4j.l1,
       io.hotshot4j.node,
       io.hotshot4j.runtime,
       io.hotshot4j.settlement,
@@ -57,10 +61,12 @@ module io.hotshot4j.support {
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.transport to
       io.hotshot4j.engine,
+      io.hotshot4j.l1,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.thread to
       io.hotshot4j.client,
       io.hotshot4j.engine,
+      io.hotshot4j.l1,
       io.hotshot4j.node,
       io.hotshot4j.query,
       io.hotshot4j.runtime,

@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 
@@ -16,6 +17,28 @@ import java.io.IOException;
  * The extension that was added first wraps first. An exception stops the node.
  */
 public interface NodeExtension {
+  /**
+   * Returns an extension that runs a follower of L1 in each run. The application must use the same
+   * follower as its {@link io.hotshot4j.l1.L1Source}.
+   */
+  static NodeExtension following(L1Follower follower) {
+    return new NodeExtension() {
+      @Override
+      public Transport wrapTransport(NodeRun run, Transport transport) {
+        return follower.wrap(transport);
+      }
+
+      @Override
+      public void attach(NodeRun run, HotShotNode engine) {
+        try {
+          run.own(follower.start(engine, run.crypto()));
+        } catch (IllegalStateException e) {
+          throw new NodeException(String.valueOf(e.getMessage()), e);
+        }
+      }
+    };
+  }
+
   /**
    * Returns the data that this node announces to a CDN server that assembles a genesis, or empty
    * bytes. It may be called before the genesis is known. The first extension with data counts.

@@ -21,7 +21,7 @@ class DependenciesTest {
 
   /** Each library is a version that an embedder has to reconcile with its own. */
   @ParameterizedTest
-  @EnumSource(names = {"SUPPORT", "NODE", "SETTLEMENT"})
+  @EnumSource(names = {"SUPPORT", "L1", "NODE", "SETTLEMENT"})
   void needsOnlySlf4jBouncyCastleAndOurModules(Part part) {
     Set<String> libraries = declared(POMS.getOrDefault(part.artifact(), ""));
     libraries.removeAll(POMS.keySet());

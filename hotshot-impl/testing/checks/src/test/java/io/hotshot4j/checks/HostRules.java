@@ -105,6 +105,8 @@ final class HostRules {
         || name.equals(root + ".state.internal.wire.Envelope")
         // An operator's approval of a change of members is not a vote.
         || name.equals(root + ".node.members.Change")
+        // Nor is a signature on what L1 has finalized: true batches never conflict.
+        || name.equals(root + ".l1.Signing")
         || name.equals(root + ".transport.nats.internal.Identity")
         || name.equals(root + ".transport.tcp.internal.mesh.Identity")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");

@@ -61,11 +61,12 @@ enum Part {
   LIGHT("hotshot-impl/light", "light..", List.of(API), List.of()),
   MICROMETER(
       "hotshot-impl/micrometer", "micrometer..", List.of(API), List.of("io.micrometer.core..")),
-  CLIENT("hotshot-impl/client", "client..", List.of(API, LIGHT, CRYPTO, SUPPORT), List.of()),
+  L1("hotshot-impl/l1", "l1..", List.of(API, TRANSPORT, SUPPORT), List.of("org.slf4j..")),
+  CLIENT("hotshot-impl/client", "client..", List.of(API, LIGHT, CRYPTO, L1, SUPPORT), List.of()),
   ENGINE(
       "hotshot-impl/engine-api",
       "engine..",
-      List.of(API, TRANSPORT, LIGHT, CLIENT, SUPPORT),
+      List.of(API, TRANSPORT, LIGHT, CLIENT, L1, SUPPORT),
       List.of("org.bouncycastle.crypto.digests", "org.slf4j..")),
   QUERY(
       "hotshot-impl/query",
@@ -75,17 +76,17 @@ enum Part {
   NODE(
       "hotshot-impl/node",
       "node..",
-      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, LIGHT, VID, SUPPORT),
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, LIGHT, VID, L1, SUPPORT),
       List.of("org.slf4j..")),
   SETTLEMENT(
       "hotshot-impl/settlement",
       "settlement..",
-      List.of(API, TRANSPORT, CRYPTO, LIGHT, NODE, SUPPORT),
+      List.of(API, TRANSPORT, CRYPTO, LIGHT, NODE, L1, SUPPORT),
       List.of("org.slf4j..")),
   STATE(
       "hotshot-impl/state",
       "state..",
-      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY, SUPPORT, NODE, LIGHT),
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY, SUPPORT, NODE, L1, LIGHT),
       List.of("org.slf4j..")),
   SPRING(
       "hotshot-impl/spring",

@@ -1,0 +1,126 @@
+package io.hotshot4j.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads the batches that may follow a position. Not thread-safe. */
+final class BatchReader {
+  /** The provider's answers show that the follower is configured for the wrong inbox. */
+  static final class WrongInbox extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    WrongInbox(String message) {
+      super(message);
+    }
+  }
+
+  private final Provider provider;
+  private final Bytes inbox;
+  private final Hash genesis;
+  private final Optional<Function<Bytes, Optional<String>>> bridge;
+
+  /** Empty until it is read, and again after a failure. */
+  private Optional<Provider.Terms> known = Optional.empty();
+
+  BatchReader(
+      Provider provider,
+      Bytes inbox,
+      Hash genesis,
+      Optional<Function<Bytes, Optional<String>>> bridge) {
+    this.provider = provider;
+    this.inbox = inbox;
+    this.genesis = genesis;
+    this.bridge = bridge;
+  }
+
+  /** Checks that the inbox is the chain's, or could become it, and returns its constants. */
+  Provider.Terms terms(Optional<L1Position> position) throws IOException {
+    String name = Fields.shown(inbox);
+    if (position.isPresent() && !position.get().inbox().equals(inbox)) {
+      throw new WrongInbox(
+          "this chain follows the inbox %s, which cannot be changed; configure it instead of %s"
+              .formatted(Fields.shown(position.get().inbox()), name));
+    }
+    // Before the first batch, a reorganization may still replace the contract.
+    Provider.Terms terms =
+        known.isPresent() && position.isPresent() ? known.get() : provider.terms();
+    if (!terms.genesis().equals(genesis)) {
+      throw new WrongInbox(
+          ("the inbox %s belongs to the genesis %s, but this network's is %s; deploy an inbox for"
+                  + " this network")
+              .formatted(name, terms.genesis(), genesis));
+    }
+    if (terms.exit().isPresent() && bridge.isEmpty()) {
+      throw new WrongInbox(
+          ("the inbox %s is a bridge, whose deposits only an EVM chain can return; deploy an inbox"
+                  + " without a bridge")
+              .formatted(name));
+    }
+    known = Optional.of(terms);
+    return terms;
+  }
+
+  /** Reads the constants again next time, in case that they were a false answer. */
+  void doubt() {
+    known = Optional.empty();
+  }
+
+  /**
+   * Returns the batch of the highest finalized block, followed by those of the other members' lower
+   * blocks; nothing while the provider is behind the position.
+   */
+  List<L1Batch> read(Optional<L1Position> position, List<Long> others) throws IOException {
+    Provider.Terms terms = terms(position);
+    long finalized = provider.finalized();
+    long own = finalized - finalized % terms.step();
+    long lowest = position.map(at -> at.block().number()).orElse(0L);
+    if (own < lowest) {
+      return List.of();
+    }
+    if (position.isPresent()) {
+      requireSameChain(position.get().block());
+    } else {
+      Optional<String> objection = terms.exit().flatMap(exit -> bridge.orElseThrow().apply(exit));
+      if (objection.isPresent()) {
+        throw new IOException(objection.get());
+      }
+    }
+    long first = position.map(L1Position::next).orElse(0L);
+    List<L1Batch> batches = new ArrayList<>(List.of(batch(first, own)));
+    for (long number : others.stream().distinct().sorted(Comparator.reverseOrder()).toList()) {
+      if (number >= lowest && number < own && number % terms.step() == 0) {
+        try {
+          batches.add(batch(first, number));
+        } catch (IOException e) {
+          // A faulty member may name a block before the inbox existed. The lower ones fail too.
+          break;
+        }
+      }
+    }
+    return batches;
+  }
+
+  private void requireSameChain(L1Block decided) throws IOException {
+    Hash found = provider.block(decided.number()).hash();
+    if (!found.equals(decided.hash())) {
+      throw new IOException(
+          ("the chain has L1 block %d with the hash %s, but the provider has %s; either the provider"
+                  + " is wrong, or L1 has reverted a finalized block")
+              .formatted(decided.number(), decided.hash(), found));
+    }
+  }
+
+  private L1Batch batch(long first, long number) throws IOException {
+    return new L1Batch(inbox, provider.block(number), first, provider.read(first, number));
+  }
+
+  long undelivered(Optional<L1Position> position) throws IOException {
+    return Math.max(0, provider.count() - position.map(L1Position::next).orElse(0L));
+  }
+}

@@ -1,0 +1,237 @@
+package io.hotshot4j.l1;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads an inbox on L1, signs its batches, and collects the other members' signatures. It serves
+ * one node. Give it to the application as its {@link L1Source}, {@link #wrap} the engine's
+ * transport, and {@link #start} it after the engine. Thread-safe.
+ *
+ * <p>A provider that is down or wrong only keeps this member from signing. It affects neither
+ * consensus nor readiness; see {@link #status}.
+ */
+public final class L1Follower implements L1Source {
+  private static final Logger LOG = LoggerFactory.getLogger(L1Follower.class);
+  private static final Duration TICK = Duration.ofMillis(100);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** The largest answer is a block with the hashes of its transactions. */
+  private static final int MAX_ANSWER_BYTES = 4 << 20;
+
+  private final EthereumAddress inbox;
+  private final URI provider;
+  private final Duration pollInterval;
+  private final Optional<Function<Bytes, Optional<String>>> bridge;
+
+  private volatile Optional<L1Position> decided = Optional.empty();
+  private volatile boolean hasDecided;
+  private volatile @Nullable SignatureChannel channel;
+  private volatile @Nullable Signing signing;
+
+  private L1Follower(Builder builder) {
+    this.inbox = builder.inbox;
+    this.provider = builder.provider;
+    this.pollInterval = builder.pollInterval;
+    this.bridge = builder.bridge;
+  }
+
+  /**
+   * Returns a builder.
+   *
+   * @param inbox the address of the inbox contract, as {@code 0x} and 40 hexadecimal digits
+   * @param provider a JSON-RPC endpoint of L1, which no other member should use
+   * @throws IllegalArgumentException if the address or the URL is malformed
+   */
+  public static Builder builder(String inbox, URI provider) {
+    return new Builder(EthereumAddress.parse(inbox), provider);
+  }
+
+  /** Returns the transport for the engine, which also carries signatures. Call it for each run. */
+  public Transport wrap(Transport transport) {
+    SignatureChannel wrapped = new SignatureChannel(transport);
+    channel = wrapped;
+    return wrapped;
+  }
+
+  /**
+   * Starts a thread that polls L1 for an engine. The first call waits for the provider's answers
+   * about the inbox, up to 5 seconds each, and goes on without them.
+   *
+   * @return what stops the thread; close it before the engine
+   * @throws IllegalStateException if no transport is wrapped, the network has a DA committee, or
+   *     the inbox is not one that this chain can follow
+   */
+  public AutoCloseable start(HotShotNode engine, CryptoSuite crypto) {
+    SignatureChannel wrapped = channel;
+    if (wrapped == null) {
+      throw new IllegalStateException("wrap the engine's transport before starting the follower");
+    }
+    Genesis genesis = engine.epochs().latest().genesis();
+    if (genesis.availability().isDispersed()) {
+      throw new IllegalStateException(
+          "a network with a DA committee cannot follow L1, because its members vote without the"
+              + " payload; start the node without an inbox");
+    }
+    Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES);
+    RpcProvider rpc = new RpcProvider(new JsonRpc(http, provider, TIMEOUT), inbox);
+    BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge);
+    try {
+      if (signing == null) {
+        reader.terms(decided);
+      }
+    } catch (BatchReader.WrongInbox e) {
+      http.close();
+      throw new IllegalStateException(e.getMessage(), e);
+    } catch (IOException e) {
+      LOG.debug("the inbox will be checked when the provider answers", e);
+    }
+    Signing run = new Signing(reader, wrapped.mailbox, genesis.domain(), crypto, wrapped::publish);
+    signing = run;
+    Rounds rounds = new Rounds(engine, run);
+    Worker worker = new Worker("hotshot-l1-follower", rounds, rounds::failed);
+    LOG.info("following the inbox {} on L1 through {}", inbox, rpc.rpc());
+    worker.start();
+    return () -> {
+      try (http) {
+        worker.close();
+      }
+    };
+  }
+
+  @Override
+  public Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
+    Signing run = signing;
+    return run == null ? Optional.empty() : run.entry(parent, committee);
+  }
+
+  @Override
+  public void onDecided(Optional<L1Position> position) {
+    decided = position;
+    hasDecided = true;
+  }
+
+  /** Returns the position, and what the last poll found. Does not block. */
+  public L1Status status() {
+    Signing run = signing;
+    return run == null
+        ? new L1Status(decided, 0, List.of(), 0, Optional.empty())
+        : run.status(decided);
+  }
+
+  /** Polls when the interval has passed or the position has moved, and asks for blocks. */
+  private final class Rounds implements Worker.Round {
+    private final HotShotNode engine;
+    private final Signing run;
+    private final WaitLog waits =
+        new WaitLog(
+            System::nanoTime,
+            cause -> LOG.info("waiting for L1: {}", cause),
+            cause -> LOG.warn("cannot follow L1: {}", cause));
+
+    private Optional<L1Position> polled = Optional.empty();
+    private long dueNanos = System.nanoTime();
+
+    Rounds(HotShotNode engine, Signing run) {
+      this.engine = engine;
+      this.run = run;
+    }
+
+    @Override
+    public Duration run() throws InterruptedException {
+      if (!hasDecided) {
+        return TICK;
+      }
+      Committee committee = engine.epochs().latest().committee();
+      Optional<L1Position> position = decided;
+      if (!position.equals(polled) || System.nanoTime() - dueNanos >= 0) {
+        polled = position;
+        run.poll(position, committee);
+        dueNanos = System.nanoTime() + pollInterval.toNanos();
+        Optional<String> problem = run.status(position).problem();
+        if (problem.isPresent()) {
+          waits.warn(problem.get());
+        } else if (waits.end()) {
+          LOG.info("following L1 again");
+        }
+      }
+      run.collect(committee);
+      if (run.entry(decided, committee).isPresent()) {
+        engine.requestBlock();
+      }
+      return TICK;
+    }
+
+    Duration failed(RuntimeException failure) {
+      waits.warn(failure.toString());
+      return pollInterval;
+    }
+  }
+
+  /** Configures a follower. */
+  public static final class Builder {
+    private final EthereumAddress inbox;
+    private final URI provider;
+    private Duration pollInterval = Duration.ofSeconds(4);
+    private Optional<Function<Bytes, Optional<String>>> bridge = Optional.empty();
+
+    private Builder(EthereumAddress inbox, URI provider) {
+      String scheme = String.valueOf(provider.getScheme()).toLowerCase(Locale.ROOT);
+      if (!List.of("http", "https").contains(scheme) || provider.getHost() == null) {
+        throw new IllegalArgumentException(
+            "the L1 provider's URL must start with http:// or https:// and name a valid host");
+      }
+      this.inbox = inbox;
+      this.provider = provider;
+    }
+
+    /**
+     * Sets the time between polls, from 100 ms to a minute. The default is 4 seconds. Members
+     * should use the same.
+     */
+    public Builder pollInterval(Duration interval) {
+      if (interval.compareTo(TICK) < 0 || interval.compareTo(Duration.ofMinutes(1)) > 0) {
+        throw new IllegalArgumentException(
+            "the poll interval must be 100 ms to 1 minute, not " + interval);
+      }
+      this.pollInterval = interval;
+      return this;
+    }
+
+    /**
+     * Allows the inbox to be a bridge. Only an EVM chain may do so: on any other chain, deposits
+     * could not be withdrawn.
+     *
+     * @param objection given the exit address, returns why the bridge must not be activated, or
+     *     empty. It is called on the follower's thread in each poll before the first batch.
+     */
+    public Builder allowBridge(Function<Bytes, Optional<String>> objection) {
+      this.bridge = Optional.of(objection);
+      return this;
+    }
+
+    /** Returns the follower, which has no thread or connection until it is started. */
+    public L1Follower build() {
+      return new L1Follower(this);
+    }
+  }
+}

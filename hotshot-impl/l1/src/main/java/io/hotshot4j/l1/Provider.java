@@ -1,0 +1,39 @@
+package io.hotshot4j.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** What a follower reads from L1. Any answer may be false. */
+interface Provider {
+  /**
+   * The constants of an inbox.
+   *
+   * @param exit the exit address if the inbox is a bridge
+   */
+  record Terms(Hash genesis, long step, Optional<Bytes> exit) {}
+
+  /** The provider answered, but not in the form that was asked for. */
+  final class MalformedAnswer extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    MalformedAnswer(String message) {
+      super(message);
+    }
+  }
+
+  Terms terms() throws IOException;
+
+  /** Returns the number of the latest finalized block. */
+  long finalized() throws IOException;
+
+  L1Block block(long number) throws IOException;
+
+  /** Returns up to 16 messages from an index on, of those that were sent up to a block. */
+  List<L1Message> read(long first, long until) throws IOException;
+
+  /** Returns the number of messages that have been sent. */
+  long count() throws IOException;
+}

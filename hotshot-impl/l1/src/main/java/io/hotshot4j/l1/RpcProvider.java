@@ -1,0 +1,135 @@
+package io.hotshot4j.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads an inbox over JSON-RPC. It uses neither logs nor old state, which providers limit. */
+record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
+  private static final int WORD = 32;
+
+  private interface Decoder<S, T> {
+    T decode(S answer) throws JsonException, DecodeException;
+  }
+
+  @Override
+  public Terms terms() throws IOException {
+    Hash genesis = call("genesis()", new AbiWriter(), CanonicalReader::hash);
+    long step = call("step()", new AbiWriter(), RpcProvider::number);
+    if (step == 0) {
+      throw malformed("step()", "the step is 0");
+    }
+    Bytes word = call("exit()", new AbiWriter(), reader -> reader.raw(WORD));
+    Bytes exit = word.slice(WORD - EthereumAddress.LENGTH, EthereumAddress.LENGTH);
+    boolean isBridge = !exit.equals(EthereumAddress.ZERO.bytes());
+    return new Terms(genesis, step, isBridge ? Optional.of(exit) : Optional.empty());
+  }
+
+  @Override
+  public long finalized() throws IOException {
+    return block("finalized").number();
+  }
+
+  @Override
+  public L1Block block(long number) throws IOException {
+    L1Block block = block(Json.quantity(number));
+    if (block.number() != number) {
+      throw malformed("block " + number, "it is block " + block.number());
+    }
+    return block;
+  }
+
+  private L1Block block(String tag) throws IOException {
+    Json answer = rpc.call("eth_getBlockByNumber", tag, false);
+    if (answer.isNull()) {
+      throw new IOException(
+          "%s does not have the block %s; check that it is in sync".formatted(rpc, tag));
+    }
+    return decode(
+        "block " + tag,
+        answer,
+        block ->
+            new L1Block(
+                block.field("number").counter(),
+                block.field("hash").hash(),
+                block.field("timestamp").counter()));
+  }
+
+  @Override
+  public List<L1Message> read(long first, long until) throws IOException {
+    return call(
+        "read(uint64,uint64)",
+        new AbiWriter().number(first).number(until),
+        reader -> {
+          long offset = number(reader);
+          long length = number(reader);
+          if (offset != WORD || length > reader.remaining()) {
+            throw new DecodeException("it is not a byte string");
+          }
+          CanonicalReader content = new CanonicalReader(reader.raw((int) length));
+          reader.raw(Math.floorMod(-length, WORD));
+          List<L1Message> messages = L1Message.readAll(content, first);
+          content.end();
+          return messages;
+        });
+  }
+
+  @Override
+  public long count() throws IOException {
+    return call("count()", new AbiWriter(), RpcProvider::number);
+  }
+
+  private <T> T call(String function, AbiWriter arguments, Decoder<CanonicalReader, T> decoder)
+      throws IOException {
+    Map<String, String> call =
+        Map.of("to", inbox.toString(), "data", "0x" + arguments.call(function).toHex());
+    Bytes result = decode(function, rpc.call("eth_call", call, "latest"), Json::bytes);
+    if (result.isEmpty()) {
+      throw new IOException(
+          "%s has no contract at %s; check the inbox's address, and that this is the right L1"
+              .formatted(rpc, inbox));
+    }
+    return decode(
+        function,
+        new CanonicalReader(result),
+        reader -> {
+          T value = decoder.decode(reader);
+          reader.end();
+          return value;
+        });
+  }
+
+  private static long number(CanonicalReader reader) throws DecodeException {
+    for (int high = Long.BYTES; high < WORD; high += Long.BYTES) {
+      if (reader.i64() != 0) {
+        throw new DecodeException("a number must be below 2^63");
+      }
+    }
+    return Fields.number(reader, "a number");
+  }
+
+  private <S, T> T decode(String what, S answer, Decoder<S, T> decoder) throws MalformedAnswer {
+    try {
+      return decoder.decode(answer);
+    } catch (DecodeException e) {
+      throw malformed(what, String.valueOf(e.getMessage()));
+    } catch (JsonException e) {
+      // Its message may quote the answer, which may repeat the URL.
+      throw malformed(what, "a field is missing or is not hexadecimal");
+    }
+  }
+
+  private MalformedAnswer malformed(String what, String why) {
+    return new MalformedAnswer("%s gave a malformed answer for %s: %s".formatted(rpc, what, why));
+  }
+}

@@ -1,0 +1,117 @@
+package io.hotshot4j.l1;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The batches that this member has signed lately, with the valid signatures on them. Thread-safe.
+ */
+final class SignedBatches {
+  /** After how many polls without a signature a member counts as missing. */
+  private static final int PATIENCE = 5;
+
+  private static final Comparator<L1Batch> PROGRESS =
+      Comparator.<L1Batch>comparingInt(batch -> batch.messages().size())
+          .thenComparingLong(batch -> batch.block().number());
+
+  private static final class Signed {
+    final L1Batch batch;
+    final Map<PublicKey, Signature> signatures = new HashMap<>();
+    long poll;
+
+    Signed(L1Batch batch) {
+      this.batch = batch;
+    }
+
+    Optional<L1Entry> entry(Committee committee) {
+      SortedMap<Integer, Signature> quorum = new TreeMap<>();
+      long stake = 0;
+      for (int i = 0; i < committee.size() && stake < committee.quorum(); i++) {
+        Signature signature = signatures.get(committee.member(i).key());
+        if (signature != null) {
+          quorum.put(i, signature);
+          stake += committee.member(i).stake();
+        }
+      }
+      return stake < committee.quorum()
+          ? Optional.empty()
+          : Optional.of(new L1Entry(batch, quorum));
+    }
+  }
+
+  private final Map<Hash, Signed> signed = new HashMap<>();
+
+  /** The last poll with a valid signature of each member, or the one in which it joined. */
+  private final Map<PublicKey, Long> heard = new LinkedHashMap<>();
+
+  private long poll;
+
+  /** Begins a poll in which this member signs. Forgets the batches that were not read lately. */
+  synchronized void advance(Committee committee) {
+    poll++;
+    signed.values().removeIf(old -> old.poll + Mailbox.POLLS <= poll);
+    heard.keySet().removeIf(key -> committee.indexOf(key).isEmpty());
+    committee.members().forEach(member -> heard.putIfAbsent(member.key(), poll));
+  }
+
+  synchronized void keep(Hash hash, L1Batch batch) {
+    signed.computeIfAbsent(hash, ignored -> new Signed(batch)).poll = poll;
+  }
+
+  /** Returns whether a signature is on a kept batch that lacks one of its signer. */
+  synchronized boolean wants(BatchSignature signature) {
+    Signed known = signed.get(signature.batch());
+    if (known != null && signature.signature().equals(known.signatures.get(signature.signer()))) {
+      heard.replace(signature.signer(), poll);
+    }
+    return known != null && !known.signatures.containsKey(signature.signer());
+  }
+
+  /** Adds a verified signature. */
+  synchronized void add(BatchSignature signature) {
+    Signed known = signed.get(signature.batch());
+    if (known != null) {
+      known.signatures.put(signature.signer(), signature.signature());
+      heard.replace(signature.signer(), poll);
+    }
+  }
+
+  /** Returns a member's signatures on the kept batches. */
+  synchronized Map<Hash, BatchSignature> by(PublicKey member) {
+    Map<Hash, BatchSignature> all = new HashMap<>();
+    signed.forEach(
+        (hash, known) -> {
+          Signature signature = known.signatures.get(member);
+          if (signature != null) {
+            all.put(
+                hash, new BatchSignature(member, known.batch.block().number(), hash, signature));
+          }
+        });
+    return all;
+  }
+
+  /** Returns the entry that delivers the most messages after a position. */
+  synchronized Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
+    return signed.values().stream()
+        .filter(known -> L1Rules.objectionTo(known.batch, parent).isEmpty())
+        .flatMap(known -> known.entry(committee).stream())
+        .max(Comparator.comparing(L1Entry::batch, PROGRESS));
+  }
+
+  synchronized List<PublicKey> missing() {
+    return heard.entrySet().stream()
+        .filter(last -> last.getValue() + PATIENCE <= poll)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+}

@@ -1,0 +1,152 @@
+package io.hotshot4j.l1;
+
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Statement;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * One member's part in agreeing on batches. It has no thread and no clock. One thread polls and
+ * collects, and any thread may ask for an entry or the status.
+ */
+final class Signing {
+  private static final long SIGNER_SECONDS = 10;
+
+  private final BatchReader reader;
+  private final Mailbox mailbox;
+  private final SigningDomain domain;
+  private final CryptoSuite crypto;
+  private final Consumer<ByteBuffer> broadcast;
+  private final SignedBatches signed = new SignedBatches();
+
+  private Optional<L1Position> polled = Optional.empty();
+
+  /** The polls at that position which read a batch that was due, and found no quorum. */
+  private int waited;
+
+  private volatile long undelivered;
+  private volatile long malformed;
+  private volatile boolean signs;
+  private volatile Optional<String> problem = Optional.empty();
+
+  Signing(
+      BatchReader reader,
+      Mailbox mailbox,
+      SigningDomain domain,
+      CryptoSuite crypto,
+      Consumer<ByteBuffer> broadcast) {
+    this.reader = reader;
+    this.mailbox = mailbox;
+    this.domain = domain;
+    this.crypto = crypto;
+    this.broadcast = broadcast;
+  }
+
+  /** Reads L1, and signs and broadcasts batches if this node is a member. */
+  void poll(Optional<L1Position> position, Committee committee) throws InterruptedException {
+    if (!position.equals(polled) || entry(position, committee).isPresent()) {
+      waited = 0;
+    }
+    polled = position;
+    mailbox.advance(committee);
+    PublicKey self = crypto.signer().publicKey();
+    try {
+      if (committee.indexOf(self).isPresent()) {
+        List<L1Batch> batches = reader.read(position, mailbox.numbers());
+        signs = !batches.isEmpty();
+        if (signs) {
+          sign(batches, committee);
+          // The batch of the position itself is signed too, to show that this member is reading.
+          waited += L1Rules.objectionTo(batches.get(0), position).isEmpty() ? 1 : 0;
+        }
+        if (!signs || waited > 1) {
+          reader.doubt();
+        }
+      } else {
+        signs = false;
+        reader.terms(position);
+      }
+      undelivered = reader.undelivered(position);
+      problem = Optional.empty();
+    } catch (IOException e) {
+      malformed = malformed + (e instanceof Provider.MalformedAnswer ? 1 : 0);
+      signs = false;
+      reader.doubt();
+      problem = Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Signs the batches with the most messages, and one more length for each poll without a quorum.
+   * Otherwise a faulty member could name low blocks, for a faulty leader to deliver short batches.
+   */
+  private void sign(List<L1Batch> batches, Committee committee)
+      throws IOException, InterruptedException {
+    List<Integer> lengths =
+        batches.stream().map(batch -> batch.messages().size()).distinct().toList();
+    List<Integer> allowed = lengths.subList(0, Math.min(lengths.size() - 1, waited) + 1);
+    PublicKey self = crypto.signer().publicKey();
+    signed.advance(committee);
+    Map<Hash, BatchSignature> before = signed.by(self);
+    for (L1Batch batch : batches) {
+      if (allowed.contains(batch.messages().size())) {
+        Hash hash = batch.hash();
+        BatchSignature own = before.get(hash);
+        Signature signature = own == null ? signature(hash) : own.signature();
+        signed.keep(hash, batch);
+        signed.add(new BatchSignature(self, batch.block().number(), hash, signature));
+      }
+    }
+    signed.by(self).values().forEach(own -> broadcast.accept(own.toFrame()));
+  }
+
+  private Signature signature(Hash batch) throws IOException, InterruptedException {
+    try {
+      return crypto
+          .signer()
+          .sign(L1Batch.statement(domain, batch))
+          .toCompletableFuture()
+          .get(SIGNER_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("the node's signer did not sign the batch: " + e, e);
+    }
+  }
+
+  /** Verifies the signatures that have arrived for this member's batches. */
+  void collect(Committee committee) {
+    for (Member member : committee.members()) {
+      for (BatchSignature received : mailbox.from(member.key())) {
+        if (signed.wants(received)) {
+          Statement statement = L1Batch.statement(domain, received.batch());
+          if (!crypto.verifier().verify(member.key(), statement, received.signature())) {
+            mailbox.reject(member.key());
+            break;
+          }
+          signed.add(received);
+        }
+      }
+    }
+  }
+
+  Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
+    return signed.entry(parent, committee);
+  }
+
+  L1Status status(Optional<L1Position> position) {
+    List<PublicKey> missing = signs ? signed.missing() : List.of();
+    return new L1Status(position, undelivered, missing, malformed + mailbox.dropped(), problem);
+  }
+}

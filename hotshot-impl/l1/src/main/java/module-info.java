@@ -1,0 +1,11 @@
+/** Finalized L1 blocks and messages from L1, for any application. */
+module io.hotshot4j.l1 {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.api;
+  requires io.hotshot4j.support;
+  requires java.net.http;
+  requires org.bouncycastle.provider;
+  requires org.slf4j;
+
+  exports io.hotshot4j.l1;
+}
