@@ -1,4 +1,5 @@
 /** Finalized L1 blocks and messages from L1, for any application. */
+@SuppressWarnings("module") // The digit is part of the name, not a version.
 module io.hotshot4j.l1 {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;

@@ -90,14 +90,23 @@ final class Signing {
   }
 
   /**
-   * Signs the batches with the most messages, and one more length for each poll without a quorum.
-   * Otherwise a faulty member could name low blocks, for a faulty leader to deliver short batches.
+   * Returns the numbers of messages of the batches to sign: that of this member's own batch, and
+   * one more for each poll without a quorum after the second. Otherwise a faulty member could name
+   * low blocks, for a faulty leader to deliver short batches.
    */
+  private List<Integer> allowedLengths(List<L1Batch> batches) {
+    int own = batches.get(0).messages().size();
+    return batches.stream()
+        .map(batch -> batch.messages().size())
+        .filter(length -> length > 0 || own == 0)
+        .distinct()
+        .limit(Math.max(1, waited))
+        .toList();
+  }
+
   private void sign(List<L1Batch> batches, Committee committee)
       throws IOException, InterruptedException {
-    List<Integer> lengths =
-        batches.stream().map(batch -> batch.messages().size()).distinct().toList();
-    List<Integer> allowed = lengths.subList(0, Math.min(lengths.size() - 1, waited) + 1);
+    List<Integer> allowed = allowedLengths(batches);
     PublicKey self = crypto.signer().publicKey();
     signed.advance(committee);
     Map<Hash, BatchSignature> before = signed.by(self);

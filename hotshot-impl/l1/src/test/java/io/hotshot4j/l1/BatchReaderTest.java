@@ -1,0 +1,64 @@
+package io.hotshot4j.l1;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class BatchReaderTest {
+  private static final Bytes EXIT = Samples.address(0xee);
+
+  private final MemoryProvider provider = new MemoryProvider();
+
+  private BatchReader reader(Optional<Function<Bytes, Optional<String>>> bridge) {
+    return new BatchReader(provider, Samples.INBOX, Samples.GENESIS.hash(), bridge);
+  }
+
+  private void assertWrong(String expected, Optional<L1Position> position) {
+    BatchReader reader = reader(Optional.empty());
+    String message =
+        String.valueOf(
+            assertThrows(BatchReader.WrongInbox.class, () -> reader.read(position, List.of()))
+                .getMessage());
+    assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void anInboxThatTheChainCannotFollowIsRefused() {
+    assertWrong("cannot be changed", Optional.of(new L1Position(EXIT, Samples.block(0), 0)));
+    provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(EXIT));
+    assertWrong("is a bridge", Optional.empty());
+    provider.terms = new Provider.Terms(Hash.ZERO, 1, Optional.empty());
+    assertWrong("belongs to the genesis", Optional.empty());
+  }
+
+  @Test
+  void anObjectionToABridgePreventsOnlyItsActivation() throws IOException {
+    provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(EXIT));
+    BatchReader reader = reader(Optional.of(exit -> Optional.of(exit.toHex())));
+    IOException refusal =
+        assertThrows(IOException.class, () -> reader.read(Optional.empty(), List.of()));
+    assertEquals(EXIT.toHex(), refusal.getMessage());
+    L1Batch first = Samples.batch(0, 0, 0);
+    assertEquals(List.of(first), reader.read(Optional.of(first.position()), List.of()));
+  }
+
+  @Test
+  void onlyBlocksFromThePositionToTheFinalizedOneAreRead() throws IOException {
+    provider.finalized = 9;
+    BatchReader reader = reader(Optional.empty());
+    assertEquals(
+        List.of(Samples.batch(9, 0, 0), Samples.batch(7, 0, 0), Samples.batch(5, 0, 0)),
+        reader.read(
+            Optional.of(Samples.batch(5, 0, 0).position()), List.of(4L, 5L, 7L, 7L, 9L, 10L)));
+    assertEquals(
+        List.of(), reader.read(Optional.of(Samples.batch(10, 0, 0).position()), List.of()));
+  }
+}
