@@ -93,6 +93,15 @@ library HotShotProofs {
         });
     }
 
+    /// The application's part of the header that a leaf commits to. The arguments are those of `headerOf`.
+    function applicationOf(bytes32 commitment, bytes calldata encoded) internal pure returns (bytes calldata) {
+        headerOf(commitment, encoded);
+        // The top bit of the length marks the end of an epoch. The next epoch's committee then follows the part.
+        uint256 end = HEADER + (uint32(bytes4(encoded[HEADER - 4:HEADER])) & 0x7fffffff);
+        _requireAtLeast(encoded, end);
+        return encoded[HEADER:end];
+    }
+
     /// That a payload has exactly these transactions in a namespace; none if it is absent.
     /// @param proof encoding of a `NamespaceProof`
     /// @param transactions as HotShot orders them: 8 bytes of namespace, then the content

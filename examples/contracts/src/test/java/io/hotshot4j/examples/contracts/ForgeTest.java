@@ -40,6 +40,8 @@ class ForgeTest {
     run(List.of(forge.toString(), "test"));
     assertAll(
         () -> assertIsCommitted("LightClient", PUBLISHED),
+        () -> assertIsCommitted("Inbox", PUBLISHED),
+        () -> assertIsCommitted("Bridge", PUBLISHED),
         () -> assertIsCommitted("Rollup", COMMITTED),
         () -> assertIsCommitted("ExecutionBlocks", COMMITTED));
   }

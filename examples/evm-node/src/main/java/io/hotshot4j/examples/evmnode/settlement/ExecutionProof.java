@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.l2adaptor.writer.AcceptedState;
+import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
-import io.hotshot4j.examples.l2adaptor.writer.AcceptedState;
+import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;

@@ -117,10 +117,15 @@ public final class Account {
    * Returns the gas limit for a call; throws {@link RpcErrorException} if the contract refuses it.
    * It names the latest block: in a pending one, a stuck transaction makes its replacement revert.
    */
-  long estimate(JsonRpc provider, Optional<EthereumAddress> to, Bytes data) throws IOException {
+  long estimate(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei)
+      throws IOException {
     Map<String, String> call = new HashMap<>();
     call.put("from", key.address().toString());
     call.put("data", "0x" + data.toHex());
+    if (wei.signum() > 0) {
+      requireBalance(provider, wei); // Clients report this in different words.
+      call.put("value", "0x" + wei.toString(16));
+    }
     to.ifPresent(address -> call.put("to", address.toString()));
     return (long)
         (provider.call("eth_estimateGas", call, "latest").quantity().doubleValue() * MARGIN);
@@ -132,7 +137,7 @@ public final class Account {
    * @return its receipt
    * @throws IOException if it cannot be sent or no receipt comes; it may be mined nevertheless
    */
-  Json send(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, long gas)
+  Json send(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei, long gas)
       throws IOException, InterruptedException {
     long nonce = nextNonce(provider);
     if (!budget.allows(nonce, gas)) {
@@ -140,7 +145,7 @@ public final class Account {
     }
     long chainId = provider.call("eth_chainId").quantity().longValue();
     Fees fees = marketFees(provider);
-    requireBalance(provider, fees.cap().multiply(BigInteger.valueOf(gas)));
+    requireBalance(provider, fees.cap().multiply(BigInteger.valueOf(gas)).add(wei));
     Attempt attempt = new Attempt(provider, nonce, gas);
     for (int raise = 0; raise <= MOST_RAISES; raise++) {
       attempt.offer(
@@ -152,7 +157,7 @@ public final class Account {
                   fees.cap(),
                   gas,
                   to,
-                  BigInteger.ZERO,
+                  wei,
                   data,
                   List.of())
               .sign(key));

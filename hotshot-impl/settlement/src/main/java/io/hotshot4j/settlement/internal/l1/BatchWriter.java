@@ -9,6 +9,7 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +124,7 @@ public final class BatchWriter implements AutoCloseable {
     Optional<EthereumAddress> to = Optional.of(batch.lightClient().orElse(settings.contract()));
     long gas;
     try {
-      gas = account.estimate(contract.provider(), to, batch.call());
+      gas = account.estimate(contract.provider(), to, batch.call(), BigInteger.ZERO);
       simulationFailed = false;
     } catch (RpcErrorException e) {
       if (simulationFailed) {
@@ -135,7 +136,8 @@ public final class BatchWriter implements AutoCloseable {
       simulationFailed = true;
       return Duration.ZERO;
     }
-    boolean succeeded = count(batch, account.send(contract.provider(), to, batch.call(), gas));
+    boolean succeeded =
+        count(batch, account.send(contract.provider(), to, batch.call(), BigInteger.ZERO, gas));
     writtenUntil = destination.writtenUntil(contract);
     return succeeded && batch.isFull() ? Duration.ZERO : settings.interval();
   }

@@ -11,6 +11,7 @@ import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -28,7 +29,11 @@ public class Deployer {
 
   /** Returns the creation code of {@code LightClient(genesis, epoch, committee)}. */
   public static Bytes lightClientCode() throws IOException {
-    String file = "LightClient.json";
+    return code("LightClient");
+  }
+
+  static Bytes code(String contract) throws IOException {
+    String file = contract + ".json";
     try (InputStream in = Deployer.class.getResourceAsStream(file)) {
       byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
       return Json.parse(file, json).field("bytecode").bytes();
@@ -46,16 +51,30 @@ public class Deployer {
   /** Deploys a contract and returns its address. */
   protected EthereumAddress create(Bytes code, AbiWriter arguments)
       throws IOException, InterruptedException {
-    Bytes data =
-        new CanonicalWriter(code.length() + 128).raw(code).raw(arguments.toBytes()).toBytes();
-    return new EthereumAddress(
-        transact(Optional.empty(), data).field("contractAddress").bytes(EthereumAddress.LENGTH));
+    return create(creation(code, arguments), BigInteger.ZERO);
+  }
+
+  /** Deploys a contract from its code and arguments, funds it, and returns its address. */
+  public EthereumAddress create(Bytes creation, BigInteger wei)
+      throws IOException, InterruptedException {
+    Json receipt = transact(Optional.empty(), creation, wei);
+    return new EthereumAddress(receipt.field("contractAddress").bytes(EthereumAddress.LENGTH));
+  }
+
+  static Bytes creation(Bytes code, AbiWriter arguments) {
+    return new CanonicalWriter(code.length() + 128).raw(code).raw(arguments.toBytes()).toBytes();
   }
 
   /** Sends a transaction and returns its receipt, if it succeeds. */
   public Json transact(Optional<EthereumAddress> to, Bytes data)
       throws IOException, InterruptedException {
-    Json receipt = account.send(provider, to, data, account.estimate(provider, to, data));
+    return transact(to, data, BigInteger.ZERO);
+  }
+
+  /** Sends a transaction with a value and returns its receipt, if it succeeds. */
+  public Json transact(Optional<EthereumAddress> to, Bytes data, BigInteger wei)
+      throws IOException, InterruptedException {
+    Json receipt = account.send(provider, to, data, wei, account.estimate(provider, to, data, wei));
     if (receipt.field("status").counter() != 1) {
       throw new IOException(
           "L1 transaction " + receipt.field("transactionHash").hash() + " reverted");

@@ -51,10 +51,16 @@ public final class AbiWriter {
     return this;
   }
 
+  /** A structure that has a field of any length. */
+  public AbiWriter structure(AbiWriter fields) {
+    parts.add(new Part(false, fields.toBytes()));
+    return this;
+  }
+
   /** A list of structures that have a field of any length. */
   public AbiWriter list(List<AbiWriter> structures) {
     AbiWriter items = new AbiWriter();
-    structures.forEach(structure -> items.parts.add(new Part(false, structure.toBytes())));
+    structures.forEach(items::structure);
     Bytes content = items.toBytes();
     parts.add(
         new Part(

@@ -1,8 +1,7 @@
-package io.hotshot4j.examples.l2adaptor.writer;
+package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;

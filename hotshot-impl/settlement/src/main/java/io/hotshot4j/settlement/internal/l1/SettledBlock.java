@@ -1,0 +1,29 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+
+/**
+ * The proof for contracts that a block is at or below a state of the light client.
+ *
+ * @param state a state that the light client has accepted; see {@link AcceptedState}
+ * @param slot its slot in the light client's history
+ * @param path the encoded {@code BlockProof} of the block; empty for the state's own block
+ */
+public record SettledBlock(FinalizedState state, long slot, Block block, Bytes path) {
+  /** The type of the structure in a function's signature. */
+  static final String TYPE = "(" + LightClientContract.STATE + ",uint256,bytes,bytes,bytes)";
+
+  /** Appends the fields of the structure to a function's arguments. */
+  public AbiWriter write(AbiWriter arguments) {
+    state.words().forEach(arguments::word);
+    return arguments
+        .number(slot)
+        .bytes(block.leaf().write(new CanonicalWriter(128)).toBytes())
+        .bytes(path)
+        .bytes(block.header().write(new CanonicalWriter(256)).toBytes());
+  }
+}
