@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Position;
 import java.nio.ByteBuffer;
 
 /**
@@ -26,7 +27,8 @@ public enum ChainFormat {
 
   /**
    * That of the example EVM node, whose state commitment changes only with a payload. The
-   * application's snapshot must be an encoded block tree, or empty.
+   * application's snapshot must be an encoded block tree, or empty. Its data in a header is empty
+   * or an {@link L1Position#headerPrefix}, which comes first, and which the application validates.
    */
   EXECUTED;
 
@@ -36,16 +38,33 @@ public enum ChainFormat {
       int length = members.length() + own.length() + Integer.BYTES;
       return new CanonicalWriter(length).raw(members).raw(own).i32(own.length()).toBytes();
     }
+    if (this == EXECUTED && L1Position.afterPrefix(own).isEmpty()) {
+      return own.isEmpty() ? members : concat(own, members);
+    }
     if (!own.isEmpty()) {
       throw new IllegalStateException("headers of the format " + this + " have no other data");
     }
     return members;
   }
 
-  /** Returns the data of changes in a header. */
+  static Bytes concat(Bytes first, Bytes second) {
+    return new CanonicalWriter(first.length() + second.length()).raw(first).raw(second).toBytes();
+  }
+
+  /** Returns whether a header has nothing for the members: no data of changes, and no end. */
+  boolean isSilent(BlockHeader header) {
+    return this == GENERAL
+        ? isBare(header)
+        : header.end().isEmpty() && membersData(header).isEmpty();
+  }
+
+  /** Returns the data of changes in a header. Contracts need an ending one to start with it. */
   Bytes membersData(BlockHeader header) {
     Bytes all = header.application();
-    return this != GENERAL || all.isEmpty()
+    if (this != GENERAL) {
+      return header.end().isPresent() ? all : L1Position.afterPrefix(all);
+    }
+    return all.isEmpty()
         ? all
         : all.slice(0, all.length() - Integer.BYTES - ownData(header).length());
   }
@@ -53,8 +72,11 @@ public enum ChainFormat {
   /** Returns the wrapped application's data in a header. */
   Bytes ownData(BlockHeader header) {
     Bytes all = header.application();
-    if (this != GENERAL || all.isEmpty()) {
+    if (this == BLOCK_TREE || all.isEmpty()) {
       return Bytes.EMPTY;
+    }
+    if (this == EXECUTED) {
+      return all.slice(0, all.length() - membersData(header).length());
     }
     int end = all.length() - Integer.BYTES;
     int length =

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import java.util.Optional;
 
-/** The application's part of a header, unless that is empty. */
+/** The data of changes in a header, unless that is empty. */
 sealed interface HeaderPart {
   int SUMMARY = 1;
   int ENDING = 2;
@@ -100,7 +100,7 @@ sealed interface HeaderPart {
    */
   static Optional<Summary> summary(ChainFormat format, Block block, int members)
       throws DecodeException {
-    if (block.header().application().isEmpty()) {
+    if (format.isSilent(block.header())) {
       return Optional.empty();
     }
     CanonicalReader reader = new CanonicalReader(format.membersData(block.header()));

@@ -178,11 +178,10 @@ final class MembersState {
    *     Only such a block may omit the summary, and no snapshot is taken at it
    */
   MembersState validate(Block block, boolean isFallback) {
-    boolean isBare = ChainFormat.isBare(block.header());
-    if (isFallback && !isBare) {
+    if (isFallback && !ChainFormat.isBare(block.header())) {
       throw ChangeException.invalid("a block that repeats its parent's state must change nothing");
     }
-    if (!isFallback && isBare && !isUntouched()) {
+    if (!isFallback && !isUntouched() && base.format().isSilent(block.header())) {
       throw ChangeException.invalid("the header must repeat the number and hash of the change");
     }
     return after(block, true);
@@ -199,7 +198,7 @@ final class MembersState {
       requirePart(block, ending(header.end().get()));
       return begin(block, number, rosterOf(header.end().get()));
     }
-    if (header.application().isEmpty()) {
+    if (base.format().isSilent(header)) {
       return this;
     }
     Optional<Installment> installment;

@@ -71,7 +71,7 @@ final class StoredMembers {
       for (long at = height; at > from.height(); at--) {
         BlockHeader header = block(at).header();
         if (!header.application().isEmpty()) {
-          return replay(from, at);
+          return format.isSilent(header) ? from.state().apply(block(at)) : replay(from, at);
         }
         if (isBuilt
             || header.payloadLength() > 0

@@ -13,6 +13,7 @@ import io.hotshot4j.examples.sequencer.cli.MemberKey;
 import io.hotshot4j.examples.sequencer.cli.NodeProgram;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +123,12 @@ public final class EvmNodeProgram extends NodeProgram {
     return program.<EvmNodeProgram>getCommand().start(settings -> {});
   }
 
+  /** The follower uses the first provider. */
+  @Override
+  protected Optional<URI> l1Provider() {
+    return l1.providers().stream().findFirst();
+  }
+
   @Override
   public Integer call() {
     return runUntilEnd(() -> start(this::prepare));
@@ -131,7 +138,7 @@ public final class EvmNodeProgram extends NodeProgram {
     NodeOptions.PROGRAM.requireNoRefusedOption(program());
     SequencerSettings settings = settings();
     ExecutionSettings execution = blocks.get();
-    Optional<SettlementSettings> settlement = l1.settings();
+    Optional<SettlementSettings> settlement = l1.settings(settings.l1().isPresent());
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
     return Sequencer.start(

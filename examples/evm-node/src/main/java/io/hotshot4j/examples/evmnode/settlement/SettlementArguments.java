@@ -99,18 +99,24 @@ public final class SettlementArguments {
     return Map.copyOf(all);
   }
 
+  /** Returns the URLs from {@code --l1-provider}. */
+  public List<URI> providers() {
+    return l1.providers();
+  }
+
   /**
-   * Returns the settings, or empty if the node does not use L1.
+   * Returns the settings, or empty if the node does not settle on L1.
    *
+   * @param hasInbox whether the node follows an inbox, which also needs a provider
    * @throws ProgramException if an option lacks another that it needs
    */
-  public Optional<SettlementSettings> settings() {
+  public Optional<SettlementSettings> settings(boolean hasInbox) {
     Optional<String> account = l1.mnemonic();
     boolean finalizes = finalized == Finalized.SETTLED;
     if (lightClient == null) {
       refuseWithoutLightClient(finalizes, "--finalized settled");
       refuseWithoutLightClient(account.isPresent(), "--sequencer-mnemonic");
-      refuseWithoutLightClient(!l1.providers().isEmpty(), "--l1-provider");
+      refuseWithoutLightClient(!hasInbox && !l1.providers().isEmpty(), "--l1-provider");
       return Optional.empty();
     }
     if (l1.providers().isEmpty()) {

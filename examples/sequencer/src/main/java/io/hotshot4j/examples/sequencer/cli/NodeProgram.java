@@ -8,12 +8,15 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.sequencer.node.EpochOptions;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryServer;
+import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -119,7 +122,29 @@ public abstract class NodeProgram extends Program {
             arguments.protocolVersion,
             Optional.ofNullable(arguments.commitVotes),
             arguments.changePatience,
-            Optional.ofNullable(arguments.checkpoint)));
+            Optional.ofNullable(arguments.checkpoint)),
+        Optional.ofNullable(arguments.l1Inbox).map(this::follower));
+  }
+
+  /** Returns the URL from {@code --l1-provider}, which each program declares itself. */
+  protected abstract Optional<URI> l1Provider();
+
+  private L1Follower.Builder follower(String inbox) {
+    URI provider =
+        l1Provider()
+            .orElseThrow(
+                () ->
+                    new ParameterException(
+                        program(),
+                        "--l1-inbox requires --l1-provider, the JSON-RPC URL of L1. A node that"
+                            + " only follows the chain needs neither"));
+    try {
+      return L1Follower.builder(inbox.strip(), provider);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(
+          program(),
+          "Invalid value for option '--l1-inbox': " + Urls.origins(String.valueOf(e.getMessage())));
+    }
   }
 
   private StartMode startMode() {

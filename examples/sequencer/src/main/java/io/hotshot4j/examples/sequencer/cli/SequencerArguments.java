@@ -30,7 +30,13 @@ final class SequencerArguments {
       ServiceArguments.variables(
           "ESPRESSO_SEQUENCER_",
           new SequencerArguments(),
-          Map.of("--port", "ESPRESSO_SEQUENCER_API_PORT", "--host", "ESPRESSO_SEQUENCER_API_HOST"));
+          Map.of(
+              "--port",
+              "ESPRESSO_SEQUENCER_API_PORT",
+              "--host",
+              "ESPRESSO_SEQUENCER_API_HOST",
+              "--l1-provider",
+              "ESPRESSO_SEQUENCER_L1_PROVIDER"));
 
   @Option(
       names = "--chain-id",
@@ -264,6 +270,15 @@ final class SequencerArguments {
               + " that you trust. It protects a new node from a chain that former members have"
               + " forged. [default: none]")
   @Nullable Checkpoint checkpoint;
+
+  @Option(
+      names = "--l1-inbox",
+      paramLabel = "ADDRESS",
+      description =
+          "Address of the inbox contract on L1, whose messages this member reads through"
+              + " --l1-provider and signs. Once a quorum does, the chain follows that inbox"
+              + " permanently, and nodes of earlier releases stop. [default: none]")
+  @Nullable String l1Inbox;
 
   /** Where the state is kept; absent if in memory. */
   Optional<Path> storageDirectory() {

@@ -3,10 +3,15 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Runs one sequencer until it is told to stop. */
 @Command(
@@ -32,6 +37,16 @@ import picocli.CommandLine.Command;
       "  sequencer members propose | show | approve | submit | status"
     })
 public final class SequencerProgram extends NodeProgram {
+  @Option(
+      names = "--l1-provider",
+      paramLabel = "URL",
+      converter = NodeConverters.Provider.class,
+      description =
+          "JSON-RPC URL of L1, for --l1-inbox. Members must not share a provider. If the URL holds"
+              + " a key, use the variable or --config: other users of this machine can read"
+              + " options. [default: none]")
+  private @Nullable URI provider;
+
   private SequencerProgram(Map<String, String> environment) {
     super(environment);
   }
@@ -50,8 +65,17 @@ public final class SequencerProgram extends NodeProgram {
   }
 
   @Override
+  protected Optional<URI> l1Provider() {
+    return Optional.ofNullable(provider);
+  }
+
+  @Override
   public Integer call() {
     SequencerSettings settings = settings();
+    if (provider != null && settings.l1().isEmpty()) {
+      throw new ParameterException(
+          program(), "--l1-provider requires --l1-inbox, the address of the inbox contract");
+    }
     prepare(settings);
     return runUntilEnd(() -> Sequencer.start(settings));
   }

@@ -16,6 +16,8 @@ import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.types.EndSignatures;
@@ -95,6 +97,16 @@ public interface NodeGateway {
   /** Returns false while the block tree may be forged, because no header commits to it. */
   default boolean trustsBlockTree() {
     return true;
+  }
+
+  /** Returns the follower of a node that has {@code --l1-inbox}. */
+  default Optional<L1Follower> l1Follower() {
+    return Optional.empty();
+  }
+
+  /** Returns the decided L1 position, with or without a follower; empty before the first batch. */
+  default Optional<L1Position> l1Position() {
+    return Optional.empty();
   }
 
   /** With which this node signs for contracts, whether or not it is a member. */

@@ -6,6 +6,8 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.sequencer.http.ExecutionApi;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.Settlement;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -19,6 +21,16 @@ import java.util.function.Function;
  * database. Implementations must be thread-safe.
  */
 public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
+  /** Adjusts the follower of a node that has {@code --l1-inbox}, before it is built. */
+  default void configure(L1Follower.Builder follower) {}
+
+  /**
+   * Provides the source that each run's application must use. Called once, before the first run,
+   * also on a node without a follower, which learns the decided position through it. The node
+   * starts and stops the follower.
+   */
+  default void follow(L1Source source) {}
+
   /**
    * Prepares for one run of the engine. A node has several runs, one after the other, if it leaves
    * the network and returns.
@@ -38,9 +50,9 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   interface Run {
     /**
      * Returns the application. It must commit to payloads as a sequencer does, change its state
-     * commitment in exactly the blocks that have a payload, ignore the application's part of
-     * headers, and resume at the last decided block. If the node prunes blocks, it must be a {@code
-     * SnapshotApplication} whose snapshots are empty.
+     * commitment in exactly the blocks that have a payload, validate the L1 position in headers and
+     * ignore the rest of their application's part, and resume at the last decided block. If the
+     * node prunes blocks, it must be a {@code SnapshotApplication} whose snapshots are empty.
      */
     ManagedApplication application();
 

@@ -102,6 +102,7 @@ final class Participation implements NodeExtension {
     gateway.submissions().guardWith(gate);
     gateway.changesWith(members);
     gateway.settlesWith(settlement, this::trustsTree);
+    gateway.l1Follower().map(NodeExtension::following).ifPresent(node::with);
     return node.key(identity.key())
         .transport(this::connect)
         .application(this::application)

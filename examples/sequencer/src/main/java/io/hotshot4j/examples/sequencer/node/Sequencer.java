@@ -46,6 +46,9 @@ public final class Sequencer implements AutoCloseable {
               PoolLimits.defaults(),
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()::deriveSecret));
+      settings.l1().ifPresent(follower -> execution.ifPresent(it -> it.configure(follower)));
+      settings.l1().ifPresent(follower -> gateway.l1().use(follower.build()));
+      execution.ifPresent(it -> it.follow(gateway.l1()));
       Optional<LogPayloads> payloads =
           state
               .filter(home -> settings.queryServer().isEmpty())

@@ -21,6 +21,8 @@ import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
@@ -43,6 +45,7 @@ public final class SequencerGateway implements NodeGateway {
   private final Submissions submissions;
   private final NodeMeters meters;
   private final Activity activity = new Activity(Clock.systemUTC());
+  private final FollowedL1 l1 = new FollowedL1();
   private final boolean retrieves;
   private final EthereumKey ethereumKey;
   private volatile BooleanSupplier trustsTree = () -> false;
@@ -74,6 +77,20 @@ public final class SequencerGateway implements NodeGateway {
 
   Submissions submissions() {
     return submissions;
+  }
+
+  FollowedL1 l1() {
+    return l1;
+  }
+
+  @Override
+  public Optional<L1Follower> l1Follower() {
+    return l1.follower();
+  }
+
+  @Override
+  public Optional<L1Position> l1Position() {
+    return l1.position();
   }
 
   Meters registry() {

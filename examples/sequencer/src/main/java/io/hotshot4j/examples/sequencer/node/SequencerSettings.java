@@ -5,6 +5,7 @@ import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.store.QueryServer;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import java.util.OptionalLong;
  * @param version the program's version
  * @param queryServer an external query database; empty for one in the storage directory
  * @param epochs the settings for changes of members and protocol version
+ * @param l1 the inbox and the provider of a node that reads L1
  */
 public record SequencerSettings(
     OptionalLong chainId,
@@ -56,7 +58,8 @@ public record SequencerSettings(
     Retention retention,
     String version,
     Optional<QueryServer> queryServer,
-    EpochOptions epochs) {
+    EpochOptions epochs,
+    Optional<L1Follower.Builder> l1) {
 
   /** Returns the settings of the HTTP API. */
   ApiSettings api() {

@@ -312,7 +312,8 @@ final class RichDirectory implements AutoCloseable {
         settings.retention(),
         settings.version(),
         settings.queryServer(),
-        settings.epochs());
+        settings.epochs(),
+        Optional.empty());
   }
 
   private boolean has(String directory, String prefix) {

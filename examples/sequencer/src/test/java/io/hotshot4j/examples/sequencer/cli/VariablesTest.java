@@ -27,6 +27,8 @@ class VariablesTest {
         --host=ESPRESSO_SEQUENCER_API_HOST
         --key=ESPRESSO_SEQUENCER_KEY
         --key-password-file=ESPRESSO_SEQUENCER_KEY_PASSWORD_FILE
+        --l1-inbox=ESPRESSO_SEQUENCER_L1_INBOX
+        --l1-provider=ESPRESSO_SEQUENCER_L1_PROVIDER
         --log-file=ESPRESSO_SEQUENCER_LOG_FILE
         --log-file-size=ESPRESSO_SEQUENCER_LOG_FILE_SIZE
         --log-files=ESPRESSO_SEQUENCER_LOG_FILES

@@ -55,6 +55,7 @@ public final class SampleSettings {
             SigningDomain.PROTOCOL_VERSION,
             Optional.empty(),
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
-            Optional.empty()));
+            Optional.empty()),
+        Optional.empty());
   }
 }
