@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.support.internal.thread.Futures;
@@ -259,6 +260,17 @@ public final class HotShotClient implements AutoCloseable {
    */
   public NamespaceStream stream(long namespace, long from) {
     return new NamespaceStream(namespace, from, connections, ring, pace);
+  }
+
+  /**
+   * Opens a stream of the messages from L1, with their senders. It reads the reserved namespace,
+   * and ignores blocks whose headers have no L1 position, because anyone may have submitted to it
+   * there. The stream has no messages until the network follows an inbox.
+   *
+   * @param from the height of the first block: 0 for all blocks, or the cursor of an earlier stream
+   */
+  public L1MessageStream l1Messages(long from) {
+    return new L1MessageStream(stream(L1Entry.NAMESPACE, from), from);
   }
 
   /** Asks one node after the other. */

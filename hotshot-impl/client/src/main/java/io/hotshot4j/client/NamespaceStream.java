@@ -68,12 +68,16 @@ public final class NamespaceStream implements AutoCloseable {
    * @throws UpgradeRequiredException if the next block uses an unknown protocol version
    */
   public Optional<NamespaceBlocks> next(Duration most) throws InterruptedException {
+    return nextBatch(most).map(Node.Batch::blocks);
+  }
+
+  Optional<Node.Batch> nextBatch(Duration most) throws InterruptedException {
     long begin = System.nanoTime();
     long limit = most.compareTo(Duration.ofDays(1)) > 0 ? Long.MAX_VALUE / 2 : most.toNanos();
     while (true) {
       requireOpen();
       long left = limit - (System.nanoTime() - begin);
-      Optional<NamespaceBlocks> blocks = attempt(Math.min(left, NANOS_BETWEEN_LOOKS));
+      Optional<Node.Batch> blocks = attempt(Math.min(left, NANOS_BETWEEN_LOOKS));
       if (blocks.isPresent() || left <= 0) {
         return blocks;
       }
@@ -87,7 +91,7 @@ public final class NamespaceStream implements AutoCloseable {
   }
 
   /** Waits a little, for the end of a pause or an answer. */
-  private Optional<NamespaceBlocks> attempt(long nanos) throws InterruptedException {
+  private Optional<Node.Batch> attempt(long nanos) throws InterruptedException {
     long pause = pausedUntil - System.nanoTime();
     if (pause > 0) {
       connections.pause(Math.min(pause, nanos));
@@ -129,13 +133,13 @@ public final class NamespaceStream implements AutoCloseable {
   }
 
   /** Has the following blocks fetched while the consumer deals with these. */
-  private NamespaceBlocks take(Node.Batch batch) {
+  private Node.Batch take(Node.Batch batch) {
     next = batch.blocks().until();
     failures = 0;
     if (!closed) {
       ask(ring.inUse());
     }
-    return batch.blocks();
+    return batch;
   }
 
   private void fail(Node node, String reason) {
@@ -150,8 +154,7 @@ public final class NamespaceStream implements AutoCloseable {
   }
 
   /** Goes on with another node if that one proves to have what the one in use does not give. */
-  private Optional<NamespaceBlocks> compare(Node used, long takenNanos)
-      throws InterruptedException {
+  private Optional<Node.Batch> compare(Node used, long takenNanos) throws InterruptedException {
     Optional<Node> suspicion = lag.suspicion(next, takenNanos);
     if (suspicion.isEmpty()) {
       return Optional.empty();

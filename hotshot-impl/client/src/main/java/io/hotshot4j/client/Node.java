@@ -242,8 +242,8 @@ final class Node {
     return BlockProof.read(reader);
   }
 
-  /** Checked blocks, and how long the answer was that brought them. */
-  record Batch(NamespaceBlocks blocks, int bytes) {}
+  /** Verified blocks with their headers, and the sender and length of the response. */
+  record Batch(NamespaceBlocks blocks, List<RangeProof.Content> contents, URI node, int bytes) {}
 
   /**
    * What blocks have of a namespace.
@@ -299,7 +299,7 @@ final class Node {
             });
   }
 
-  private static Batch batch(long from, RangeProof range, Answer answer) {
+  private Batch batch(long from, RangeProof range, Answer answer) {
     List<OrderedTransaction> transactions = new ArrayList<>();
     for (RangeProof.Content content : range.blocks()) {
       int index = 0;
@@ -307,7 +307,11 @@ final class Node {
         transactions.add(ordered(content.block(), index++, transaction));
       }
     }
-    return new Batch(new NamespaceBlocks(from, range.until(), transactions), answer.body().length);
+    return new Batch(
+        new NamespaceBlocks(from, range.until(), transactions),
+        range.blocks(),
+        uri,
+        answer.body().length);
   }
 
   /** Copies the payload, which is a small part of a long answer. */

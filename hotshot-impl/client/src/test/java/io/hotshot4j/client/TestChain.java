@@ -84,6 +84,21 @@ final class TestChain {
     return add(UnaryOperator.identity(), transactions);
   }
 
+  /** Decides a block whose header has this application data. */
+  synchronized TestChain add(Bytes application, NamespacedTransaction... transactions) {
+    return add(
+        plain ->
+            new BlockHeader(
+                plain.payloadCommitment(),
+                plain.payloadLength(),
+                plain.transactionCount(),
+                plain.vidCommitment(),
+                plain.timestampMillis(),
+                plain.stateCommitment(),
+                application),
+        transactions);
+  }
+
   /** Ends the epoch. The next one has the four members from key {@code first} (at most 8) on. */
   synchronized TestChain end(int first, int version) {
     Committee next = Committee.ofEqualStake(Ed25519.publicKeys(ALL_KEYS.subList(first, first + 4)));
