@@ -53,6 +53,7 @@ public final class SampleChain {
   private final Epochs epochs;
   private final List<List<KeyPair>> committees = new ArrayList<>(List.of(KEYS));
   private Leaf tip;
+  private Hash state;
   private BlockTree tree = BlockTree.EMPTY;
 
   /** Where all keep all payloads. */
@@ -65,6 +66,7 @@ public final class SampleChain {
     this.genesis = genesis;
     this.epochs = new Epochs(genesis, Ed25519.quorumScheme());
     this.tip = genesis.block().leaf();
+    this.state = genesis.block().header().stateCommitment();
   }
 
   /** The network. */
@@ -92,6 +94,16 @@ public final class SampleChain {
   /** The next block, with these transactions. */
   public DecidedBlock next(Transaction... transactions) {
     return decide(epochs.latest(), Optional.empty(), Bytes.EMPTY, transactions);
+  }
+
+  /** The next block, with application data in its header. */
+  public DecidedBlock next(Bytes application, Transaction... transactions) {
+    return decide(epochs.latest(), Optional.empty(), application, transactions);
+  }
+
+  /** The next block, as the engine proposes it for a late leader: empty, on its parent's state. */
+  public DecidedBlock fallback() {
+    return decide(epochs.latest(), Optional.empty(), Bytes.EMPTY, false);
   }
 
   /** The next block, which hands over to members with these keys and equal stake. */
@@ -125,8 +137,18 @@ public final class SampleChain {
 
   private DecidedBlock decide(
       Membership by, Optional<NextEpoch> end, Bytes application, Transaction... transactions) {
+    return decide(by, end, application, true, transactions);
+  }
+
+  private DecidedBlock decide(
+      Membership by,
+      Optional<NextEpoch> end,
+      Bytes application,
+      boolean changesState,
+      Transaction... transactions) {
     Payload payload = Payload.of(List.of(transactions));
     tree = tree.append(tip.commitment());
+    state = changesState ? tree.root() : state;
     BlockHeader plain =
         new BlockHeader(
             NamespaceTree.of(payload).commitment(),
@@ -134,7 +156,7 @@ public final class SampleChain {
             transactions.length,
             vidCommitment(payload),
             1_700_000_000_123L + tip.height().value(),
-            tree.root(),
+            state,
             application);
     Block block =
         Block.extending(tip, tip.view().next(), by.epoch(), end.map(plain::ending).orElse(plain));

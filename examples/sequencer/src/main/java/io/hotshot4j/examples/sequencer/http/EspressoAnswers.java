@@ -2,6 +2,8 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.NamespaceEntry;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.NamespacedTransaction;
@@ -9,6 +11,7 @@ import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.NamespaceReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,7 +28,11 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
 
   EspressoShapes.Header header(ArchivedBlock block) {
     return EspressoShapes.Header.of(
-        block.block(), new EspressoShapes.Table(table(block)), genesis());
+        block.block(), new EspressoShapes.Table(table(block)), genesis(), l1(block));
+  }
+
+  private Optional<L1Block> l1(ArchivedBlock block) {
+    return new L1Positions(chain.reader()).after(block.block()).map(L1Position::block);
   }
 
   /** Reads the payload only if the block has several namespaces, or one that does not fit. */
@@ -62,7 +69,7 @@ record EspressoAnswers(Chain chain, BlockAnswers own, NodeGateway node) {
   }
 
   EspressoShapes.BlockAnswer block(ArchivedBlock block) {
-    return EspressoShapes.BlockAnswer.of(block.block(), transactions(block), genesis());
+    return EspressoShapes.BlockAnswer.of(block.block(), transactions(block), genesis(), l1(block));
   }
 
   EspressoShapes.PayloadAnswer payload(ArchivedBlock block) {

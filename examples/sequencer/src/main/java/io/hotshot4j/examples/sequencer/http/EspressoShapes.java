@@ -5,11 +5,13 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.light.NamespacedTransaction;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +48,21 @@ final class EspressoShapes {
 
   record FeeInfo(String account, String amount) {}
 
+  /** The time is a 256-bit number of seconds, which Espresso writes in hexadecimal. */
+  record L1BlockInfo(long number, String timestamp, String hash) {
+    static L1BlockInfo of(L1Block block) {
+      return new L1BlockInfo(
+          block.number(), "0x" + Long.toHexString(block.timeSeconds()), block.hash().toString());
+    }
+  }
+
   /** A header of version 0.1, the only one without a version field. */
   record Header(
       Map<String, Map<String, ChainConfig>> chainConfig,
       long height,
       long timestamp,
       @JsonProperty("l1_head") long l1Head,
-      @JsonProperty("l1_finalized") @Nullable Object l1Finalized,
+      @JsonProperty("l1_finalized") @Nullable L1BlockInfo l1Finalized,
       String payloadCommitment,
       String builderCommitment,
       Table nsTable,
@@ -60,14 +70,14 @@ final class EspressoShapes {
       String feeMerkleTreeRoot,
       FeeInfo feeInfo,
       @Nullable Object builderSignature) {
-    static Header of(Block block, Table table, Genesis genesis) {
+    static Header of(Block block, Table table, Genesis genesis, Optional<L1Block> l1) {
       long height = block.height().value();
       return new Header(
           Map.of("chain_config", Map.of("Left", ChainConfig.of(genesis))),
           height,
           seconds(block),
-          0,
-          null,
+          l1.map(L1Block::number).orElse(0L),
+          l1.map(L1BlockInfo::of).orElse(null),
           payloadHashOf(block),
           NO_BUILDER,
           table,
@@ -110,10 +120,11 @@ final class EspressoShapes {
 
   record BlockAnswer(
       Header header, PayloadBody payload, String hash, int size, long numTransactions) {
-    static BlockAnswer of(Block block, List<Transaction> transactions, Genesis genesis) {
+    static BlockAnswer of(
+        Block block, List<Transaction> transactions, Genesis genesis, Optional<L1Block> l1) {
       PayloadBody payload = PayloadBody.of(transactions);
       return new BlockAnswer(
-          Header.of(block, payload.nsTable(), genesis),
+          Header.of(block, payload.nsTable(), genesis, l1),
           payload,
           hashOf(block),
           payload.rawPayload().length,

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
@@ -84,7 +85,9 @@ final class Shapes {
       @Nullable ChainConfig chainConfig,
       @Nullable ProposerBody proposer,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) byte[] application,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NextEpochBody nextEpoch) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NextEpochBody nextEpoch,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonProperty("l1_position")
+          @Nullable L1PositionBody l1Position) {
     static Header of(Block block, KnownEpochs epochs) {
       return new Header(
           block.height().value(),
@@ -101,7 +104,8 @@ final class Shapes {
           epochs.genesis().map(ChainConfig::of).orElse(null),
           ProposerBody.of(block, epochs),
           block.header().application().toByteArray(),
-          block.header().end().map(NextEpochBody::of).orElse(null));
+          block.header().end().map(NextEpochBody::of).orElse(null),
+          L1Positions.namedBy(block).map(L1PositionBody::of).orElse(null));
     }
   }
 
