@@ -93,7 +93,8 @@ public final class L1Follower implements L1Source {
               + " payload; start the node without an inbox");
     }
     Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES);
-    RpcProvider rpc = new RpcProvider(new JsonRpc(http, provider, TIMEOUT), inbox);
+    RpcProvider rpc =
+        new RpcProvider(new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS), inbox);
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge);
     try {
       if (signing == null) {

@@ -7,16 +7,31 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** Reads an inbox over JSON-RPC. It uses neither logs nor old state, which providers limit. */
+/**
+ * Reads an inbox over JSON-RPC. It uses neither logs nor old state, which providers limit. Clients
+ * word their errors differently (doc/guide/l1-providers.md), so an error's text only selects the
+ * advice that is added to it.
+ */
 record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
+  static final JsonRpc.Access ACCESS =
+      new JsonRpc.Access(
+          Optional.empty(),
+          "",
+          "; check that the URL's path or query has the API key, and that the provider allows this"
+              + " host name");
+
   private static final int WORD = 32;
+  private static final String FINALIZED = "finalized";
+  private static final String READ = "read(uint64,uint64)";
 
   private interface Decoder<S, T> {
     T decode(S answer) throws JsonException, DecodeException;
@@ -37,7 +52,7 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
 
   @Override
   public long finalized() throws IOException {
-    return block("finalized").number();
+    return block(FINALIZED).number();
   }
 
   @Override
@@ -50,10 +65,18 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
   }
 
   private L1Block block(String tag) throws IOException {
-    Json answer = rpc.call("eth_getBlockByNumber", tag, false);
+    String advice =
+        tag.equals(FINALIZED)
+            ? "; check that it is in sync, that its consensus client runs, and that L1 finalizes"
+            : "; use a provider that is in sync and has not pruned this block";
+    Json answer;
+    try {
+      answer = rpc.call("eth_getBlockByNumber", tag, false);
+    } catch (RpcErrorException e) {
+      throw mentions(e, "unknown block|block not found|prun") ? advised(e, advice) : e;
+    }
     if (answer.isNull()) {
-      throw new IOException(
-          "%s does not have the block %s; check that it is in sync".formatted(rpc, tag));
+      throw new IOException("%s does not have the block %s%s".formatted(rpc, tag, advice));
     }
     return decode(
         "block " + tag,
@@ -68,7 +91,7 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
   @Override
   public List<L1Message> read(long first, long until) throws IOException {
     return call(
-        "read(uint64,uint64)",
+        READ,
         new AbiWriter().number(first).number(until),
         reader -> {
           long offset = number(reader);
@@ -93,10 +116,16 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
       throws IOException {
     Map<String, String> call =
         Map.of("to", inbox.toString(), "data", "0x" + arguments.call(function).toHex());
-    Bytes result = decode(function, rpc.call("eth_call", call, "latest"), Json::bytes);
+    Bytes result;
+    try {
+      result = decode(function, rpc.call("eth_call", call, "latest"), Json::bytes);
+    } catch (RpcErrorException e) {
+      throw explained(function, e);
+    }
     if (result.isEmpty()) {
       throw new IOException(
-          "%s has no contract at %s; check the inbox's address, and that this is the right L1"
+          ("%s has no contract at %s; check the inbox's address, and that the provider serves the"
+                  + " right L1 and is in sync")
               .formatted(rpc, inbox));
     }
     return decode(
@@ -107,6 +136,32 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
           reader.end();
           return value;
         });
+  }
+
+  private IOException explained(String function, RpcErrorException error) {
+    if (mentions(error, "revert")) {
+      return advised(
+          error,
+          function.equals(READ)
+              ? "; wait until L1 has finalized the inbox's deployment and the provider is in sync"
+              : "; the contract at %s is not an inbox, so check the address".formatted(inbox));
+    }
+    // Besu reports running out of gas as an internal error.
+    return function.equals(READ) && mentions(error, "gas|returndata|internal error")
+        ? advised(error, "; the provider must allow calls of 6 million gas that return 70 kB")
+        : error;
+  }
+
+  private static boolean mentions(RpcErrorException error, String words) {
+    // What precedes the code has the host's name, and what follows has the error's data too.
+    String text = String.valueOf(error.getMessage());
+    return Pattern.compile(words, Pattern.CASE_INSENSITIVE)
+        .matcher(text)
+        .find(text.indexOf(": error "));
+  }
+
+  private static IOException advised(RpcErrorException error, String advice) {
+    return new IOException(error.getMessage() + advice, error);
   }
 
   private static long number(CanonicalReader reader) throws DecodeException {
