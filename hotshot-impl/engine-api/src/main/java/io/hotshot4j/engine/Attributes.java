@@ -58,12 +58,12 @@ record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beac
   }
 
   /** Returns the Engine API's {@code PayloadAttributesV3}. */
-  Map<String, Object> toJson() {
+  Map<String, Object> toJson(List<Withdrawal> withdrawals) {
     return Map.of(
         "timestamp", Json.quantity(timestamp),
         "prevRandao", prevRandao,
         "suggestedFeeRecipient", feeRecipient,
-        "withdrawals", List.of(),
+        "withdrawals", Withdrawal.toJson(withdrawals),
         "parentBeaconBlockRoot", beaconRoot);
   }
 }

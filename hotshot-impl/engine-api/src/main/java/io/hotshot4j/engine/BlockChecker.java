@@ -8,6 +8,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.engine.EngineApi.Status;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.util.Optional;
@@ -23,7 +25,7 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
       throws JsonException {
     Block block = proposed.block();
     if (isDecided(block)) {
-      return accept(block.header().stateCommitment());
+      return Verdict.accept(StateRef.of(block.header().stateCommitment()));
     }
     Hash parentHash = proposed.parentState().commitment();
     Tip parent =
@@ -37,8 +39,17 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
     } catch (DecodeException e) {
       return Verdict.reject("the payload is not an execution block: " + e.getMessage());
     }
+    Positions positions = parts.positions();
+    Optional<L1Position> position = positions.in(proposed.parentState());
+    Optional<L1Entry> entry = decoded.flatMap(ExecutionBlock::l1Entry);
+    Optional<String> objection = positions.violation(block, entry, position);
+    if (objection.isPresent()) {
+      return Verdict.reject(objection.get());
+    }
+    StateRef after =
+        positions.state(decoded.map(ExecutionBlock::hash).orElse(parentHash), entry, position);
     if (decoded.isEmpty()) {
-      return accept(parentHash);
+      return Verdict.accept(after);
     }
     BlockRules.Place place =
         new BlockRules.Place(
@@ -64,7 +75,7 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
           "not voting: %s switches to fee addresses, but %s"
               .formatted(decoded.get(), obstacle.get()));
     }
-    return execute(carried);
+    return execute(carried, after);
   }
 
   /** An application around this one may resume lower, and have decided blocks replayed. */
@@ -74,7 +85,7 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
   }
 
   /** INVALID counts only if the client repeats it once it is known to be on this chain. */
-  private Verdict execute(Carried proposed) throws JsonException {
+  private Verdict execute(Carried proposed, StateRef after) throws JsonException {
     Optional<Status> first = firstAttempt(proposed);
     Status status = first.isPresent() && first.get().isValid() ? first.get() : retry(proposed);
     if (status.isInvalid() && first.filter(Status::isInvalid).isEmpty()) {
@@ -89,7 +100,7 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
       throw new RpcException("the client answers " + status + " for " + proposed.block());
     }
     onAccepted.accept(proposed);
-    return accept(proposed.block().hash());
+    return Verdict.accept(after);
   }
 
   private Optional<Status> firstAttempt(Carried proposed) throws JsonException {
@@ -107,9 +118,5 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
   private Status retry(Carried proposed) throws JsonException {
     parts.worker().resynchronize();
     return parts.follower().executeWithAncestors(proposed);
-  }
-
-  private static Verdict accept(Hash executionBlock) {
-    return Verdict.accept(StateRef.of(executionBlock));
   }
 }

@@ -7,6 +7,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
@@ -120,6 +122,8 @@ final class BlockProducer {
     private final BlockRules.Place place;
     private final Optional<HeadStart.Build> begun;
     private final Attributes attributes;
+    private final Optional<L1Entry> entry;
+    private final Bytes header;
 
     Job(BuildContext context, BlockStamp stamp, Tip parent) {
       this.context = context;
@@ -135,7 +139,16 @@ final class BlockProducer {
               stamp.timestampMillis());
       BlockRules rules = parts.rules();
       long timestamp = rules.timestamp(parent, place, clock.instant().getEpochSecond());
-      this.begun = headStart.take(place);
+      Optional<L1Position> position = parts.positions().in(context.parentState());
+      boolean isEnding = stamp.end().isPresent();
+      this.entry =
+          parts
+              .positions()
+              .entry(position, place.epoch())
+              .filter(it -> !isEnding && Positions.fits(it, context.maxPayloadBytes()));
+      this.header = isEnding ? Bytes.EMPTY : Positions.prefix(entry, position);
+      this.begun =
+          headStart.take(place).filter(it -> it.withdrawals().equals(Withdrawal.of(entry)));
       this.attributes =
           begun
               .map(HeadStart.Build::attributes)
@@ -144,10 +157,10 @@ final class BlockProducer {
 
     Bytes start() throws JsonException {
       try {
-        return parts.client().startBuilding(parent.id(), attributes);
+        return parts.client().startBuilding(parent.id(), attributes, Withdrawal.of(entry));
       } catch (JsonException e) {
         parts.worker().resynchronize();
-        return parts.client().startBuilding(parent.id(), attributes);
+        return parts.client().startBuilding(parent.id(), attributes, Withdrawal.of(entry));
       }
     }
 
@@ -175,7 +188,7 @@ final class BlockProducer {
     private BlockDraft fetch(Bytes id) throws JsonException {
       Fork fork = parts.rules().forks().at(attributes.timestamp());
       long asked = clock.millis();
-      ExecutionBlock block = parts.api().getPayload(id, attributes.beaconRoot(), fork);
+      ExecutionBlock block = parts.api().getPayload(id, attributes.beaconRoot(), fork, entry);
       long fetchMillis = clock.millis() - asked;
       Optional<String> violation = parts.rules().violation(block, parent, place);
       if (violation.isPresent()) {
@@ -197,11 +210,12 @@ final class BlockProducer {
       }
       adaptBuildTime(block, fetchMillis);
       if (block.transactions().isEmpty()
+          && entry.isEmpty()
           && place.timestampMillis() < parts.pace().dueIfEmpty(parent)) {
         return empty(context);
       }
       built.incrementAndGet();
-      return new BlockDraft(payload, block.hash(), Bytes.EMPTY);
+      return new BlockDraft(payload, block.hash(), header);
     }
   }
 }

@@ -276,7 +276,8 @@ final class ClientState {
   }
 
   /** Starts to build on the safe block, and returns the payload's ID. */
-  Bytes startBuilding(BlockId parent, Attributes attributes) throws JsonException {
+  Bytes startBuilding(BlockId parent, Attributes attributes, List<Withdrawal> withdrawals)
+      throws JsonException {
     if (!parent.equals(marks().safe())) {
       throw new RpcException("the client is ahead of the node, at " + marks().safe());
     }
@@ -284,7 +285,7 @@ final class ClientState {
     if (!choice.equals(confirmed)) {
       choose(choice); // In a call of its own: a client that refuses to build may keep its head.
     }
-    return api.startBuilding(choice, attributes);
+    return api.startBuilding(choice, attributes, withdrawals);
   }
 
   private Status choose(ForkChoice choice) throws JsonException {

@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.support.internal.json.JsonException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +15,8 @@ final class Decisions {
   private final Worker worker;
   private final StallWatch stalls;
   private final HeadStart headStart;
+  private final Positions positions;
+  private final RelayedPool pool;
 
   /** The height that L1 has settled, until the client is told. */
   private final AtomicLong settled = new AtomicLong();
@@ -22,7 +25,9 @@ final class Decisions {
   private BlockHeight resumed = BlockHeight.GENESIS;
   private boolean isStarted;
 
-  Decisions(Parts parts, StallWatch stalls, HeadStart headStart) {
+  Decisions(Parts parts, StallWatch stalls, HeadStart headStart, RelayedPool pool) {
+    this.positions = parts.positions();
+    this.pool = pool;
     this.follower = parts.follower();
     this.worker = parts.worker();
     this.stalls = stalls;
@@ -32,10 +37,17 @@ final class Decisions {
   /** Resumes after the node's last decided block. */
   synchronized void resume(BlockHeight lastDecided) {
     follower.record(lastDecided, Optional.empty());
+    positions.resume(lastDecided);
     resumed = lastDecided;
   }
 
+  /** Throws if the node lacks the block that shows the L1 position. */
   synchronized void start() {
+    try {
+      var unused = positions.decided();
+    } catch (UncheckedIOException e) {
+      // The block is damaged. Synchronization reports that, and the next block reads it again.
+    }
     isStarted = true;
     worker.start();
   }
@@ -55,6 +67,7 @@ final class Decisions {
           () -> {
             if (at.height().isAfter(follower.height())) {
               follower.skipTo(at);
+              positions.onDecided(at);
               stalls.onProgress();
               worker.synchronize();
             }
@@ -63,6 +76,7 @@ final class Decisions {
     }
     if (at.height().isAfter(resumed)) {
       follower.skipTo(at);
+      positions.onDecided(at);
       resumed = at.height();
     }
     return CompletableFuture.completedFuture(at);
@@ -78,7 +92,9 @@ final class Decisions {
     }
     Optional<Carried> carried = DecidedChain.carried(block);
     follower.record(block.height(), carried);
+    positions.onDecided(block.block());
     carried.ifPresent(any -> stalls.onProgress());
+    carried.flatMap(it -> it.block().l1Entry()).ifPresent(pool::force);
     return worker.ensure(
         () -> {
           if (carried.isPresent()) {

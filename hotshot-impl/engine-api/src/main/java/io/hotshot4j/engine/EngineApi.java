@@ -3,6 +3,7 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
@@ -193,13 +194,17 @@ final class EngineApi {
     }
   }
 
+  boolean hasCode(Bytes address) throws JsonException {
+    return !rpc.call("eth_getCode", address, "latest").bytes().isEmpty();
+  }
+
   private static BlockId id(Json block) throws JsonException {
     return new BlockId(block.field("number").counter(), block.field("hash").hash());
   }
 
   Status newPayload(ExecutionBlock block, Fork fork) throws JsonException {
     List<Object> parameters = new ArrayList<>();
-    parameters.add(block.fields().toJson(block.transactions()));
+    parameters.add(block.fields().toJson(block.transactions(), Withdrawal.of(block.l1Entry())));
     parameters.add(block.blobHashes());
     parameters.add(block.fields().attributes().beaconRoot());
     if (fork.hasRequests()) {
@@ -224,8 +229,9 @@ final class EngineApi {
   }
 
   /** Starts to build on the head, and returns the payload's ID. */
-  Bytes startBuilding(ForkChoice choice, Attributes attributes) throws JsonException {
-    Json result = update(choice, attributes.toJson());
+  Bytes startBuilding(ForkChoice choice, Attributes attributes, List<Withdrawal> withdrawals)
+      throws JsonException {
+    Json result = update(choice, attributes.toJson(withdrawals));
     Status status = Status.of(result.field("payloadStatus"));
     if (!status.isValid() || result.field("payloadId").isNull()) {
       throw new RpcException(
@@ -239,14 +245,20 @@ final class EngineApi {
   }
 
   /** Fetches a built block. Call it once for an ID: a second answer may lack the requests. */
-  ExecutionBlock getPayload(Bytes id, Hash beaconRoot, Fork fork) throws JsonException {
+  ExecutionBlock getPayload(Bytes id, Hash beaconRoot, Fork fork, Optional<L1Entry> entry)
+      throws JsonException {
     Json result = rpc.call(fork.getPayload(), id);
     Json payload = result.field("executionPayload");
+    if (!Withdrawal.fromJson(payload.field("withdrawals")).equals(Withdrawal.of(entry))) {
+      throw new RpcException(
+          "the client has built a block with withdrawals other than the deposits from L1");
+    }
     try {
       return new ExecutionBlock(
           Fields.decode(Fields.fromJson(payload, beaconRoot).encoded()),
           payload.field("transactions").byteArrays(),
-          fork.hasRequests() ? result.field("executionRequests").byteArrays() : List.of());
+          fork.hasRequests() ? result.field("executionRequests").byteArrays() : List.of(),
+          entry);
     } catch (DecodeException e) {
       throw new RpcException("the client has built a malformed block: " + e.getMessage());
     }

@@ -13,14 +13,18 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.internal.relay.Relay;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ClientThreads;
@@ -52,8 +56,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The node must keep all blocks, unless {@linkplain Builder#snapshots snapshots} are enabled.
  *
- * <p>The application's part of headers is neither used nor checked, so an application that wraps
- * this one may use it.
+ * <p>The application's part of headers is neither used nor checked, apart from the {@linkplain
+ * Builder#followL1 L1 position}, so an application that wraps this one may use it.
  */
 public sealed class EngineApplication implements ManagedApplication permits PrunableApplication {
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
@@ -73,6 +77,7 @@ public sealed class EngineApplication implements ManagedApplication permits Prun
   private final Peers peers;
 
   final Decisions decisions;
+  final Positions positions;
 
   private volatile ProposerSchedule proposers;
   private volatile @Nullable HotShotNode node;
@@ -108,16 +113,17 @@ public sealed class EngineApplication implements ManagedApplication permits Prun
             builder.client.eth().map(eth -> new Relay(eth, newThread(), System::nanoTime, period)));
     stalls = new StallWatch(pace, clock);
     forkCheck = new ForkCheck(api, builder.forks, clock);
-    Parts parts = new Parts(api, client, follower, chain, worker, rules, pace);
+    positions = new Positions(builder.l1, chain, this::committee);
+    Parts parts = new Parts(api, client, follower, chain, worker, rules, positions, pace);
     producer = new BlockProducer(parts, buildTime, clock, pool::fill);
-    decisions = new Decisions(parts, stalls, producer.headStart);
+    decisions = new Decisions(parts, stalls, producer.headStart, pool);
     GasLimitWarning gasLimit = new GasLimitWarning(builder.genesis, builder.forks);
     checker =
         new BlockChecker(
             parts,
             accepted -> {
               pacer.onProposed(accepted.tip());
-              gasLimit.check(accepted.block());
+              gasLimit.check(accepted.block(), positions.reservedBytes(accepted.carrier()));
             });
   }
 
@@ -149,6 +155,7 @@ public sealed class EngineApplication implements ManagedApplication permits Prun
     private boolean approvesFeeAddresses;
     private boolean finalizesOnSettlement;
     private boolean hasSnapshots;
+    private Optional<Positions.Following> l1 = Optional.empty();
     private InstantSource clock = InstantSource.system();
 
     private Builder(EngineClient client, Genesis genesis, ForkSchedule forks) {
@@ -246,6 +253,19 @@ public sealed class EngineApplication implements ManagedApplication permits Prun
       return this;
     }
 
+    /**
+     * Accepts batches from L1, and mints their deposits. All nodes need this before the first
+     * batch. Headers then start with the position, so a wrapper's data must not start with the byte
+     * 3.
+     *
+     * @param source an {@code L1Follower}, or {@link L1Source#NONE} if this node does not read L1
+     * @throws IllegalArgumentException if there is a source, and a batch may not fit in a block
+     */
+    public Builder followL1(L1Source source, Verifier verifier) {
+      l1 = Optional.of(Positions.Following.of(genesis, source, verifier));
+      return this;
+    }
+
     Builder clock(InstantSource source) {
       clock = source;
       return this;
@@ -309,6 +329,7 @@ public sealed class EngineApplication implements ManagedApplication permits Prun
    * before that. Does not block.
    *
    * @throws IllegalStateException if a node is attached already
+   * @throws EngineException if the node has pruned the block with the L1 position
    */
   @Override
   public synchronized void attach(HotShotNode running) {
@@ -367,6 +388,10 @@ public sealed class EngineApplication implements ManagedApplication permits Prun
   @Override
   public CompletionStage<Void> failure() {
     return worker.ended();
+  }
+
+  private Committee committee(Epoch epoch) {
+    return Objects.requireNonNull(node).epochs().membership(epoch).orElseThrow().committee();
   }
 
   private Optional<Tip> usableTip() {

@@ -1,5 +1,6 @@
 package io.hotshot4j.engine;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.Http;
@@ -138,6 +139,25 @@ public final class EngineClient implements AutoCloseable {
       throw new IllegalArgumentException("a block number must not be negative: " + number);
     }
     return block(Json.quantity(number)).hash();
+  }
+
+  /**
+   * Returns why a bridge with this exit address must not be activated: a transfer to an address
+   * with code can fail, and would still be paid out on L1. A client that does not answer is a
+   * reason too. Blocks.
+   *
+   * @see io.hotshot4j.l1.L1Follower.Builder#allowBridge
+   */
+  public Optional<String> objectionToExit(Bytes address) {
+    try {
+      return api.hasCode(address)
+          ? Optional.of(
+              "the bridge's exit address 0x%s has code on this chain; deploy another bridge"
+                  .formatted(address.toHex()))
+          : Optional.empty();
+    } catch (JsonException e) {
+      return Optional.of("cannot check the bridge's exit address: " + e.getMessage());
+    }
   }
 
   private BlockId block(String numberOrTag) {

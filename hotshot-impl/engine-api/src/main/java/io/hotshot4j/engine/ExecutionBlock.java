@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.internal.relay.RawTransactions;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.light.NamespacedTransaction;
 import java.util.ArrayList;
@@ -27,10 +28,13 @@ public final class ExecutionBlock {
   private final List<Bytes> transactions;
   private final List<Bytes> requests;
   private final List<Hash> blobHashes;
+  private final Optional<L1Entry> l1Entry;
 
-  ExecutionBlock(Fields fields, List<Bytes> transactions, List<Bytes> requests)
+  ExecutionBlock(
+      Fields fields, List<Bytes> transactions, List<Bytes> requests, Optional<L1Entry> l1Entry)
       throws DecodeException {
     this.fields = fields;
+    this.l1Entry = l1Entry;
     this.transactions = List.copyOf(transactions);
     this.requests = List.copyOf(requests);
     List<Hash> blobs = new ArrayList<>();
@@ -69,7 +73,10 @@ public final class ExecutionBlock {
     }
     List<Bytes> transactions = new ArrayList<>();
     List<Bytes> requests = new ArrayList<>();
-    for (Transaction each : entries.subList(1, entries.size())) {
+    Transaction last = entries.get(entries.size() - 1);
+    Optional<L1Entry> l1Entry =
+        L1Entry.isIn(last) ? Optional.of(L1Entry.of(last)) : Optional.empty();
+    for (Transaction each : entries.subList(1, entries.size() - (l1Entry.isPresent() ? 1 : 0))) {
       NamespacedTransaction entry = NamespacedTransaction.of(each);
       if (entry.namespace() == TRANSACTIONS_NAMESPACE) {
         transactions.add(entry.payload());
@@ -77,11 +84,12 @@ public final class ExecutionBlock {
         requests.add(entry.payload());
       } else {
         throw new DecodeException(
-            "only transactions and requests may follow the fields, but an entry has namespace "
+            "only transactions, requests and one L1 entry may follow the fields, but an entry has namespace "
                 + Long.toUnsignedString(entry.namespace()));
       }
     }
-    return Optional.of(new ExecutionBlock(Fields.decode(first.payload()), transactions, requests));
+    return Optional.of(
+        new ExecutionBlock(Fields.decode(first.payload()), transactions, requests, l1Entry));
   }
 
   /** Returns the one payload that encodes this block. */
@@ -90,6 +98,7 @@ public final class ExecutionBlock {
     entries.add(entry(FIELDS_NAMESPACE, fields.encoded()));
     transactions.forEach(raw -> entries.add(entry(TRANSACTIONS_NAMESPACE, raw)));
     requests.forEach(request -> entries.add(entry(REQUESTS_NAMESPACE, request)));
+    l1Entry.ifPresent(last -> entries.add(last.toTransaction()));
     return Payload.of(entries);
   }
 
@@ -130,6 +139,13 @@ public final class ExecutionBlock {
   /** Returns the signed transactions, in order. */
   public List<Bytes> transactions() {
     return transactions;
+  }
+
+  /**
+   * Returns the batch from L1 that the block delivers. Its deposits are the block's withdrawals.
+   */
+  public Optional<L1Entry> l1Entry() {
+    return l1Entry;
   }
 
   Fields fields() {

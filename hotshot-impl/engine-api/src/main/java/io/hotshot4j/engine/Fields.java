@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.math.BigInteger;
@@ -14,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An execution block without its transactions and requests. Withdrawals create ether, so no block
- * has any, and the encoding has no place for them.
+ * An execution block without its transactions and requests. Withdrawals create ether, so the
+ * encoding has no place for them: they follow from the L1 entry.
  */
 record Fields(
     Hash hash,
@@ -95,7 +94,7 @@ record Fields(
   }
 
   /** Returns the Engine API's {@code ExecutionPayloadV3}. */
-  Map<String, Object> toJson(List<Bytes> transactions) {
+  Map<String, Object> toJson(List<Bytes> transactions, List<Withdrawal> withdrawals) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("parentHash", parentHash);
     json.put("feeRecipient", attributes.feeRecipient());
@@ -111,7 +110,7 @@ record Fields(
     json.put("baseFeePerGas", "0x" + baseFeePerGas.toString(16));
     json.put("blockHash", hash);
     json.put("transactions", transactions);
-    json.put("withdrawals", List.of());
+    json.put("withdrawals", Withdrawal.toJson(withdrawals));
     json.put("blobGasUsed", Json.quantity(blobGasUsed));
     json.put("excessBlobGas", Json.quantity(excessBlobGas));
     return json;
@@ -119,9 +118,7 @@ record Fields(
 
   /** Reads an {@code ExecutionPayloadV3}, which does not contain its beacon root. */
   static Fields fromJson(Json json, Hash beaconRoot) throws JsonException {
-    if (!json.field("withdrawals").items().isEmpty()) {
-      throw new RpcException("the client has built a block with withdrawals");
-    }
+
     return new Fields(
         json.field("blockHash").hash(),
         json.field("parentHash").hash(),

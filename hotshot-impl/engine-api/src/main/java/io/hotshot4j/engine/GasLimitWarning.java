@@ -37,18 +37,19 @@ final class GasLimitWarning {
     this.forks = forks;
   }
 
-  /** Returns the highest gas limit with which every block fits. */
-  long highestSafeLimit(Fork fork) {
+  /** Returns the highest gas limit with which every block fits, beside an L1 entry of this size. */
+  long highestSafeLimit(Fork fork, int entryBytes) {
     long perTenBytes = fork == Fork.CANCUN ? GAS_PER_TEN_BYTES : GAS_PER_TEN_BYTES_FROM_PRAGUE;
     return Math.max(
         0,
         Math.min(
-            perTenBytes * (genesis.maxBlockBytes() - RESERVED_BYTES) / 10,
-            GAS_PER_TRANSACTION * (genesis.maxTransactions() - RESERVED_ENTRIES)));
+            perTenBytes * (genesis.maxBlockBytes() - RESERVED_BYTES - entryBytes) / 10,
+            GAS_PER_TRANSACTION
+                * (genesis.maxTransactions() - RESERVED_ENTRIES - Integer.signum(entryBytes))));
   }
 
-  void check(ExecutionBlock block) {
-    long safe = highestSafeLimit(forks.at(block.timestamp()));
+  void check(ExecutionBlock block, int entryBytes) {
+    long safe = highestSafeLimit(forks.at(block.timestamp()), entryBytes);
     if (!warned && block.fields().gasLimit() > safe) {
       warned = true;
       LOG.warn(

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeadStart {
   /** A build that the client has begun. */
-  record Build(BlockRules.Place place, Attributes attributes, Bytes id, long beganMillis) {}
+  record Build(
+      BlockRules.Place place,
+      Attributes attributes,
+      List<Withdrawal> withdrawals,
+      Bytes id,
+      long beganMillis) {}
 
   private final Parts parts;
   private final BuildTime buildTime;
@@ -80,8 +86,11 @@ final class HeadStart {
     BlockRules rules = parts.rules();
     Attributes attributes =
         rules.fees().own(parent, place, rules.timestamp(parent, place, Long.MAX_VALUE));
-    Bytes id = parts.client().startBuilding(parent.id(), attributes);
-    begun = Optional.of(new Build(place, attributes, id, clock.millis()));
+    Positions positions = parts.positions();
+    List<Withdrawal> withdrawals =
+        Withdrawal.of(positions.entry(positions.decided(), place.epoch()));
+    Bytes id = parts.client().startBuilding(parent.id(), attributes, withdrawals);
+    begun = Optional.of(new Build(place, attributes, withdrawals, id, clock.millis()));
     return true;
   }
 

@@ -8,4 +8,5 @@ record Parts(
     DecidedChain chain,
     Worker worker,
     BlockRules rules,
+    Positions positions,
     SlotSchedule pace) {}

@@ -22,9 +22,19 @@ final class PrunableApplication extends EngineApplication implements SnapshotApp
     return CompletableFuture.completedStage(Bytes.EMPTY);
   }
 
+  /** On a chain that may follow L1, the header must show the position. */
+  @Override
+  public boolean canSnapshot(Block at) {
+    return positions.canStartAt(at);
+  }
+
   /** Continues after a decided block. It does not wait for the client to get there. */
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    if (!canSnapshot(at)) {
+      return CompletableFuture.failedStage(
+          new EngineException("block " + at.height() + " does not show the L1 position"));
+    }
     return snapshot.isEmpty()
         ? decisions.restore(at).thenApply(done -> at.header().stateCommitment())
         : CompletableFuture.failedStage(
@@ -32,12 +42,12 @@ final class PrunableApplication extends EngineApplication implements SnapshotApp
                 "a snapshot must be empty, but has " + snapshot.length() + " bytes"));
   }
 
-  /** Keeps the latest execution block, which all clients could lose in a crash. */
+  /** Keeps the latest execution block, which all clients could lose, and the L1 position. */
   @Override
   public Optional<BlockHeight> oldestNeededBlock() {
     Optional<Tip> tip = follower.tip();
     return tip.isEmpty()
         ? Optional.of(BlockHeight.GENESIS)
-        : tip.filter(Tip::isCarried).map(Tip::height);
+        : positions.oldestNeeded().or(() -> tip.filter(Tip::isCarried).map(Tip::height));
   }
 }

@@ -2,9 +2,13 @@ package io.hotshot4j.engine;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.internal.relay.RawTransaction;
+import io.hotshot4j.engine.internal.relay.RawTransactions;
 import io.hotshot4j.engine.internal.relay.Relay;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.light.NamespacedTransaction;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +48,16 @@ record RelayedPool(Optional<Relay> relay, PoolEntries entries) {
     return relay.isEmpty() || relay.get().expire(entries.read(transaction).hash())
         ? Optional.of("no execution client has included the transaction")
         : Optional.empty();
+  }
+
+  /** Sends the client the transactions among decided messages. It refuses any other data. */
+  void force(L1Entry entry) {
+    for (L1Message message : entry.batch().messages()) {
+      if (message.namespace() == ExecutionBlock.TRANSACTIONS_NAMESPACE) {
+        Bytes raw = message.data();
+        relay.ifPresent(it -> it.force(new RawTransaction(RawTransactions.hash(raw), raw)));
+      }
+    }
   }
 
   /** Sends the client the transactions for this member's block. */

@@ -32,11 +32,12 @@ class BesuAndGethTest {
     Fields fields =
         Fields.decode(new CanonicalWriter(600).u8(1).raw(Bytes.wrap(new byte[552])).toBytes());
     List<Bytes> plain = List.of(Bytes.ofHex("02c0"), Bytes.ofHex("c0"));
-    assertEquals(plain, new ExecutionBlock(fields, plain, List.of()).transactions());
+    assertEquals(
+        plain, new ExecutionBlock(fields, plain, List.of(), Optional.empty()).transactions());
 
     assertThrows(
         DecodeException.class,
-        () -> new ExecutionBlock(fields, List.of(Bytes.ofHex(hex)), List.of()));
+        () -> new ExecutionBlock(fields, List.of(Bytes.ofHex(hex)), List.of(), Optional.empty()));
   }
 
   @Test

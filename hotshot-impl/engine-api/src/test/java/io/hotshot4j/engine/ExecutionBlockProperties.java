@@ -11,6 +11,8 @@ import io.hotshot4j.engine.scripted.Transactions;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,7 +26,8 @@ class ExecutionBlockProperties {
 
     ExecutionBlock read =
         ExecutionBlock.of(Payload.decode(block.toPayload().encoded(), 100)).orElseThrow();
-    Json json = Json.parse("the block", Json.write(block.fields().toJson(block.transactions())));
+    Json json =
+        Json.parse("the block", Json.write(block.fields().toJson(block.transactions(), List.of())));
 
     assertEquals(block.fields(), read.fields());
     assertEquals(block.transactions(), read.transactions());
@@ -79,7 +82,8 @@ class ExecutionBlockProperties {
         Stream.of("00", "01", "7f", "80", "ff")
             .filter(type -> random.nextBoolean())
             .map(type -> Bytes.ofHex(type + bytes(random, random.nextInt(1, 9)).toHex()))
-            .toList());
+            .toList(),
+        Optional.empty());
   }
 
   private static long number(Random random) {

@@ -50,7 +50,10 @@ class ExecutionBlockTest {
             .replaceAll("#.*|\\s", "");
     var block =
         new ExecutionBlock(
-            FIELDS, List.of(Bytes.ofHex("02c0"), Bytes.ofHex("c0")), List.of(Bytes.ofHex("00aa")));
+            FIELDS,
+            List.of(Bytes.ofHex("02c0"), Bytes.ofHex("c0")),
+            List.of(Bytes.ofHex("00aa")),
+            Optional.empty());
 
     assertEquals(golden, block.toPayload().encoded().toHex());
     assertEquals(

@@ -235,8 +235,9 @@ class FollowerTest {
         api.startBuilding(
             new EngineApi.ForkChoice(parent, first, first),
             Attributes.of(
-                Setup.GENESIS_TIME + views, Bytes.wrap(new byte[20]), view, Hash.ZERO, false));
-    ExecutionBlock block = api.getPayload(id, Hash.ZERO, Fork.PRAGUE);
+                Setup.GENESIS_TIME + views, Bytes.wrap(new byte[20]), view, Hash.ZERO, false),
+            List.of());
+    ExecutionBlock block = api.getPayload(id, Hash.ZERO, Fork.PRAGUE, Optional.empty());
     assertTrue(api.newPayload(block, Fork.PRAGUE).isValid());
     BlockHeader header = genesis.header().withStateCommitment(block.hash());
     BlockHeight height = new BlockHeight(block.number());

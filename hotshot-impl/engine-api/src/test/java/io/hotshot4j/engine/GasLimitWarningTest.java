@@ -19,7 +19,7 @@ class GasLimitWarningTest {
   @RegisterExtension final DrivenMembers members = new DrivenMembers();
 
   private static long limit(Genesis genesis, Fork fork) {
-    return new GasLimitWarning(genesis, ForkSchedule.cancun()).highestSafeLimit(fork);
+    return new GasLimitWarning(genesis, ForkSchedule.cancun()).highestSafeLimit(fork, 0);
   }
 
   @Test

@@ -24,6 +24,7 @@ import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -197,7 +198,8 @@ class UnspecifiedAnswersTest {
         Bytes.ofHex(member.client.log("getPayloadV4").get(0).call().params().path(0).asText());
     EngineApi api = member.connection.api();
 
-    ExecutionBlock block = api.getPayload(id, member.genesis.block().commitment(), Fork.CANCUN);
+    ExecutionBlock block =
+        api.getPayload(id, member.genesis.block().commitment(), Fork.CANCUN, Optional.empty());
 
     assertFails(
         RpcException.class, "-32602: Unsupported fork", () -> api.newPayload(block, Fork.CANCUN));

@@ -132,7 +132,13 @@ class ValidityRulesTest {
     DrivenMember member = members.start();
     Map<String, Consumer<ObjectNode>> edits =
         Map.of(
-            "with withdrawals", json -> json.putArray("withdrawals").addObject(),
+            "with withdrawals",
+                json ->
+                    json.putArray("withdrawals")
+                        .addObject()
+                        .put("index", "0x0")
+                        .put("address", "0x" + "ee".repeat(20))
+                        .put("amount", "0x1"),
             "must follow block 0", json -> json.put("blockNumber", "0x2"),
             "has the fee recipient", json -> json.put("feeRecipient", "0x" + "ee".repeat(20)),
             "'feeRecipient' must be 20 bytes", json -> json.put("feeRecipient", "0x"),

@@ -153,7 +153,7 @@ final class EngineMethods {
     if (block.number() != parent.number() + 1 || isTooEarly(block.timestamp(), parent)) {
       return status("INVALID", parent.hash(), "invalid number or timestamp");
     }
-    Hash root = parent.execute(transactions, salt);
+    Hash root = parent.execute(transactions, block.withdrawals(), salt);
     if (!root.equals(block.stateRoot())) {
       return status("INVALID", parent.hash(), "invalid state root, computed " + Json.hex(root));
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code eth_} and {@code txpool_} methods. The caller holds the client's lock. */
@@ -24,6 +25,8 @@ final class EthMethods {
       case "eth_blockNumber" -> new TextNode(Json.hex(engine.chain.latest.number()));
       case "eth_getBlockByNumber" -> describe(byNumber(params.path(0)), params);
       case "eth_getBlockByHash" -> describe(byHash(Json.hash(params.path(0))), params);
+      case "eth_getCode" -> new TextNode("0x");
+      case "eth_getBalance" -> new TextNode("0x" + balance(params.path(0).asText()).toString(16));
       case "eth_sendRawTransaction" ->
           new TextNode(Json.hex(send(Bytes.wrap(Json.bytes(params.path(0).asText())))));
       default -> throw RpcError.noSuchMethod(method);
@@ -45,6 +48,19 @@ final class EthMethods {
       case "txpool_content" -> pool.content();
       default -> common(method, params);
     };
+  }
+
+  /** The wei that withdrawals have credited. The toy's transactions move nothing. */
+  BigInteger balance(String address) {
+    BigInteger gwei = BigInteger.ZERO;
+    for (ToyBlock block : engine.chain.canonical()) {
+      for (JsonNode each : block.withdrawals()) {
+        if (each.path("address").asText().equalsIgnoreCase(address)) {
+          gwei = gwei.add(BigInteger.valueOf(Json.number(each.path("amount"))));
+        }
+      }
+    }
+    return gwei.multiply(BigInteger.TEN.pow(9));
   }
 
   Hash send(Bytes raw) {

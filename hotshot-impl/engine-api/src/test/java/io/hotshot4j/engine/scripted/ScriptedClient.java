@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,6 +135,10 @@ public final class ScriptedClient implements AutoCloseable {
   /** Adds a transaction to the pool, as a wallet does. See {@link Transactions}. */
   public Hash send(Bytes transaction) {
     return locked(() -> eth.send(transaction));
+  }
+
+  public BigInteger balance(Bytes address) {
+    return locked(() -> eth.balance("0x" + address.toHex()));
   }
 
   public List<Bytes> pool() {

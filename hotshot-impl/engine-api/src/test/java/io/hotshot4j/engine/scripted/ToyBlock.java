@@ -56,7 +56,7 @@ public final class ToyBlock {
     if (!payload.path("withdrawals").isArray()) {
       throw RpcError.invalidParams("withdrawals are missing");
     }
-    payload.path("withdrawals").forEach(each -> parts.add("w" + each.path("amount").asText()));
+    payload.path("withdrawals").forEach(each -> parts.add("w" + withdrawal(each)));
     parts.add("root " + beaconRoot);
     parts.addAll(requests);
     this.hash = digest(parts);
@@ -77,7 +77,12 @@ public final class ToyBlock {
       JsonNode attributes, List<String> transactions, List<String> requests, String salt) {
     long timestamp = Json.number(attributes.path("timestamp"));
     ObjectNode child =
-        template(hash, number + 1, timestamp, execute(transactions, salt), transactions);
+        template(
+            hash,
+            number + 1,
+            timestamp,
+            execute(transactions, attributes.path("withdrawals"), salt),
+            transactions);
     child.set("feeRecipient", attributes.path("suggestedFeeRecipient"));
     child.set("prevRandao", attributes.path("prevRandao"));
     child.set("withdrawals", attributes.path("withdrawals"));
@@ -108,10 +113,24 @@ public final class ToyBlock {
   }
 
   /** The state root after these transactions. A client with a salt of its own diverges. */
-  Hash execute(List<String> transactions, String salt) {
+  Hash execute(List<String> transactions, JsonNode withdrawals, String salt) {
     List<String> parts = new ArrayList<>(transactions);
+    withdrawals.forEach(each -> parts.add(withdrawal(each)));
     parts.add(stateRoot() + salt);
     return digest(parts);
+  }
+
+  private static String withdrawal(JsonNode json) {
+    return "%d %d %s %d"
+        .formatted(
+            Json.number(json.path("index")),
+            Json.number(json.path("validatorIndex")),
+            Json.data(json, "address", 20),
+            Json.number(json.path("amount")));
+  }
+
+  JsonNode withdrawals() {
+    return payload.path("withdrawals");
   }
 
   static Hash digest(List<String> parts) {

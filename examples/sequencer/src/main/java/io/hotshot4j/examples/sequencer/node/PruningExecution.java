@@ -39,7 +39,7 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
 
   @Override
   public boolean canSnapshot(Block at) {
-    return check.maySnapshot();
+    return check.maySnapshot() && executor.canSnapshot(at);
   }
 
   @Override
@@ -53,6 +53,9 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
       BlockTree tree = BlockTree.decode(snapshot);
       if (tree.size() != at.height().value()) {
         throw new DecodeException("its block tree has %d blocks".formatted(tree.size()));
+      }
+      if (!executor.canSnapshot(at)) {
+        throw new DecodeException("no node takes a snapshot at block " + at.height());
       }
       check.beforeRestore(at);
       return archive.begin(at, tree).thenCompose(begun -> executor.restore(at, Bytes.EMPTY));

@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 final class Backlog {
   private static final int MAX_REMEMBERED = 100_000;
   private static final long MAX_QUEUED_BYTES = 16 << 20;
+  private static final long FORCED_BYTES = 4 << 20;
   private static final int ENTRY_OVERHEAD_BYTES = 200;
 
   private final LongSupplier nanoTime;
@@ -40,10 +41,19 @@ final class Backlog {
   }
 
   /** Queues a transaction, unless the client has had it lately or the queue is full. */
-  synchronized void add(RawTransaction transaction) {
+  void add(RawTransaction transaction) {
+    add(transaction, MAX_QUEUED_BYTES);
+  }
+
+  /** The same with capacity that peers cannot use. */
+  void force(RawTransaction transaction) {
+    add(transaction, MAX_QUEUED_BYTES + FORCED_BYTES);
+  }
+
+  private synchronized void add(RawTransaction transaction, long capacity) {
     Hash hash = transaction.hash();
     Bytes raw = transaction.raw();
-    if (isDue(hash) && !queued.containsKey(hash) && queuedBytes + size(raw) <= MAX_QUEUED_BYTES) {
+    if (isDue(hash) && !queued.containsKey(hash) && queuedBytes + size(raw) <= capacity) {
       // A slice would keep its whole frame in memory.
       queued.put(hash, Bytes.wrap(raw.toByteArray()));
       queuedBytes += size(raw);

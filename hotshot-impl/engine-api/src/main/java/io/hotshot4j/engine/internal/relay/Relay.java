@@ -184,6 +184,12 @@ public final class Relay {
     send();
   }
 
+  /** Queues a transaction from L1, for which peers cannot take the space. Does not block. */
+  public void force(RawTransaction transaction) {
+    backlog.force(transaction);
+    send();
+  }
+
   /**
    * Queues the transactions for this member's block, ahead of all others. Does not block.
    *

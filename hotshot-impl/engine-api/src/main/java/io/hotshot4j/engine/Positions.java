@@ -1,0 +1,223 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.L1Rules;
+import io.hotshot4j.l1.L1Source;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks how far the chain has followed L1, and checks entries and headers against that.
+ *
+ * <p>A header <em>shows</em> the position if its block has a payload and does not end an epoch: it
+ * starts with the position, unless there is none yet. Other blocks keep their parent's. The
+ * position of an undecided block is in its {@link StateRef}, because two blocks with the same
+ * execution hash can have different entries. Used on the worker thread, once that has started.
+ */
+final class Positions {
+  /** The fields, the requests, and the lengths of entries. */
+  private static final int OTHER_BYTES = 1 << 10;
+
+  /** What an application that follows L1 is given. */
+  record Following(L1Source source, L1Rules rules) {
+    static Following of(Genesis genesis, L1Source source, Verifier verifier) {
+      if (!source.equals(L1Source.NONE)) {
+        requireSpace(genesis);
+      }
+      return new Following(source, new L1Rules(genesis, verifier));
+    }
+  }
+
+  private record After(Optional<L1Position> position) {}
+
+  /** The latest decided header that shows the position, or the genesis. */
+  private record Shown(BlockHeight height, Optional<L1Position> position) {}
+
+  private final Optional<Following> following;
+  private final DecidedChain chain;
+  private final Function<Epoch, Committee> committees;
+  private BlockHeight height = BlockHeight.GENESIS;
+
+  /** Null until the node's blocks have been read. */
+  private volatile @Nullable Shown shown;
+
+  /**
+   * Creates the tracker.
+   *
+   * @param following empty if entries are invalid, and headers are not read
+   */
+  Positions(
+      Optional<Following> following, DecidedChain chain, Function<Epoch, Committee> committees) {
+    this.following = following;
+    this.chain = chain;
+    this.committees = committees;
+  }
+
+  /** Throws unless a block has space for the largest entry. */
+  private static void requireSpace(Genesis genesis) {
+    int needed = L1Entry.maxBytes(genesis.committee().size()) + OTHER_BYTES;
+    if (genesis.maxBlockBytes() < needed || genesis.maxTransactions() < 2) {
+      throw new IllegalArgumentException(
+          "following L1 needs blocks of at least 2 entries and %d bytes, but the genesis allows %d and %d"
+              .formatted(needed, genesis.maxTransactions(), genesis.maxBlockBytes()));
+    }
+  }
+
+  private static boolean shows(Block block) {
+    return block.header().payloadLength() > 0 && block.header().end().isEmpty();
+  }
+
+  /** Returns whether a node can start from a block without those below it. Any thread. */
+  boolean canStartAt(Block block) {
+    return following.isEmpty() || shows(block);
+  }
+
+  /** Returns the height of the block that the next start has to read. Any thread. */
+  Optional<BlockHeight> oldestNeeded() {
+    Shown known = shown;
+    return following.map(any -> known == null ? BlockHeight.GENESIS : known.height());
+  }
+
+  // ---------------------------------------------------------------- decided blocks
+
+  /** Resumes after a decided block, which may be that of a snapshot that was just restored. */
+  void resume(BlockHeight lastDecided) {
+    if (!lastDecided.equals(height)) {
+      height = lastDecided;
+      shown = null;
+    }
+  }
+
+  /** Records the next decided block, or that of a snapshot. */
+  void onDecided(Block block) {
+    height = block.height();
+    if (following.isPresent() && shows(block)) {
+      show(new Shown(height, read(block)));
+    }
+  }
+
+  private Shown show(Shown now) {
+    Shown before = shown;
+    shown = now;
+    if (before == null || !before.position().equals(now.position())) {
+      following.orElseThrow().source().onDecided(now.position());
+    }
+    return now;
+  }
+
+  /**
+   * Returns the position after the last decided block.
+   *
+   * @throws EngineException if the node has pruned the block that shows it
+   */
+  Optional<L1Position> decided() {
+    if (following.isEmpty()) {
+      return Optional.empty();
+    }
+    Shown known = shown;
+    return (known == null ? show(find()) : known).position();
+  }
+
+  private Shown find() {
+    for (BlockHeight at = height; at.value() > 0; at = new BlockHeight(at.value() - 1)) {
+      Optional<Block> block = chain.blocks().apply(at).map(DecidedBlock::block);
+      if (block.isEmpty()) {
+        throw new EngineException(
+            ("cannot tell how far the chain has followed L1, because block %s is pruned: restore the"
+                    + " state directory from a backup, or start with an empty one and the same key")
+                .formatted(at));
+      }
+      if (shows(block.get())) {
+        return new Shown(at, read(block.get()));
+      }
+    }
+    return new Shown(BlockHeight.GENESIS, Optional.empty());
+  }
+
+  private static Optional<L1Position> read(Block decided) {
+    try {
+      return L1Position.ofHeader(decided.header().application());
+    } catch (DecodeException e) {
+      throw new EngineException(
+          "cannot read the L1 position of block " + decided.height() + ": " + e.getMessage(), e);
+    }
+  }
+
+  // ---------------------------------------------------------------- undecided blocks
+
+  /** Returns the position in a state. One without a reference is that of the decided block. */
+  Optional<L1Position> in(StateRef state) {
+    return state.reference() instanceof After after ? after.position() : decided();
+  }
+
+  /** Returns the state after a valid block. */
+  StateRef state(Hash commitment, Optional<L1Entry> entry, Optional<L1Position> parent) {
+    return new StateRef(commitment, following.isEmpty() ? null : new After(after(entry, parent)));
+  }
+
+  private static Optional<L1Position> after(Optional<L1Entry> entry, Optional<L1Position> parent) {
+    return entry.map(found -> found.batch().position()).or(() -> parent);
+  }
+
+  /** Returns an entry for this member's block, if there is one. */
+  Optional<L1Entry> entry(Optional<L1Position> parent, Epoch epoch) {
+    return following
+        .map(Following::source)
+        .filter(source -> !source.equals(L1Source.NONE))
+        .flatMap(source -> source.entry(parent, committees.apply(epoch)));
+  }
+
+  /** Returns whether an entry leaves space for the rest of a block without transactions. */
+  static boolean fits(L1Entry entry, int maxPayloadBytes) {
+    return entry.encoded().length() + OTHER_BYTES <= maxPayloadBytes;
+  }
+
+  /** Returns how many bytes an entry may take after a block. */
+  int reservedBytes(Block block) {
+    return following.isPresent() && decided().isPresent()
+        ? L1Entry.maxBytes(committees.apply(block.leaf().epoch()).size())
+        : 0;
+  }
+
+  /** Returns the application's part of a header that shows the position. */
+  static Bytes prefix(Optional<L1Entry> entry, Optional<L1Position> parent) {
+    return after(entry, parent).map(L1Position::headerPrefix).orElse(Bytes.EMPTY);
+  }
+
+  /** Returns the first rule that a block's entry or header breaks. */
+  Optional<String> violation(Block block, Optional<L1Entry> entry, Optional<L1Position> parent) {
+    if (following.isEmpty()) {
+      return entry.map(any -> "the payload has an L1 entry, but this node does not follow L1 (X1)");
+    }
+    if (entry.isPresent() && block.header().end().isPresent()) {
+      return Optional.of("a block that ends its epoch must not have an L1 entry (I4)");
+    }
+    Optional<L1Position> expected = after(entry, parent).filter(any -> shows(block));
+    try {
+      if (!L1Position.ofHeader(block.header().application()).equals(expected)) {
+        return Optional.of(
+            expected
+                .map(position -> "the header must start with " + position + " (X7)")
+                .orElse("the header must not start with an L1 position (X7)"));
+      }
+    } catch (DecodeException e) {
+      return Optional.of("the L1 position in the header is malformed (X7): " + e.getMessage());
+    }
+    L1Rules rules = following.get().rules();
+    return entry.flatMap(
+        it -> rules.objectionTo(it, parent, committees.apply(block.leaf().epoch())));
+  }
+}
