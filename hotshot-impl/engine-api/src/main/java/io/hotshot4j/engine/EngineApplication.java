@@ -255,8 +255,8 @@ public sealed class EngineApplication implements ManagedApplication permits Prun
 
     /**
      * Accepts batches from L1, and mints their deposits. All nodes need this before the first
-     * batch. Headers then start with the position, so a wrapper's data must not start with the byte
-     * 3.
+     * batch. Headers then start with the position, so a wrapper must put this application's data
+     * first, as {@code ChainFormat.EXECUTED} does, and must not start its own with the byte 3.
      *
      * @param source an {@code L1Follower}, or {@link L1Source#NONE} if this node does not read L1
      * @throws IllegalArgumentException if there is a source, and a batch may not fit in a block

@@ -174,10 +174,7 @@ final class Positions {
 
   /** Returns an entry for this member's block, if there is one. */
   Optional<L1Entry> entry(Optional<L1Position> parent, Epoch epoch) {
-    return following
-        .map(Following::source)
-        .filter(source -> !source.equals(L1Source.NONE))
-        .flatMap(source -> source.entry(parent, committees.apply(epoch)));
+    return following.flatMap(it -> it.source().entry(parent, committees.apply(epoch)));
   }
 
   /** Returns whether an entry leaves space for the rest of a block without transactions. */

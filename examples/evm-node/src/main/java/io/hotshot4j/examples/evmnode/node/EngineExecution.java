@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineStatus;
@@ -11,6 +12,9 @@ import io.hotshot4j.examples.evmnode.http.BlockRoute;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.node.Execution;
+import io.hotshot4j.examples.sequencer.node.SequencerException;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.ChainReader;
 import io.javalin.config.RoutesConfig;
@@ -29,6 +33,8 @@ public final class EngineExecution implements Execution {
   private volatile Optional<EngineApplication> application = Optional.empty();
 
   private volatile MeterRegistry meters = new CompositeMeterRegistry();
+  private volatile L1Source source = L1Source.NONE;
+  private volatile boolean readsL1;
 
   /**
    * Creates an execution, which takes over the client.
@@ -43,6 +49,17 @@ public final class EngineExecution implements Execution {
   }
 
   @Override
+  public void configure(L1Follower.Builder follower) {
+    follower.allowBridge(client::objectionToExit);
+    readsL1 = true;
+  }
+
+  @Override
+  public void follow(L1Source given) {
+    source = given;
+  }
+
+  @Override
   public Run begin(Genesis genesis, Function<Epoch, Optional<Roster>> rosters) {
     EngineApplication.Builder builder =
         EngineApplication.builder(client, genesis, settings.forks())
@@ -54,9 +71,22 @@ public final class EngineExecution implements Execution {
             .feeRecipients((epoch, proposer) -> feeRecipient(rosters, epoch, proposer));
     settings.buildTime().ifPresent(builder::buildTime);
     settings.feeAddress().ifPresent(builder::feeAddress);
+    followL1(builder);
     EngineApplication begun = builder.build();
     application = Optional.of(begun);
     return new EngineRun(begun, settlement, meters);
+  }
+
+  /** A network whose blocks are too small for a batch keeps running, and never gets one. */
+  private void followL1(EngineApplication.Builder builder) {
+    try {
+      builder.followL1(source, Ed25519.verifier());
+    } catch (IllegalArgumentException e) {
+      if (readsL1) {
+        throw new SequencerException(e.getMessage() + ": start the node without --l1-inbox", e);
+      }
+      builder.followL1(L1Source.NONE, Ed25519.verifier());
+    }
   }
 
   /** Returns a proposer's address, or the zero address if it has none. */

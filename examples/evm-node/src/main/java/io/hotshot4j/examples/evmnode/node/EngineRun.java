@@ -8,6 +8,7 @@ import io.hotshot4j.engine.ExecutionBlock;
 import io.hotshot4j.examples.evmnode.settlement.SettlementMeters;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.node.Execution;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -50,6 +51,17 @@ record EngineRun(
   }
 
   private static void log(DecidedBlock decided, ExecutionBlock block) {
+    block
+        .l1Entry()
+        .map(L1Entry::batch)
+        .filter(batch -> !batch.messages().isEmpty())
+        .ifPresent(
+            batch ->
+                LOG.info(
+                    "execution block {} delivers the messages {} to {} from L1",
+                    block.number(),
+                    batch.first(),
+                    batch.position().next() - 1));
     int count = block.transactions().size();
     LOG.atLevel(count > 0 ? Level.INFO : Level.DEBUG)
         .log(

@@ -1,0 +1,65 @@
+package io.hotshot4j.examples.evmnode.cli;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
+import io.hotshot4j.harness.FakeL1;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A member that reads L1, and an observer that does not. */
+class DepositTest {
+  static final String EXIT = "0x" + "e0".repeat(20);
+  private static final String ALICE = "0x" + "a1".repeat(20);
+
+  static String[] following(FakeL1 l1) {
+    return new String[] {
+      "--peer-observers=2",
+      "--first-start",
+      "--l1-inbox=" + FakeL1.INBOX,
+      "--l1-provider=" + l1.provider().url()
+    };
+  }
+
+  static void awaitGwei(LocalChain chain, Node node, String address, long gwei) {
+    BigInteger wei = BigInteger.valueOf(gwei).multiply(BigInteger.TEN.pow(9));
+    chain.await(
+        address + " has " + gwei, () -> node.client.balance(Bytes.ofHex(address)).equals(wei));
+  }
+
+  @Test
+  void depositsAreMintedAndForcedTransactionsExecuted(@TempDir Path directory) throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1);
+        FakeL1 l1 = new FakeL1()) {
+      l1.deployBridge(chain.genesis().hash().toString(), 1, EXIT);
+      Bytes forced = Transactions.transfer(1);
+      l1.send(2, new byte[] {3});
+      l1.send(2, forced.toByteArray());
+      for (int i = 0; i < 20; i++) {
+        l1.deposit(ALICE, 5);
+      }
+      l1.finalizeAll();
+      Node member = chain.node(0);
+      member.start(following(l1));
+      awaitGwei(chain, member, ALICE, 100);
+      chain.await("the forced transaction", () -> member.client.includes(forced));
+
+      Node observer = chain.add();
+      observer.start();
+      awaitGwei(chain, observer, ALICE, 100);
+      awaitGwei(chain, observer, EXIT, 1);
+
+      member.stop();
+      String provider = "--l1-provider=" + l1.provider().url();
+      var ended = member.start("--peer-observers=2", "--l1-inbox=" + ALICE, provider).ended();
+      String refusal =
+          assertThrows(RuntimeException.class, ended.toCompletableFuture()::join).toString();
+      assertTrue(refusal.contains("this chain follows the inbox"), refusal);
+    }
+  }
+}
