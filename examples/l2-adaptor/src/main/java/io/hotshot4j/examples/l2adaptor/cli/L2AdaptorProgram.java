@@ -35,10 +35,12 @@ import picocli.CommandLine.Mixin;
             + "variables.",
     footer = {
       "%nSubcommands (see 'l2-adaptor SUBCOMMAND --help'):",
-      "  deploy     Deploy a rollup's contracts.",
-      "  upgrade    Move an existing rollup to rules 2.",
-      "  rebuild    Feed a rollup node from a phase 1 contract, without HotShot.",
-      "  operator   Show or replace the operator of a phase 1 contract."
+      "  deploy        Deploy a rollup's contracts.",
+      "  deploy-inbox  Deploy a network's inbox, for forced transactions.",
+      "  force         Send a signed transaction through the inbox on L1.",
+      "  upgrade       Move an existing rollup to rules 2.",
+      "  rebuild       Feed a rollup node from a phase 1 contract, without HotShot.",
+      "  operator      Show or replace the operator of a phase 1 contract."
     })
 public final class L2AdaptorProgram extends Program {
   private static final Logger LOG = LoggerFactory.getLogger(L2AdaptorProgram.class);
@@ -46,6 +48,10 @@ public final class L2AdaptorProgram extends Program {
       Map.of(
           "deploy",
           DeployProgram::new,
+          "deploy-inbox",
+          environment -> new DeployInboxProgram(),
+          "force",
+          environment -> new ForceProgram(),
           "upgrade",
           UpgradeProgram::new,
           "rebuild",

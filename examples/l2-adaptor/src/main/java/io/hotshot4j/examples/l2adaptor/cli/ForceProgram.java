@@ -1,0 +1,141 @@
+package io.hotshot4j.examples.l2adaptor.cli;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.client.ClientException;
+import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.l2adaptor.force.Delivery;
+import io.hotshot4j.examples.l2adaptor.force.ForcedTransaction;
+import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sends a rollup transaction through the inbox on L1, and waits for its outcome. */
+@Command(
+    name = "l2-adaptor force",
+    description =
+        "Sends a signed rollup transaction through the network's inbox on L1. HotShot then orders"
+            + " it without a submit token or quota. Waits until it is delivered, which takes about"
+            + " 15 minutes on Ethereum, and with --l2-provider until it is executed.")
+final class ForceProgram extends Subcommand {
+  @Parameters(
+      paramLabel = "TRANSACTION",
+      description = "The signed transaction in hexadecimal, as for eth_sendRawTransaction.")
+  private String hex = "";
+
+  @Option(
+      names = "--l1-inbox",
+      required = true,
+      paramLabel = "ADDRESS",
+      converter = Values.Address.class,
+      description = "Address of the network's inbox; see /v0/status/l1 on any node. Required.")
+  private EthereumAddress address = EthereumAddress.ZERO;
+
+  @Mixin private L1Arguments l1 = new L1Arguments();
+
+  @Option(
+      names = "--sequencer-url",
+      required = true,
+      split = ",",
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description = "Comma-separated API URLs of HotShot nodes, which are only read. Required.")
+  private List<URI> sequencers = new ArrayList<>();
+
+  @Option(
+      names = "--l2-provider",
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description =
+          "JSON-RPC URL of an adaptor or node of the rollup. With it, the transaction is checked"
+              + " against its sender's account before any gas is spent.")
+  private @Nullable URI rollup;
+
+  @Option(
+      names = "--namespace",
+      paramLabel = "NUMBER",
+      converter = Converters.Namespace.class,
+      description = "The rollup's namespace. [default: the transaction's chain id]")
+  private @Nullable Long namespace;
+
+  @Option(
+      names = "--wait",
+      defaultValue = "1h",
+      paramLabel = "DURATION",
+      converter = Converters.Wait.class,
+      description = "How long to wait for delivery; 0s returns after sending. [default: 1h]")
+  private Duration wait = Duration.ZERO;
+
+  @Override
+  protected void run() throws IOException, InterruptedException {
+    ForcedTransaction forced = ForcedTransaction.parse(hex);
+    long target = namespace == null ? forced.chainId() : namespace;
+    JsonRpc provider = l1.clients().get(0);
+    Deployer payer = new Deployer(provider, l1.requiredKey());
+    InboxContract inbox = new InboxContract(provider, address);
+    Hash genesis = networkOf(inbox);
+    Optional<JsonRpc> l2 =
+        Optional.ofNullable(rollup).map(it -> new JsonRpc(it, L1Arguments.TIMEOUT));
+    if (l2.isPresent()) {
+      forced.check(l2.get()).ifPresent(this::tell);
+    }
+    try (HotShotClient hotshot = connect(genesis);
+        Delivery delivery = new Delivery(hotshot, this::tell)) {
+      delivery.requireInbox(address);
+      tell("Sending transaction %s to the inbox...".formatted(forced.hash()));
+      Json receipt =
+          payer.transact(Optional.of(address), InboxContract.send(target, forced.envelope()));
+      long block = receipt.field("blockNumber").counter();
+      say("sent as message %d in L1 block %d".formatted(inbox.indexIn(receipt), block));
+      if (wait.isZero()) {
+        return;
+      }
+      say("delivered in HotShot block " + delivery.await(target, forced.envelope(), block, wait));
+    }
+    if (l2.isPresent()) {
+      tell("Waiting for the rollup to execute it...");
+      say("executed in L2 block " + forced.awaitExecution(l2.get()));
+    }
+  }
+
+  private Hash networkOf(InboxContract inbox) throws IOException {
+    try {
+      if (inbox.exit().isPresent()) {
+        throw new ProgramException(
+            "--l1-inbox " + address + " is the bridge of an EVM chain, which has no rollups");
+      }
+      return inbox.genesis();
+    } catch (RpcErrorException e) {
+      throw new ProgramException(
+          "--l1-inbox %s does not answer as an inbox (%s); /v0/status/l1 on a node shows the inbox"
+              .formatted(address, e.getMessage()),
+          e);
+    }
+  }
+
+  private HotShotClient connect(Hash genesis) {
+    try {
+      return HotShotClient.connect(genesis, sequencers);
+    } catch (ClientException e) {
+      throw new ProgramException(
+          "cannot reach the network of this inbox; check --l1-inbox and --sequencer-url: "
+              + e.getMessage(),
+          e);
+    }
+  }
+}
