@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.Committees;
+import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.FinalityPoller;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
@@ -48,7 +49,7 @@ public final class LightClient implements AutoCloseable {
    * @param height the contract's height in the latest L1 block; 0 if unknown
    * @param states the states that it has posted since its start
    * @param gasLastDay the gas of the last 24 hours, which counts against the daily limit
-   * @param problem why it cannot post states, if it cannot
+   * @param problem why it cannot post states or confirm the inbox, if it cannot
    */
   public record WriterStatus(long height, long states, long gasLastDay, Optional<String> problem) {}
 
@@ -65,6 +66,10 @@ public final class LightClient implements AutoCloseable {
             .map(urls -> new HttpCertificates(genesis, urls));
     StateUpdates updates = new StateUpdates(settlement::exchange, sequencers);
     writer = builder.payer.map(key -> new BatchWriter(l1, l1.account(key), updates));
+    builder
+        .inbox
+        .map(inbox -> new Confirmations(inbox, genesis.hash(), settlement.blocks()))
+        .ifPresent(confirmations -> writer.ifPresent(it -> it.confirming(confirmations)));
     LOG.info("following the light client {} on L1", l1.contract());
     follower.start();
     writer.ifPresent(BatchWriter::start);
@@ -162,6 +167,7 @@ public final class LightClient implements AutoCloseable {
     private final EthereumAddress address;
     private final List<URI> providers;
     private Optional<EthereumKey> payer = Optional.empty();
+    private Optional<EthereumAddress> inbox = Optional.empty();
     private List<URI> sequencers = List.of();
     private Duration interval = Duration.ofMinutes(1);
     private long gasPerDay = 500_000_000;
@@ -181,6 +187,19 @@ public final class LightClient implements AutoCloseable {
      */
     public Builder payer(String secret) {
       payer = Optional.of(key(secret));
+      return this;
+    }
+
+    /**
+     * Makes the {@link #payer} also prove to an inbox or bridge which messages the chain has
+     * delivered: the first at once, and later ones when half of the contract's window has passed. A
+     * bridge accepts deposits only while some node does this. It needs {@link
+     * Settlement.Builder#paths}, and does nothing if the inbox has no light client.
+     *
+     * @param address the contract's address
+     */
+    public Builder inbox(String address) {
+      inbox = Optional.of(EthereumAddress.parse(address));
       return this;
     }
 

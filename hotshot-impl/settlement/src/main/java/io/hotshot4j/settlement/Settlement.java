@@ -18,6 +18,7 @@ import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.l1.Committees;
+import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.settlement.internal.signing.SharedTransport;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,7 @@ public final class Settlement implements NodeExtension {
   private final Optional<Members> members;
   private final Optional<KeyPair> key;
   private final Function<Block, Optional<Hash>> roots;
+  private final BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths;
   private final Map<Epoch, EthereumCommittee> committees = new ConcurrentHashMap<>();
   private volatile @Nullable Function<OwnChain, SignatureExchange> prepared;
 
@@ -58,6 +61,7 @@ public final class Settlement implements NodeExtension {
     members = builder.members;
     key = builder.key;
     roots = builder.roots;
+    paths = builder.paths;
   }
 
   /** Returns a builder for the extension of one node. */
@@ -168,6 +172,32 @@ public final class Settlement implements NodeExtension {
     return exchange.flatMap(SignatureExchange::obstacle);
   }
 
+  /** Returns the blocks of whichever run is the latest. */
+  Confirmations.Chain blocks() {
+    return new Confirmations.Chain() {
+      @Override
+      public Block block(long height) throws IOException {
+        return exchange()
+            .requireRunning()
+            .chain()
+            .blocks()
+            .apply(height)
+            .orElseThrow(() -> new IOException("this node does not have block " + height));
+      }
+
+      @Override
+      public List<Hash> path(long height, long until) throws IOException {
+        return paths
+            .apply(new BlockHeight(height), new BlockHeight(until))
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "this node has no path from block %d to the root at height %d (Settlement.Builder.paths)"
+                            .formatted(height, until)));
+      }
+    };
+  }
+
   /** Returns the latest run, which may have ended. */
   SignatureExchange exchange() {
     return exchange.orElseThrow(
@@ -182,6 +212,9 @@ public final class Settlement implements NodeExtension {
     private Optional<KeyPair> key = Optional.empty();
     private Function<Block, Optional<Hash>> roots =
         block -> Optional.of(block.header().stateCommitment());
+
+    private BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths =
+        (height, until) -> Optional.empty();
 
     private Builder() {}
 
@@ -210,6 +243,18 @@ public final class Settlement implements NodeExtension {
      */
     public Builder root(Function<Block, Optional<Hash>> rootAt) {
       roots = Objects.requireNonNull(rootAt, "rootAt");
+      return this;
+    }
+
+    /**
+     * Sets the source of audit paths, if the {@link #root} is that of the tree over all lower
+     * blocks. Given a block's height and a greater one, the function returns the block's path to
+     * the root at the greater height, as {@code BlockTree.path} of {@code hotshot-light} does, or
+     * empty if it cannot. It must be thread-safe. Without it, {@link LightClient.Builder#inbox}
+     * works only when the header of the newest state's own block has an L1 position.
+     */
+    public Builder paths(BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> pathOf) {
+      paths = Objects.requireNonNull(pathOf, "pathOf");
       return this;
     }
 

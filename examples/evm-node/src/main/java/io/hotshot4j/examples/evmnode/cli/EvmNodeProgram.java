@@ -138,7 +138,7 @@ public final class EvmNodeProgram extends NodeProgram {
     NodeOptions.PROGRAM.requireNoRefusedOption(program());
     SequencerSettings settings = settings();
     ExecutionSettings execution = blocks.get();
-    Optional<SettlementSettings> settlement = l1.settings(settings.l1().isPresent());
+    Optional<SettlementSettings> settlement = l1.settings(l1Inbox());
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
     return Sequencer.start(

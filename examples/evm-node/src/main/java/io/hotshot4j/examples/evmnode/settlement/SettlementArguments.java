@@ -107,16 +107,16 @@ public final class SettlementArguments {
   /**
    * Returns the settings, or empty if the node does not settle on L1.
    *
-   * @param hasInbox whether the node follows an inbox, which also needs a provider
+   * @param inbox the inbox that the node follows, which also needs a provider
    * @throws ProgramException if an option lacks another that it needs
    */
-  public Optional<SettlementSettings> settings(boolean hasInbox) {
+  public Optional<SettlementSettings> settings(Optional<String> inbox) {
     Optional<String> account = l1.mnemonic();
     boolean finalizes = finalized == Finalized.SETTLED;
     if (lightClient == null) {
       refuseWithoutLightClient(finalizes, "--finalized settled");
       refuseWithoutLightClient(account.isPresent(), "--sequencer-mnemonic");
-      refuseWithoutLightClient(!hasInbox && !l1.providers().isEmpty(), "--l1-provider");
+      refuseWithoutLightClient(inbox.isEmpty() && !l1.providers().isEmpty(), "--l1-provider");
       return Optional.empty();
     }
     if (l1.providers().isEmpty()) {
@@ -131,7 +131,8 @@ public final class SettlementArguments {
             gas.maxGasPrice(),
             account,
             members,
-            finalizes));
+            finalizes,
+            inbox));
   }
 
   private static void refuseWithoutLightClient(boolean given, String option) {

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param mnemonic that of the account that pays for posting states; empty to only follow
  * @param members API URLs of the nodes that are asked for missing signatures
  * @param finalizes whether the execution client's finalized block follows L1
+ * @param inbox the inbox whose deliveries the paying account confirms
  */
 public record SettlementSettings(
     EthereumAddress lightClient,
@@ -22,7 +23,8 @@ public record SettlementSettings(
     long maxGasPrice,
     Optional<String> mnemonic,
     List<URI> members,
-    boolean finalizes) {
+    boolean finalizes,
+    Optional<String> inbox) {
   /** Copies the lists. */
   public SettlementSettings {
     providers = List.copyOf(providers);
@@ -38,6 +40,7 @@ public record SettlementSettings(
             .maxGasPrice(maxGasPrice)
             .sequencers(members);
     mnemonic.ifPresent(builder::payer);
+    inbox.ifPresent(builder::inbox);
     return builder;
   }
 

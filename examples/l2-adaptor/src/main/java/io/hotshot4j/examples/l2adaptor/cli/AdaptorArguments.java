@@ -139,6 +139,15 @@ final class AdaptorArguments {
               + "that an idle rollup does not open the escape hatch. 0s means never. [default: 5 batch intervals]")
   @Nullable Duration maxStateAge;
 
+  @Option(
+      names = "--l1-inbox",
+      paramLabel = "ADDRESS",
+      converter = Values.Address.class,
+      description =
+          "Address of the network's inbox on L1. The batch writer proves to it which messages "
+              + "have been delivered, so that it does not become overdue. [default: none]")
+  @Nullable EthereumAddress inbox;
+
   @Mixin GasArguments gas = new GasArguments();
 
   @Option(

@@ -154,6 +154,7 @@ public final class L2AdaptorProgram extends Program {
             arguments.gas.gasPerDay(),
             arguments.gas.maxGasPrice(),
             Objects.requireNonNullElse(
-                arguments.maxStateAge, WriterSettings.defaultMaxStateAge(arguments.interval))));
+                arguments.maxStateAge, WriterSettings.defaultMaxStateAge(arguments.interval)),
+            Optional.ofNullable(arguments.inbox)));
   }
 }

@@ -7,6 +7,7 @@ import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.Batches;
+import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.settlement.internal.l1.Destination;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
@@ -53,7 +54,12 @@ public final class RollupPhases implements Destination {
             new HttpCertificates(hotshot.genesis(), nodes),
             settings.maxStateAge());
     RollupPhases rollup = new RollupPhases(key.address(), phase1, phase2);
-    return new BatchWriter(settings, settings.account(key), rollup).start();
+    BatchWriter writer = new BatchWriter(settings, settings.account(key), rollup);
+    settings
+        .inbox()
+        .map(inbox -> new Confirmations(inbox, hotshot.genesis().hash(), new NodeBlocks(nodes)))
+        .ifPresent(writer::confirming);
+    return writer.start();
   }
 
   @Override

@@ -33,6 +33,7 @@ class AdaptorOptionsTest {
           Map.entry("--gas-per-day", "7"),
           Map.entry("--genesis", "0x" + "7".repeat(64)),
           Map.entry("--host", "a"),
+          Map.entry("--l1-inbox", ADDRESS),
           Map.entry("--l1-provider", "http://a:1,http://b:2"),
           Map.entry("--l2-provider", "http://a:1"),
           Map.entry("--log-file", "a"),

@@ -21,6 +21,7 @@ class VariablesTest {
         --gas-per-day=ESPRESSO_ZKEVM_GAS_PER_DAY
         --genesis=ESPRESSO_ZKEVM_GENESIS
         --host=ESPRESSO_ZKEVM_ADAPTOR_HOST
+        --l1-inbox=ESPRESSO_ZKEVM_L1_INBOX
         --l1-provider=ESPRESSO_ZKEVM_L1_PROVIDER
         --l2-provider=ESPRESSO_ZKEVM_L2_PROVIDER
         --log-file=ESPRESSO_ZKEVM_LOG_FILE

@@ -361,7 +361,15 @@ class SetupTest {
       Anvil node, EthereumAddress rollup, Optional<EthereumKey> key, Optional<Path> storage) {
     List<URI> providers = key.isPresent() ? List.of(l1.address()) : List.of();
     WriterSettings writer =
-        new WriterSettings(providers, rollup, INTERVAL, TIMEOUT, 1L << 30, 1L << 40, Duration.ZERO);
+        new WriterSettings(
+            providers,
+            rollup,
+            INTERVAL,
+            TIMEOUT,
+            1L << 30,
+            1L << 40,
+            Duration.ZERO,
+            Optional.empty());
     return closing(
         own,
         new Adaptor(

@@ -94,7 +94,8 @@ class WriterRoundsTest {
     RollupId id = new RollupId(HASH, Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(ROLLUP));
     Backlog backlog = new Backlog(this::read, id, new Rules(Wallet.CHAIN), () -> stage);
     return new BatchWriter(
-        new WriterSettings(List.of(l1.url()), ROLLUP, INTERVAL, PATIENCE, 0, 0, maxStateAge),
+        new WriterSettings(
+            List.of(l1.url()), ROLLUP, INTERVAL, PATIENCE, 0, 0, maxStateAge, Optional.empty()),
         account,
         new RollupPhases(
             KEY.address(),

@@ -129,6 +129,11 @@ public abstract class NodeProgram extends Program {
   /** Returns the URL from {@code --l1-provider}, which each program declares itself. */
   protected abstract Optional<URI> l1Provider();
 
+  /** Returns the address from {@code --l1-inbox}. */
+  protected Optional<String> l1Inbox() {
+    return Optional.ofNullable(arguments.l1Inbox).map(String::strip);
+  }
+
   private L1Follower.Builder follower(String inbox) {
     URI provider =
         l1Provider()

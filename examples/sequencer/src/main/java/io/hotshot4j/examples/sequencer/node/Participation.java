@@ -8,6 +8,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
@@ -29,6 +30,7 @@ import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.nats.NatsOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +91,8 @@ final class Participation implements NodeExtension {
     this.nats = settings.network().nats().map(given -> Links.natsOptions(given, identity));
     ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
     this.members = Members.create(format, this::copyOfBlock);
-    this.settlement = Settlement.builder().members(members).root(this::rootBelow).build();
+    this.settlement =
+        Settlement.builder().members(members).root(this::rootBelow).paths(this::path).build();
     boolean hasRelay = settings.network().cdn().isPresent() || nats.isPresent();
     this.gate = new SubmitGate(identity, state, hasRelay, gateway.activity()::isPresent);
   }
@@ -279,6 +282,16 @@ final class Participation implements NodeExtension {
       return root.filter(any -> trustsTree());
     } catch (QueryException e) {
       return Optional.empty(); // It is pruned, or the database reports its trouble itself.
+    }
+  }
+
+  private Optional<List<Hash>> path(BlockHeight height, BlockHeight until) {
+    try {
+      return until.value() <= database.height() && height.value() >= database.chain().provableFrom()
+          ? Optional.of(database.chain().proofOf(height.value(), until.value()).path())
+          : Optional.empty();
+    } catch (QueryException e) {
+      return Optional.empty();
     }
   }
 

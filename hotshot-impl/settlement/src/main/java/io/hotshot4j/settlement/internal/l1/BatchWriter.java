@@ -37,6 +37,7 @@ public final class BatchWriter implements AutoCloseable {
   private final AtomicLong stateUpdates = new AtomicLong();
   private volatile long writtenUntil;
   private volatile String problem = "";
+  private volatile Optional<Confirmer> confirmer = Optional.empty();
   private boolean simulationFailed;
   private Duration retry = FIRST_RETRY;
   private int turn;
@@ -52,6 +53,12 @@ public final class BatchWriter implements AutoCloseable {
     this.destination = destination;
   }
 
+  /** Makes this writer confirm an inbox after each successful round, and returns it. */
+  public BatchWriter confirming(Confirmations confirmations) {
+    confirmer = Optional.of(new Confirmer(confirmations, account));
+    return this;
+  }
+
   /** Starts the thread, and returns this writer. */
   public BatchWriter start() {
     LOG.info("writing batches to {} from account {}", settings.contract(), account.address());
@@ -61,7 +68,7 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Returns why the writer cannot write, or an empty string if it can. */
   public String problem() {
-    return problem;
+    return problem.isEmpty() ? confirmer.map(Confirmer::problem).orElse("") : problem;
   }
 
   /** Returns the number of batches that this writer has seen mined since it started. */
@@ -91,6 +98,9 @@ public final class BatchWriter implements AutoCloseable {
     try {
       Duration delay = step(new Contract(provider, settings.contract()));
       retry = FIRST_RETRY;
+      if (confirmer.isPresent()) {
+        confirmer.get().round(provider);
+      }
       return delay;
     } catch (Account.OverBudgetException e) {
       report("batches paused: " + e.getMessage());

@@ -22,9 +22,14 @@ public class Deployer {
 
   /** Creates a deployer that pays with this key. */
   public Deployer(JsonRpc provider, EthereumKey key) {
+    this(
+        provider,
+        new Account(key, WriterSettings.PATIENCE, WriterSettings.MAX_GAS_PRICE, Long.MAX_VALUE));
+  }
+
+  Deployer(JsonRpc provider, Account account) {
     this.provider = provider;
-    this.account =
-        new Account(key, WriterSettings.PATIENCE, WriterSettings.MAX_GAS_PRICE, Long.MAX_VALUE);
+    this.account = account;
   }
 
   /** Returns the creation code of {@code LightClient(genesis, epoch, committee)}. */

@@ -5,6 +5,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The configuration of a {@link BatchWriter}.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param gasPerDay the maximum gas to spend in 24 hours
  * @param maxGasPrice the maximum gas price, in wei
  * @param maxStateAge the age at which the light client gets a new state; zero for never
+ * @param inbox the inbox whose deliveries the writer confirms
  */
 public record WriterSettings(
     List<URI> providers,
@@ -24,7 +26,8 @@ public record WriterSettings(
     Duration patience,
     long gasPerDay,
     long maxGasPrice,
-    Duration maxStateAge) {
+    Duration maxStateAge,
+    Optional<EthereumAddress> inbox) {
   /** The default of {@link #patience}. */
   public static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -36,7 +39,7 @@ public record WriterSettings(
     providers = List.copyOf(providers);
   }
 
-  /** Creates settings with the default maximum age of the light client's state. */
+  /** Creates settings without an inbox, and with the default maximum age of the state. */
   public WriterSettings(
       List<URI> providers,
       EthereumAddress contract,
@@ -51,7 +54,8 @@ public record WriterSettings(
         patience,
         gasPerDay,
         maxGasPrice,
-        defaultMaxStateAge(interval));
+        defaultMaxStateAge(interval),
+        Optional.empty());
   }
 
   /** Returns the default maximum age of the light client's state for a batch interval. */

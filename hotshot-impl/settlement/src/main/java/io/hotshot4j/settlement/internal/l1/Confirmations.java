@@ -1,0 +1,132 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Builds the calls of an inbox's {@code confirm}: for message 0 at once, and otherwise when the
+ * oldest unconfirmed message has used half of the window.
+ */
+public final class Confirmations {
+  /** More than the empty blocks of an EVM chain's longest idle period, at 25 blocks per second. */
+  private static final int MAX_SEARCHED = 100_000;
+
+  private final EthereumAddress address;
+  private final Hash genesis;
+  private final Chain chain;
+
+  /** The decided blocks. They need not be verified, because the contract does that. */
+  public interface Chain {
+    /** Announces the requests for one proof, which should go to one source. */
+    default void begin() {}
+
+    /** Returns the block at a height. */
+    Block block(long height) throws IOException;
+
+    /** Returns the audit path of a block in the tree of the blocks below {@code until}. */
+    List<Hash> path(long height, long until) throws IOException;
+  }
+
+  /** Creates the confirmations of the inbox at an address. */
+  public Confirmations(EthereumAddress address, Hash genesis, Chain chain) {
+    this.address = address;
+    this.genesis = genesis;
+    this.chain = chain;
+  }
+
+  EthereumAddress inbox() {
+    return address;
+  }
+
+  /**
+   * Returns the call, if one is due and the light client covers a further delivery.
+   *
+   * @throws IOException also if the inbox is overdue and nothing can be confirmed
+   */
+  Optional<Bytes> next(JsonRpc provider) throws IOException {
+    InboxContract inbox = new InboxContract(provider, address);
+    Optional<EthereumAddress> lightClient = inbox.lightClient();
+    if (lightClient.isEmpty()) {
+      return Optional.empty();
+    }
+    long next = inbox.next();
+    boolean isDue =
+        next == 0 ? inbox.count() > 0 : inbox.age().compareTo(inbox.window().dividedBy(2)) > 0;
+    if (!isDue) {
+      return Optional.empty();
+    }
+    // The state takes several requests, which must see the same L1 block.
+    String head = Json.quantity(provider.call("eth_blockNumber").counter());
+    Optional<AcceptedState> state = AcceptedState.read(provider, lightClient.get(), genesis, head);
+    Optional<SettledBlock> proof = state.isEmpty() ? Optional.empty() : proof(state.get(), next);
+    if (proof.isEmpty() && inbox.isOverdue()) {
+      throw new IOException(
+          ("message %d is overdue, and no block that the light client %s covers has delivered it;"
+                  + " check that a quorum of members follows L1, and that this light client gets states")
+              .formatted(next, lightClient.get()));
+    }
+    return proof.map(InboxContract::confirm);
+  }
+
+  /** Proves the state's latest header with a position, if that is past message {@code next}. */
+  Optional<SettledBlock> proof(AcceptedState state, long next) throws IOException {
+    chain.begin();
+    Block top = chain.block(state.height());
+    Block block = latestWithPosition(top);
+    Optional<L1Position> position = positionOf(block);
+    if (position.isPresent() && !position.get().inbox().equals(address.bytes())) {
+      throw new IOException(
+          "the chain follows the inbox %s; set --l1-inbox to that address"
+              .formatted(new EthereumAddress(position.get().inbox())));
+    }
+    if (position.isEmpty() || position.get().next() <= next) {
+      return Optional.empty();
+    }
+    Bytes path = Bytes.EMPTY;
+    if (!block.equals(top)) {
+      List<Hash> hashes = chain.path(block.height().value(), state.height());
+      CanonicalWriter writer = new CanonicalWriter(1024).i32(hashes.size());
+      hashes.forEach(writer::hash);
+      path = writer.toBytes();
+    }
+    return Optional.of(new SettledBlock(state.state(top), state.slot(), block, path));
+  }
+
+  /** Stops early at a header that would have a position if the chain followed L1. */
+  private Block latestWithPosition(Block top) throws IOException {
+    long lowest = Math.max(1, top.height().value() - MAX_SEARCHED);
+    Block block = top;
+    for (long height = top.height().value(); height > lowest; height--) {
+      if (positionOf(block).isPresent()) {
+        break;
+      }
+      BlockHeader header = block.header();
+      Block parent = chain.block(height - 1);
+      if (header.end().isEmpty()
+          && !header.stateCommitment().equals(parent.header().stateCommitment())) {
+        break;
+      }
+      block = parent;
+    }
+    return block;
+  }
+
+  private static Optional<L1Position> positionOf(Block block) throws IOException {
+    try {
+      return L1Position.ofHeader(block.header().application());
+    } catch (DecodeException e) {
+      throw new IOException("block " + block.height() + " has a malformed L1 position", e);
+    }
+  }
+}
