@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.common.http;
 
+import io.hotshot4j.support.internal.thread.Futures;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpField;
@@ -203,12 +203,11 @@ public final class Exchange {
 
   /** Sends an {@link ApiError}. Any other failure is logged, and the client gets the status 500. */
   public void refuse(Throwable failure) {
-    if (failure instanceof CompletionException && failure.getCause() != null) {
-      refuse(failure.getCause());
-    } else if (failure instanceof ApiError error) {
+    Throwable cause = Futures.cause(failure);
+    if (cause instanceof ApiError error) {
       upload.discard(error);
     } else {
-      Errors.log(request.getMethod(), request.getHttpURI().getPath(), failure);
+      Errors.log(request.getMethod(), request.getHttpURI().getPath(), cause);
       upload.discard(Errors.internal());
     }
   }
