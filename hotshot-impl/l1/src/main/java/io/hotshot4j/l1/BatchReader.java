@@ -73,7 +73,7 @@ final class BatchReader {
 
   /**
    * Returns the batch of the highest finalized block, followed by those of the other members' lower
-   * blocks; nothing while the provider is behind the position.
+   * blocks.
    */
   List<L1Batch> read(Optional<L1Position> position, List<Long> others) throws IOException {
     Provider.Terms terms = terms(position);
@@ -81,7 +81,10 @@ final class BatchReader {
     long own = finalized - finalized % terms.step();
     long lowest = position.map(at -> at.block().number()).orElse(0L);
     if (own < lowest) {
-      return List.of();
+      throw new IOException(
+          ("the provider has finalized only L1 block %d, but the chain is at %d; if this lasts,"
+                  + " check that the provider is in sync")
+              .formatted(finalized, lowest));
     }
     if (position.isPresent()) {
       requireSameChain(position.get().block());

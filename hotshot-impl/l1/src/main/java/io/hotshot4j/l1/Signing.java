@@ -66,13 +66,11 @@ final class Signing {
     try {
       if (committee.indexOf(self).isPresent()) {
         List<L1Batch> batches = reader.read(position, mailbox.numbers());
-        signs = !batches.isEmpty();
-        if (signs) {
-          sign(batches, committee);
-          // The batch of the position itself is signed too, to show that this member is reading.
-          waited += L1Rules.objectionTo(batches.get(0), position).isEmpty() ? 1 : 0;
-        }
-        if (!signs || waited > 1) {
+        sign(batches, committee);
+        signs = true;
+        // The batch of the position itself is signed too, to show that this member is reading.
+        waited += L1Rules.objectionTo(batches.get(0), position).isEmpty() ? 1 : 0;
+        if (waited > 1) {
           reader.doubt();
         }
       } else {

@@ -58,7 +58,8 @@ class BatchReaderTest {
         List.of(Samples.batch(9, 0, 0), Samples.batch(7, 0, 0), Samples.batch(5, 0, 0)),
         reader.read(
             Optional.of(Samples.batch(5, 0, 0).position()), List.of(4L, 5L, 7L, 7L, 9L, 10L)));
-    assertEquals(
-        List.of(), reader.read(Optional.of(Samples.batch(10, 0, 0).position()), List.of()));
+    Optional<L1Position> ahead = Optional.of(Samples.batch(10, 0, 0).position());
+    IOException behind = assertThrows(IOException.class, () -> reader.read(ahead, List.of()));
+    assertTrue(String.valueOf(behind.getMessage()).contains("finalized only L1 block 9"));
   }
 }
