@@ -146,8 +146,7 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
               ? "; wait until L1 has finalized the inbox's deployment and the provider is in sync"
               : "; the contract at %s is not an inbox, so check the address".formatted(inbox));
     }
-    // Besu reports running out of gas as an internal error.
-    return function.equals(READ) && mentions(error, "gas|returndata|internal error")
+    return function.equals(READ) && mentions(error, "gas|returndata")
         ? advised(error, "; the provider must allow calls of 6 million gas that return 70 kB")
         : error;
   }

@@ -131,7 +131,7 @@ class RpcProviderTest {
           Nethermind | read      | -32015 | VM execution error.            | revert | deployment
           Geth       | terms     | 3      | execution reverted             | 0x     | not an inbox
           Geth       | read      | -32000 | out of gas                     |        | million gas
-          Besu       | read      | -32603 | Internal error                 |        | million gas
+          Besu       | read      | -32000 | not completed due to an exception | Out of gas | million gas
           Reth       | read      | -32003 | out of gas: gas required exceeds: 9 |   | million gas
           Erigon     | read      | -32000 | exceeding --rpc.returndata.limit 9 |    | 70 kB
           """)
