@@ -65,6 +65,41 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not implement the network's protocol version"
           description: "Upgrade it to a newer release. Until then it does not vote, and serves only the blocks that it has."
+      - alert: HotShotL1Stale
+        # Ethereum's finalized block is normally 13 to 19 minutes old. A node that lags does not count.
+        expr: min(hotshot_l1_age_seconds and hotshot_l1_active == 1) > 1800
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the chain's L1 block is {{ $value | humanizeDuration }} old"
+          description: "L1 is not finalizing, or too few members can read it. Blocks continue, but messages from L1 wait."
+      - alert: HotShotL1MessagesWait
+        expr: max(hotshot_l1_undelivered) > 0 and max(hotshot_l1_delivered) <= max(hotshot_l1_delivered offset 2m)
+        for: 30m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} messages from L1 are waiting, and none has been delivered for 30 minutes"
+          description: "Deposits and forced transactions are delayed, not lost. Check /v0/status/l1 on the members."
+      - alert: HotShotL1FollowerFails
+        expr: hotshot_l1_failing == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot follow L1"
+          description: "GET /v0/status/l1 on that node reports the reason."
+      - alert: HotShotL1SignerMissing
+        expr: max(hotshot_l1_missing_signers) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "members do not sign the same L1 batches"
+          description: "The status page at / on a member shows who is missing. Without a quorum, messages from L1 wait."
+      - alert: HotShotL1AnswersDropped
+        expr: increase(hotshot_l1_dropped_total[10m]) > 5
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} drops malformed L1 answers or signatures"
+          description: "If /v0/status/l1 reports a problem, replace the node's provider. Otherwise another member is faulty."
       - alert: HotShotDiskFills
         expr: hotshot_disk_free_bytes < 0.15 * hotshot_disk_total_bytes
         for: 5m

@@ -142,8 +142,34 @@ function showEpoch(state) {
   find('change-members').replaceChildren(...changeRows(state, change))
 }
 
+/** The same age raises the alert HotShotL1Stale. */
+const L1_STALE_SECONDS = 1800
+
+function showL1(state) {
+  const l1 = state.l1
+  const position = l1.position
+  find('l1').hidden = !l1.following && !position
+  find('l1-problem').hidden = !l1.problem
+  setText('l1-problem', l1.problem ? 'This node cannot follow L1: ' + l1.problem : '')
+  setText('l1-block', position ? whole.format(position.number) : '–')
+  setText('l1-age', position ? duration(l1.age_seconds) + ' old' : 'no batch yet')
+  find('l1-block').className = l1.age_seconds > L1_STALE_SECONDS ? 'bad' : ''
+  setText('l1-delivered', whole.format(position?.next ?? 0) + ' delivered')
+  // Without a working provider, the node knows neither the inbox's length nor who agrees with it.
+  const reads = l1.following && !l1.problem
+  setText('l1-undelivered', reads ? whole.format(l1.undelivered) : '–')
+  const missing = state.members.flatMap((member, index) => (l1.missing_signers.includes('0x' + member.key) ? [index] : []))
+  setText('l1-missing', reads && state.member !== null ? whole.format(missing.length) : '–')
+  find('l1-missing').className = missing.length ? 'warn' : ''
+  setText('l1-names', missing.length ? `member${missing.length > 1 ? 's' : ''} ${missing.join(', ')}` : '')
+  setText('l1-dropped', l1.following ? whole.format(l1.dropped) : '–')
+  const inbox = position ? `Inbox ${position.inbox}.` : 'The first batch needs signatures from more than two thirds of the stake.'
+  setText('l1-inbox', inbox + (l1.following ? '' : ' This node has no --l1-inbox, and knows only what the chain has delivered.'))
+}
+
 function show(state) {
   showEpoch(state)
+  showL1(state)
   const status = find('status')
   setText('status', state.ready ? 'ready' : 'not ready')
   status.className = 'pill ' + (state.ready ? 'good' : 'bad')
@@ -251,6 +277,7 @@ const pages = {
         ['View', whole.format(header.view)],
         ['Epoch', whole.format(header.epoch) + (header.next_epoch ? `; this block ends it and hands over to ${count(header.next_epoch.members.length, 'member')}` : '')],
         ['Payload', `${count(header.num_transactions, 'transaction')}, ${size(header.payload_length)}`],
+        ...(header.l1_position ? [['L1 position', `L1 block ${whole.format(header.l1_position.number)}, ${count(header.l1_position.next, 'message')} delivered`]] : []),
         ['Signed by', signers(leaf.commit_proof)],
         ['Adjacent blocks', [number > 0 ? link('previous', '#/block/' + (number - 1)) : '', ' ', link('next', '#/block/' + (number + 1))]],
       ]),

@@ -169,7 +169,8 @@ final class LivePage implements AutoCloseable {
       List<RecentBlock> blocks,
       List<Second> seconds,
       boolean dispersed,
-      @Nullable EpochReport epoch) {}
+      @Nullable EpochReport epoch,
+      L1Report l1) {}
 
   private State state() {
     NodeGateway.Readiness readiness = node.readiness();
@@ -198,7 +199,8 @@ final class LivePage implements AutoCloseable {
         activity.blocks(),
         activity.seconds(),
         genesis.filter(known -> known.availability().isDispersed()).isPresent(),
-        epoch.map(now -> EpochReport.of(node, now)).orElse(null));
+        epoch.map(now -> EpochReport.of(node, now)).orElse(null),
+        L1Report.of(node));
   }
 
   private static int index(Membership membership, PublicKey key) {

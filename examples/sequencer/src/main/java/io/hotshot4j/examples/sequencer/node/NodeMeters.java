@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.examples.sequencer.http.L1Report;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.live.MemberActivity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
@@ -32,6 +33,7 @@ final class NodeMeters {
     this.node = node;
     engine = new HotShotMeters(node::status, () -> node.readiness().ready(), () -> epoch(node));
     engine.bindTo(meters.registry());
+    new L1Meters(() -> L1Report.of(node)).bindTo(meters.registry());
     Gauge.builder(
             "hotshot.members",
             () -> node.currentEpoch().map(now -> now.committee().size()).orElse(0))

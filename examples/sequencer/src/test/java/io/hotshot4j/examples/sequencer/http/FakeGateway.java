@@ -22,6 +22,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.SampleChain;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that answers what a test tells it to. */
 final class FakeGateway implements NodeGateway {
+  volatile Optional<L1Position> l1Position = Optional.empty();
   final List<Transaction> submitted = new CopyOnWriteArrayList<>();
   final List<String> submitters = new CopyOnWriteArrayList<>();
   volatile SubmitResult result = SubmitResult.ACCEPTED;
@@ -93,6 +95,11 @@ final class FakeGateway implements NodeGateway {
     running = true;
     refilling = false;
     member = OptionalInt.of(0);
+  }
+
+  @Override
+  public Optional<L1Position> l1Position() {
+    return l1Position;
   }
 
   @Override

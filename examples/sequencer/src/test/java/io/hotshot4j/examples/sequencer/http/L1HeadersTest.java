@@ -65,6 +65,21 @@ class L1HeadersTest {
   }
 
   @Test
+  void theStatusAndThePageShowTheDecidedPosition() throws Exception {
+    assertEquals(
+        MAPPER.readTree(
+            """
+            {"following": false, "position": null, "age_seconds": null, "undelivered": 0,
+             "missing_signers": [], "dropped": 0, "problem": null}"""),
+        api.get("/v0/status/l1"));
+
+    api.node.l1Position = Optional.of(position(12));
+
+    assertEquals(12, api.get("/v0/status/l1").at("/position/number").longValue());
+    assertEquals(INBOX, api.get("/live/state").at("/l1/position/inbox").textValue());
+  }
+
+  @Test
   void blocksWithoutAPrefixInheritThePosition() throws Exception {
     List<Long> expected = new ArrayList<>(List.of(0L));
     for (long number : new long[] {0, 12, 16}) {

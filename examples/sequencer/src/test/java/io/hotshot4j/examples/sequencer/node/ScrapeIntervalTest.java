@@ -29,31 +29,38 @@ class ScrapeIntervalTest {
   /** A series, its samples on a healthy network, and its samples when everything is wrong. */
   private static final String SERIES =
       """
-      up{job="sequencer"}             | 1x20      | 0x20
-      hotshot_ready                   | 1x20      | 0x20
-      hotshot_height_decided          | 0+60x20   | 7x20
-      hotshot_height_applied          | 0+60x20   | 7x20
-      hotshot_height_certified        | 1+60x20   | 500x20
-      hotshot_pool_waiting            | 5x20      | 5x20
-      hotshot_pool_transactions       | 5x20      | 5x20
-      hotshot_members                 | 4x20      | 4x20
-      hotshot_members_present         | 4x20      | 2x20
-      hotshot_epoch                   | 2x20      | 2x20
-      hotshot_protocol_version        | 1x20      | 2x20
-      hotshot_protocol_supported      | 1x20      | 0x20
-      hotshot_change_pending_seconds  | 0+40x20   | 60+60x20
-      hotshot_change_missing          | 1x20      | 1x20
-      hotshot_peers                   | 3x20      | 1x20
-      hotshot_views_given_up_total    | 1x20      | 0+1x20
-      hotshot_leader_failures_total   | 1x20      | 0+1x20
-      hotshot_contradictions_total    | 0x20      | 1x20
-      hotshot_frames_rejected_total   | 0x20      | 0x20
-      hotshot_evm_stalled             | 0x20      | 1x20
-      hotshot_evm_fork_mismatch       | 0x20      | 1x20
-      hotshot_disk_free_bytes         | 90x20     | 10x20
-      hotshot_disk_total_bytes        | 100x20    | 100x20
-      jvm_memory_used_bytes{area="heap"} | 9x20   | 9x20
-      process_cpu_usage               | 0.1x20    | 0.1x20
+      up{job="sequencer"}             | 1x40      | 0x40
+      hotshot_ready                   | 1x40      | 0x40
+      hotshot_height_decided          | 0+60x40   | 7x40
+      hotshot_height_applied          | 0+60x40   | 7x40
+      hotshot_height_certified        | 1+60x40   | 500x40
+      hotshot_pool_waiting            | 5x40      | 5x40
+      hotshot_pool_transactions       | 5x40      | 5x40
+      hotshot_members                 | 4x40      | 4x40
+      hotshot_members_present         | 4x40      | 2x40
+      hotshot_epoch                   | 2x40      | 2x40
+      hotshot_protocol_version        | 1x40      | 2x40
+      hotshot_protocol_supported      | 1x40      | 0x40
+      hotshot_change_pending_seconds  | 0x29 40x9 | 60+60x40
+      hotshot_change_missing          | 1x40      | 1x40
+      hotshot_peers                   | 3x40      | 1x40
+      hotshot_views_given_up_total    | 1x40      | 0+1x40
+      hotshot_leader_failures_total   | 1x40      | 0+1x40
+      hotshot_contradictions_total    | 0x40      | 1x40
+      hotshot_frames_rejected_total   | 0x40      | 0x40
+      hotshot_l1_active               | 1x40      | 1x40
+      hotshot_l1_age_seconds          | 1150x40   | 900+60x40
+      hotshot_l1_delivered            | 0+1x40    | 7x40
+      hotshot_l1_undelivered          | 3x40      | 3x40
+      hotshot_l1_missing_signers      | 0x40      | 1x40
+      hotshot_l1_failing              | 0x40      | 1x40
+      hotshot_l1_dropped_total        | 2x40      | 0+1x40
+      hotshot_evm_stalled             | 0x40      | 1x40
+      hotshot_evm_fork_mismatch       | 0x40      | 1x40
+      hotshot_disk_free_bytes         | 90x40     | 10x40
+      hotshot_disk_total_bytes        | 100x40    | 100x40
+      jvm_memory_used_bytes{area="heap"} | 9x40   | 9x40
+      process_cpu_usage               | 0.1x40    | 0.1x40
       """;
 
   @TempDir Path directory;
@@ -89,7 +96,7 @@ class ScrapeIntervalTest {
   }
 
   private static Object check(String query, int value) {
-    return check(query, "15m30s", value);
+    return check(query, "35m30s", value);
   }
 
   private static Object check(String query, String time, int value) {
