@@ -18,6 +18,7 @@ import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.transport.cdn.CdnAddress;
@@ -38,10 +39,16 @@ final class HotshotNetwork implements AutoCloseable {
   private static final int NODES = 4;
 
   private final Path directory;
+  private final Access access;
   private final CdnServer server;
   private final List<Sequencer> nodes = new ArrayList<>();
 
   HotshotNetwork(Path directory) throws IOException {
+    this(directory, Access.OPEN);
+  }
+
+  HotshotNetwork(Path directory, Access access) throws IOException {
+    this.access = access;
     this.directory = directory;
     Timing timing =
         new Timing(
@@ -68,9 +75,16 @@ final class HotshotNetwork implements AutoCloseable {
 
   /** Starts the node with the next index. After the first four, it is an observer. */
   Sequencer add() {
-    Sequencer node = Sequencer.start(settings(directory.resolve("node-" + nodes.size())));
+    Sequencer node = Sequencer.start(settings(nodes.size(), Optional.empty()));
     nodes.add(node);
     return node;
+  }
+
+  /** Restarts a node, on another port, with a follower of L1. */
+  void follow(int index, L1Follower.Builder follower) {
+    nodes.get(index).close();
+    nodes.set(index, Sequencer.start(settings(index, Optional.of(follower))));
+    Eventually.retryUntil("it is ready", () -> nodes.get(index).gateway().readiness().ready());
   }
 
   Sequencer node(int index) {
@@ -89,14 +103,14 @@ final class HotshotNetwork implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + nodes.get(index).port());
   }
 
-  private SequencerSettings settings(Path storage) {
+  private SequencerSettings settings(int index, Optional<L1Follower.Builder> follower) {
     return new SequencerSettings(
         OptionalLong.of(0),
         Optional.of("127.0.0.1"),
         0,
         TrustedProxies.NONE,
         PageOrigins.OWN,
-        Access.OPEN,
+        access,
         new NetworkSettings(
             Optional.of(new CdnAddress("localhost", server.port())),
             Optional.of(NetworkSettings.Mesh.DEFAULTS),
@@ -104,7 +118,7 @@ final class HotshotNetwork implements AutoCloseable {
             Timing.defaults()),
         Optional.empty(),
         Optional.empty(),
-        Optional.of(storage),
+        Optional.of(directory.resolve("node-" + index)),
         Optional.empty(),
         StartMode.JOINING,
         false,
@@ -119,7 +133,7 @@ final class HotshotNetwork implements AutoCloseable {
             Optional.empty(),
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty()),
-        Optional.empty());
+        follower);
   }
 
   Genesis genesis() {
