@@ -14,6 +14,9 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +88,9 @@ public record Evidence(
           "'%s.application' is longer than %d bytes"
               .formatted(fields.where(), BlockHeader.MAX_APPLICATION_BYTES));
     }
+    if (fields.has("l1_position")) {
+      requirePosition(fields.object("l1_position"), application);
+    }
     BlockHeader header =
         new BlockHeader(
             fields.hash("payload_commitment"),
@@ -95,6 +101,24 @@ public record Evidence(
             fields.hash("block_merkle_tree_root"),
             application);
     return fields.has("next_epoch") ? header.ending(next(fields.object("next_epoch"))) : header;
+  }
+
+  private static void requirePosition(Fields fields, Bytes application) throws DocumentException {
+    L1Block block =
+        new L1Block(
+            fields.number("number", Long.MAX_VALUE),
+            fields.hash("hash"),
+            fields.number("timestamp", Long.MAX_VALUE));
+    long next = fields.number("next", Long.MAX_VALUE);
+    Bytes inbox = fields.encoded("inbox", bytes -> bytes);
+    if (inbox.length() != EthereumAddress.LENGTH
+        || application.length() < L1Position.PREFIX_BYTES
+        || !new L1Position(inbox, block, next)
+            .headerPrefix()
+            .equals(application.slice(0, L1Position.PREFIX_BYTES))) {
+      throw new DocumentException(
+          "'" + fields.where() + "' contradicts the header's application data");
+    }
   }
 
   private static NextEpoch next(Fields fields) throws DocumentException {

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,12 +11,16 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.sequencer.verify.DocumentException;
+import io.hotshot4j.examples.sequencer.verify.ProofChecker;
+import io.hotshot4j.examples.sequencer.verify.ProofDocument;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.SampleChain;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -62,6 +67,30 @@ class L1HeadersTest {
                 .formatted(HASH)),
         header.path("l1_finalized"));
     assertEquals(header, api.get(ESPRESSO + "block/2").path("header"));
+  }
+
+  @Test
+  void aProofDocumentCannotClaimAnotherPosition() throws Exception {
+    api.decide(api.chain.next(position(12).headerPrefix()));
+    String leaf = api.get("/v0/availability/leaf/1").toString();
+    ProofChecker checker = new ProofChecker(api.chain.genesis());
+    assertTrue(checker.check(document(leaf), Optional.empty(), Optional.empty()).proven());
+
+    for (String altered :
+        List.of(
+            leaf.replace("\"number\":12", "\"number\":13"),
+            leaf.replace("\"next\":5", "\"next\":6"),
+            leaf.replace("1700000000,\"next", "1700000001,\"next"),
+            leaf.replace(HASH, Hash.ZERO.toString()),
+            leaf.replace(INBOX, INBOX.replace('1', '2')),
+            leaf.replace(INBOX, "0x11"),
+            leaf.replace("\"application\"", "\"other\""))) {
+      assertThrows(DocumentException.class, () -> document(altered), altered);
+    }
+  }
+
+  private static ProofDocument document(String json) throws DocumentException {
+    return ProofDocument.parse(json.getBytes(StandardCharsets.UTF_8));
   }
 
   @Test

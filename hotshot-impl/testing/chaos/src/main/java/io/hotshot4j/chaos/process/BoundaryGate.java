@@ -10,6 +10,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
@@ -78,7 +79,8 @@ final class BoundaryGate {
   private boolean passes(Hold at, int node, Message message) {
     if (message instanceof Proposal proposal) {
       if (at.step() == BoundaryStep.SUBMITTED) {
-        return node != at.taker() || proposal.block().header().application().isEmpty();
+        return node != at.taker()
+            || L1Position.afterPrefix(proposal.block().header().application()).isEmpty();
       }
       if (caught.isEmpty() && isReachedBy(at, proposal)) {
         caught = Optional.of(new Caught(node, proposal));
