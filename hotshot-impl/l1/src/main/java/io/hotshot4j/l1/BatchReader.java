@@ -4,9 +4,12 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Reads the batches that may follow a position. Not thread-safe. */
@@ -25,8 +28,13 @@ final class BatchReader {
   private final Hash genesis;
   private final Optional<Function<Bytes, Optional<String>>> bridge;
 
-  /** Empty until it is read, and again after a failure. */
+  /** Empty until it is read, and again after a doubt. */
   private Optional<Provider.Terms> known = Optional.empty();
+
+  /** The batches of the blocks that other members name, by number. */
+  private final NavigableMap<Long, L1Batch> lower = new TreeMap<>();
+
+  private int turn;
 
   BatchReader(
       Provider provider,
@@ -37,6 +45,16 @@ final class BatchReader {
     this.inbox = inbox;
     this.genesis = genesis;
     this.bridge = bridge;
+  }
+
+  /**
+   * Checks the configuration. Once the chain has this inbox, a provider that contradicts it is
+   * wrong, and must not keep the node from starting.
+   */
+  void checkAtStart(Optional<L1Position> position) throws IOException {
+    if (!position.map(L1Position::inbox).equals(Optional.of(inbox))) {
+      terms(position);
+    }
   }
 
   /** Checks that the inbox is the chain's, or could become it, and returns its constants. */
@@ -66,8 +84,9 @@ final class BatchReader {
     return terms;
   }
 
-  /** Reads the constants again next time, in case that they were a false answer. */
+  /** Reads everything again next time, in case an answer was false. */
   void doubt() {
+    lower.clear();
     known = Optional.empty();
   }
 
@@ -96,17 +115,28 @@ final class BatchReader {
     }
     long first = position.map(L1Position::next).orElse(0L);
     List<L1Batch> batches = new ArrayList<>(List.of(batch(first, own)));
-    for (long number : others.stream().distinct().sorted(Comparator.reverseOrder()).toList()) {
-      if (number >= lowest && number < own && number % terms.step() == 0) {
-        try {
-          batches.add(batch(first, number));
-        } catch (IOException e) {
-          // A faulty member may name a block before the inbox existed. The lower ones fail too.
-          break;
-        }
+    List<Long> named = new ArrayList<>(new TreeSet<>(others));
+    named.removeIf(number -> number < lowest || number >= own || number % terms.step() != 0);
+    readLower(first, named);
+    batches.addAll(lower.descendingMap().values());
+    return batches;
+  }
+
+  /**
+   * Reads each block once. Faulty members may name more blocks than the provider serves in one
+   * poll, or one from before the inbox existed, so each poll starts with another.
+   */
+  private void readLower(long first, List<Long> named) {
+    lower.values().removeIf(old -> old.first() != first || !named.contains(old.block().number()));
+    named.removeAll(lower.keySet());
+    Collections.rotate(named, turn++);
+    for (long number : named) {
+      try {
+        lower.put(number, batch(first, number));
+      } catch (IOException e) {
+        return;
       }
     }
-    return batches;
   }
 
   private void requireSameChain(L1Block decided) throws IOException {

@@ -74,8 +74,9 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * Starts a thread that polls L1 for an engine. The first call waits for the provider's answers
-   * about the inbox, up to 5 seconds each, and goes on without them.
+   * Starts a thread that polls L1 for an engine. Call it after the application has reported its
+   * position. Before the first batch, the first call waits for the provider's answers about the
+   * inbox, up to 5 seconds each, and goes on without them.
    *
    * @return what stops the thread; close it before the engine
    * @throws IllegalStateException if no transport is wrapped, the network has a DA committee, or
@@ -98,7 +99,7 @@ public final class L1Follower implements L1Source {
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge);
     try {
       if (signing == null) {
-        reader.terms(decided);
+        reader.checkAtStart(decided);
       }
     } catch (BatchReader.WrongInbox e) {
       http.close();
@@ -150,7 +151,7 @@ public final class L1Follower implements L1Source {
             cause -> LOG.warn("cannot follow L1: {}", cause));
 
     private Optional<L1Position> polled = Optional.empty();
-    private long dueNanos = System.nanoTime();
+    private long polledNanos = System.nanoTime() - pollInterval.toNanos();
 
     Rounds(HotShotNode engine, Signing run) {
       this.engine = engine;
@@ -164,10 +165,12 @@ public final class L1Follower implements L1Source {
       }
       Committee committee = engine.epochs().latest().committee();
       Optional<L1Position> position = decided;
-      if (!position.equals(polled) || System.nanoTime() - dueNanos >= 0) {
+      // A node that catches up sees the position move all the time.
+      boolean hurries = !position.equals(polled) && run.status(position).problem().isEmpty();
+      if (System.nanoTime() - polledNanos >= pollInterval.toNanos() / (hurries ? 8 : 1)) {
         polled = position;
         run.poll(position, committee);
-        dueNanos = System.nanoTime() + pollInterval.toNanos();
+        polledNanos = System.nanoTime();
         Optional<String> problem = run.status(position).problem();
         if (problem.isPresent()) {
           waits.warn(problem.get());

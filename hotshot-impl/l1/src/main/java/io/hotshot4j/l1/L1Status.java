@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param missingSigners the members that have signed none of this member's recent batches; empty
  *     while this node signs nothing
  * @param dropped the number of malformed answers, malformed frames and invalid signatures
- * @param problem why the last poll signed nothing, and what to do; free of the provider's secrets
+ * @param problem why the last poll signed nothing or a signed batch is overdue, and what to do;
+ *     free of the provider's secrets
  */
 public record L1Status(
     Optional<L1Position> position,

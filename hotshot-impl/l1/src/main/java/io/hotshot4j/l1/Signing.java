@@ -25,6 +25,13 @@ import java.util.function.Consumer;
 final class Signing {
   private static final long SIGNER_SECONDS = 10;
 
+  /** After how many polls old answers are read again, and a batch with a quorum is overdue. */
+  private static final int PATIENCE = 15;
+
+  private static final String NOT_INCLUDED =
+      "a quorum has signed the next batch, but no block has it; check that blocks are decided, that"
+          + " they have space for a batch, and the leaders' logs";
+
   private final BatchReader reader;
   private final Mailbox mailbox;
   private final SigningDomain domain;
@@ -36,6 +43,11 @@ final class Signing {
 
   /** The polls at that position which read a batch that was due, and found no quorum. */
   private int waited;
+
+  /** The polls at that position which found a quorum. */
+  private int ignored;
+
+  private int polls;
 
   private volatile long undelivered;
   private volatile long malformed;
@@ -57,8 +69,12 @@ final class Signing {
 
   /** Reads L1, and signs and broadcasts batches if this node is a member. */
   void poll(Optional<L1Position> position, Committee committee) throws InterruptedException {
-    if (!position.equals(polled) || entry(position, committee).isPresent()) {
-      waited = 0;
+    boolean moved = !position.equals(polled);
+    boolean hasQuorum = entry(position, committee).isPresent();
+    waited = moved || hasQuorum ? 0 : waited;
+    ignored = moved || !hasQuorum ? 0 : ignored + 1;
+    if (++polls % PATIENCE == 0) {
+      reader.doubt();
     }
     polled = position;
     mailbox.advance(committee);
@@ -70,19 +86,15 @@ final class Signing {
         signs = true;
         // The batch of the position itself is signed too, to show that this member is reading.
         waited += L1Rules.objectionTo(batches.get(0), position).isEmpty() ? 1 : 0;
-        if (waited > 1) {
-          reader.doubt();
-        }
       } else {
         signs = false;
         reader.terms(position);
       }
       undelivered = reader.undelivered(position);
-      problem = Optional.empty();
+      problem = ignored < PATIENCE ? Optional.empty() : Optional.of(NOT_INCLUDED);
     } catch (IOException e) {
       malformed = malformed + (e instanceof Provider.MalformedAnswer ? 1 : 0);
       signs = false;
-      reader.doubt();
       problem = Optional.of(String.valueOf(e.getMessage()));
     }
   }

@@ -62,4 +62,29 @@ class BatchReaderTest {
     IOException behind = assertThrows(IOException.class, () -> reader.read(ahead, List.of()));
     assertTrue(String.valueOf(behind.getMessage()).contains("finalized only L1 block 9"));
   }
+
+  @Test
+  void aFalseAnswerDoesNotStopANodeOfAnActivatedChain() throws IOException {
+    provider.terms = new Provider.Terms(Hash.ZERO, 1, Optional.of(EXIT));
+    BatchReader reader = reader(Optional.empty());
+    reader.checkAtStart(Optional.of(Samples.batch(0, 0, 0).position()));
+    assertThrows(BatchReader.WrongInbox.class, () -> reader.checkAtStart(Optional.empty()));
+    Optional<L1Position> other = Optional.of(new L1Position(EXIT, Samples.block(0), 0));
+    assertThrows(BatchReader.WrongInbox.class, () -> reader.checkAtStart(other));
+  }
+
+  @Test
+  void aRateLimitOnlyDelaysTheBlockOfALaggingMember() throws IOException {
+    provider.finalized = 99;
+    BatchReader reader = reader(Optional.empty());
+    boolean found = false;
+    for (long poll = 0; poll < 3; poll++) {
+      provider.reads = 2;
+      List<Long> named = List.of(50L, 10 + poll, 60 + poll);
+      found |= reader.read(Optional.empty(), named).contains(Samples.batch(50, 0, 0));
+    }
+    provider.reads = 1;
+    assertTrue(found);
+    assertEquals(2, reader.read(Optional.empty(), List.of(50L)).size());
+  }
 }

@@ -105,7 +105,11 @@ final class Followers {
     long highest = providers.stream().mapToLong(each -> each.finalized).max().orElseThrow();
     int[] faulty = IntStream.range(members.size(), committee.size()).toArray();
     for (long number = 0; number <= highest; number++) {
-      L1Batch batch = Samples.batch(number, first, truth.read(first, number).size());
+      L1Batch batch =
+          Samples.batch(
+              number,
+              first,
+              (int) Math.max(0, Math.min(16, Math.min(number, truth.messages) - first)));
       Map<Integer, Signature> honest = seen.getOrDefault(batch.hash(), Map.of());
       if (honest.size() + faulty.length >= committee.quorum()
           && L1Rules.objectionTo(batch, position).isEmpty()) {

@@ -15,6 +15,9 @@ final class MemoryProvider implements Provider {
   boolean forged;
   boolean forked;
 
+  /** How many more times it answers {@link #read}. */
+  int reads = Integer.MAX_VALUE;
+
   private void answer() throws IOException {
     if (dead) {
       throw new IOException("cannot connect");
@@ -39,7 +42,10 @@ final class MemoryProvider implements Provider {
   }
 
   @Override
-  public List<L1Message> read(long first, long until) {
+  public List<L1Message> read(long first, long until) throws IOException {
+    if (--reads < 0) {
+      throw new IOException("HTTP status 429");
+    }
     return LongStream.range(first, Math.min(first + 16, Math.min(until, messages)))
         .mapToObj(
             i -> forged ? new L1Message(i, Samples.INBOX, 0, 9, Samples.INBOX) : Samples.message(i))

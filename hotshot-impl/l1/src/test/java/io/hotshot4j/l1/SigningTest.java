@@ -183,4 +183,16 @@ class SigningTest {
     assertEquals(
         Optional.empty(), net.members.get(0).entry(Optional.of(entry.batch().position()), FOUR));
   }
+
+  @Test
+  void aBatchThatNoLeaderIncludesIsReported() throws InterruptedException {
+    Followers net = new Followers(FOUR, 3, 9);
+    for (int poll = 0; poll < 17; poll++) {
+      net.poll();
+      assertTrue(poll > 14 || net.status(0).problem().isEmpty());
+    }
+    assertTrue(net.status(0).problem().orElseThrow().contains("no block has it"));
+    net.run(2);
+    assertEquals(Optional.empty(), net.status(0).problem());
+  }
 }

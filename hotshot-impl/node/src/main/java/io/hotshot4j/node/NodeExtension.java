@@ -19,7 +19,8 @@ import java.io.IOException;
 public interface NodeExtension {
   /**
    * Returns an extension that runs a follower of L1 in each run. The application must use the same
-   * follower as its {@link io.hotshot4j.l1.L1Source}.
+   * follower as its {@link io.hotshot4j.l1.L1Source}. Add it last, so that the application has
+   * reported its position when the follower checks the inbox.
    */
   static NodeExtension following(L1Follower follower) {
     return new NodeExtension() {
