@@ -21,7 +21,8 @@ public enum ChainFormat {
 
   /**
    * That of the example sequencer, whose state commitment is the root of the block tree. Its
-   * snapshots are {@link TreeSnapshots}.
+   * snapshots are {@link TreeSnapshots}. Its transactions start with a namespace, and it can
+   * {@linkplain Members#followL1 follow L1}.
    */
   BLOCK_TREE,
 

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Position;
 import java.util.Optional;
 
 /** The data of changes in a header, unless that is empty. */
@@ -49,8 +50,15 @@ sealed interface HeaderPart {
    * @param ethereum the hash by which contracts know the committee
    * @param hash the hash of the roster
    * @param roster empty if the addresses do not fit in a header
+   * @param position the L1 position, which is last because contracts read the start of this part
    */
-  record Ending(Hash ethereum, long number, long link, Hash hash, Optional<Roster> roster)
+  record Ending(
+      Hash ethereum,
+      long number,
+      long link,
+      Hash hash,
+      Optional<Roster> roster,
+      Optional<L1Position> position)
       implements HeaderPart {
     /** The largest committee whose addresses are in the header. */
     static final int MAX_LISTED = 180;
@@ -61,7 +69,12 @@ sealed interface HeaderPart {
           number,
           link,
           next.hash(),
-          Optional.of(next).filter(all -> all.seats().size() <= MAX_LISTED));
+          Optional.of(next).filter(all -> all.seats().size() <= MAX_LISTED),
+          Optional.empty());
+    }
+
+    Ending at(Optional<L1Position> other) {
+      return new Ending(ethereum, number, link, hash, roster, other);
     }
 
     /** Returns the part of a block that ends its epoch. */
@@ -79,6 +92,9 @@ sealed interface HeaderPart {
               reader.hash(),
               next.size() <= MAX_LISTED
                   ? Optional.of(Roster.readAddresses(reader, next))
+                  : Optional.empty(),
+              format == ChainFormat.BLOCK_TREE && reader.remaining() > 0
+                  ? Optional.of(L1Position.read(reader))
                   : Optional.empty());
       reader.end();
       return ending;
@@ -89,7 +105,28 @@ sealed interface HeaderPart {
       CanonicalWriter writer = new CanonicalWriter(1024).u8(ENDING).hash(ethereum);
       writer.i64(number).i64(link).hash(hash);
       roster.ifPresent(listed -> listed.writeAddresses(writer));
+      position.ifPresent(found -> writer.raw(found.encoded()));
       return writer.toBytes();
+    }
+  }
+
+  /**
+   * Returns the L1 position that a header of {@link ChainFormat#BLOCK_TREE} names. In the other
+   * formats it belongs to the wrapped application.
+   *
+   * @throws ChangeException if the header is malformed
+   */
+  static Optional<L1Position> position(ChainFormat format, Block block) {
+    try {
+      if (format != ChainFormat.BLOCK_TREE) {
+        return Optional.empty();
+      }
+      return block.header().end().isPresent()
+          ? Ending.of(format, block).position()
+          : L1Position.ofHeader(block.header().application());
+    } catch (DecodeException e) {
+      throw ChangeException.invalid(
+          "the header's application data does not match the members: " + e.getMessage());
     }
   }
 

@@ -19,6 +19,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
@@ -74,6 +76,7 @@ public final class Members implements NodeExtension {
   private final AtomicReference<@Nullable Change> held = new AtomicReference<>();
   private final AtomicLong polledAt = new AtomicLong();
   private volatile Set<PublicKey> upgraded = Set.of();
+  private volatile Optional<L1Source> l1 = Optional.empty();
   private volatile @Nullable Applied applied;
   private volatile @Nullable PublicKey self;
   private volatile @Nullable HotShotNode engine;
@@ -98,6 +101,24 @@ public final class Members implements NodeExtension {
     return new Members(format, copies, InstantSource.system());
   }
 
+  /**
+   * Puts a source's entries into this node's blocks, and refuses submissions to their namespace.
+   * Call it before the node starts. A node without a source still validates entries.
+   *
+   * @throws IllegalStateException unless the format is {@link ChainFormat#BLOCK_TREE}
+   */
+  public void followL1(L1Source source) {
+    if (format != ChainFormat.BLOCK_TREE) {
+      throw new IllegalStateException("in the format " + format + ", the application follows L1");
+    }
+    l1 = Optional.of(source);
+  }
+
+  /** Returns the L1 position of a {@link ChainFormat#BLOCK_TREE} chain after the applied blocks. */
+  public Optional<L1Position> l1Position() {
+    return Optional.ofNullable(applied).flatMap(now -> now.state().position());
+  }
+
   @Override
   public Application wrapApplication(NodeRun run, Application application) {
     return wrap(application, run.genesis(), run.crypto().signer().publicKey(), run.storage());
@@ -110,7 +131,7 @@ public final class Members implements NodeExtension {
     }
     StoredMembers stored = new StoredMembers(format, storage, copies);
     var host =
-        new MembersApplication.Host(genesis, format, stored, this::onApplied, this::partAfter);
+        new MembersApplication.Host(genesis, format, stored, this::onApplied, this::partAfter, l1);
     if (inner instanceof StreamingSnapshotApplication streaming) {
       return new StreamingMembersApplication(streaming, host);
     }

@@ -25,6 +25,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
 import java.time.Duration;
 import java.util.List;
@@ -40,8 +41,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds changes of members to an application. That one validates payloads and state commitments, and
- * this one the data of changes in headers. The engine uses the methods for dispersed payloads only
- * in a network that has them.
+ * this one the data of changes in headers and, through {@link L1Delivery}, what comes from L1. The
+ * engine uses the methods for dispersed payloads only in a network that has them.
  */
 class MembersApplication implements DispersedApplication {
   private static final Logger LOG = LoggerFactory.getLogger(MembersApplication.class);
@@ -59,13 +60,15 @@ class MembersApplication implements DispersedApplication {
       ChainFormat format,
       StoredMembers stored,
       Consumer<Applied> onApplied,
-      BiFunction<MembersState, BlockStamp, Bytes> nextPart) {}
+      BiFunction<MembersState, BlockStamp, Bytes> nextPart,
+      Optional<L1Source> l1) {}
 
   /** The state after an undecided block. */
   private record State(@Nullable Object inner, MembersState members) {}
 
   private final Application inner;
   private final Host host;
+  private final L1Delivery l1;
   private EpochHistory epochs;
 
   /** It is ahead of the applied blocks while those below a snapshot are replayed. */
@@ -76,6 +79,7 @@ class MembersApplication implements DispersedApplication {
   MembersApplication(Application inner, Host host) {
     this.inner = inner;
     this.host = host;
+    this.l1 = new L1Delivery(host.genesis(), host.l1());
     this.epochs = new Epochs(host.genesis(), Ed25519.quorumScheme());
     this.decided = new StoredMembers.At(0, MembersState.of(host.genesis(), host.format()));
   }
@@ -88,6 +92,7 @@ class MembersApplication implements DispersedApplication {
 
   @Override
   public final BlockHeight onStart(BlockHeight lastDecided) {
+    l1.requireCapacity(epochs.latest().committee());
     BlockHeight height = inner.onStart(lastDecided);
     if (height.value() == 0) {
       resume(new StoredMembers.At(0, MembersState.of(host.genesis(), host.format())), 0);
@@ -107,6 +112,7 @@ class MembersApplication implements DispersedApplication {
 
   private void resume(StoredMembers.At at, long timeMillis) {
     decided = at;
+    l1.onDecided(at.state().position());
     host.onApplied().accept(new Applied(epochs, at.state(), timeMillis));
   }
 
@@ -149,18 +155,17 @@ class MembersApplication implements DispersedApplication {
     MembersState parent = membersOf(context.parentState());
     Bytes part =
         stamp.end().map(parent::ending).orElseGet(() -> host.nextPart().apply(parent, stamp));
-    return inner
-        .build(
-            new BuildContext(
-                context.view(),
-                context.parent(),
-                innerOf(context.parentState()),
-                context.pending(),
-                context.maxTransactions(),
-                context.maxPayloadBytes(),
-                context.timeLeft()),
-            stamp)
-        .thenApply(draft -> withPart(draft, part));
+    BuildContext whole =
+        new BuildContext(
+            context.view(),
+            context.parent(),
+            innerOf(context.parentState()),
+            context.pending(),
+            context.maxTransactions(),
+            context.maxPayloadBytes(),
+            context.timeLeft());
+    L1Delivery.Plan plan = l1.plan(whole, parent, stamp.end().isPresent());
+    return inner.build(plan.rest(), stamp).thenApply(draft -> plan.complete(withPart(draft, part)));
   }
 
   private BlockDraft withPart(BlockDraft draft, Bytes part) {
@@ -172,6 +177,7 @@ class MembersApplication implements DispersedApplication {
   public final CompletionStage<Verdict> validate(ProposedBlock proposed) {
     return validate(
         proposed.block(),
+        proposed.payload(),
         proposed.parentState(),
         parent -> inner.validate(new ProposedBlock(proposed.block(), proposed.payload(), parent)));
   }
@@ -180,6 +186,7 @@ class MembersApplication implements DispersedApplication {
   public final CompletionStage<Verdict> validateForVote(ProposedBlock proposed, VoteContext vote) {
     return validate(
         proposed.block(),
+        proposed.payload(),
         proposed.parentState(),
         parent ->
             inner.validateForVote(
@@ -188,12 +195,15 @@ class MembersApplication implements DispersedApplication {
 
   @Override
   public final CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
-    return validate(block, parentState, parent -> dispersed().validateHeader(block, parent));
+    return validate(block, null, parentState, parent -> dispersed().validateHeader(block, parent));
   }
 
   /** The members come first, because the application's stage may end on another thread. */
   private CompletionStage<Verdict> validate(
-      Block block, StateRef parentState, Function<StateRef, CompletionStage<Verdict>> application) {
+      Block block,
+      @Nullable Payload payload,
+      StateRef parentState,
+      Function<StateRef, CompletionStage<Verdict>> application) {
     MembersState parent = membersOf(parentState);
     MembersState after;
     try {
@@ -201,7 +211,7 @@ class MembersApplication implements DispersedApplication {
       after =
           block.height().value() <= decided.height() && parent == decided.state()
               ? parent
-              : parent.validate(block, host.format().isFallback(block, parentState.commitment()));
+              : validated(block, payload, parent, parentState.commitment());
     } catch (ChangeException e) {
       return CompletableFuture.completedStage(Verdict.reject(String.valueOf(e.getMessage())));
     }
@@ -212,6 +222,17 @@ class MembersApplication implements DispersedApplication {
                 verdict instanceof Verdict.Accepted accepted
                     ? Verdict.accept(combined(accepted.state(), after))
                     : verdict);
+  }
+
+  private MembersState validated(
+      Block block, @Nullable Payload payload, MembersState parent, Hash parentState) {
+    boolean isFallback = host.format().isFallback(block, parentState);
+    MembersState after = parent.validate(block, isFallback);
+    Optional<String> objection = l1.objectionTo(block, payload, parent, isFallback);
+    if (objection.isPresent()) {
+      throw ChangeException.invalid(objection.get());
+    }
+    return after;
   }
 
   private static StateRef combined(StateRef inner, MembersState members) {
@@ -236,6 +257,10 @@ class MembersApplication implements DispersedApplication {
       MembersState after = before.apply(block);
       if (after != before && !after.latest().equals(before.latest())) {
         after.latest().ifPresent(change -> log(block, change, after.due().isPresent()));
+      }
+      if (before.position().isEmpty() && after.position().isPresent()) {
+        LOG.info(
+            "block {} has the first L1 batch, so the chain follows L1 from now on", block.height());
       }
       resume(new StoredMembers.At(block.height().value(), after), block.header().timestampMillis());
     }
@@ -302,7 +327,8 @@ class MembersApplication implements DispersedApplication {
 
   @Override
   public final Optional<String> objectionTo(Transaction transaction) {
-    return inner.objectionTo(transaction);
+    Optional<String> reserved = l1.objectionToSubmitted(transaction);
+    return reserved.isPresent() ? reserved : inner.objectionTo(transaction);
   }
 
   @Override
@@ -317,6 +343,6 @@ class MembersApplication implements DispersedApplication {
 
   @Override
   public final Optional<String> objectionToPending(Transaction transaction) {
-    return inner.objectionToPending(transaction);
+    return l1.objectionToPending(transaction).or(() -> inner.objectionToPending(transaction));
   }
 }

@@ -78,7 +78,7 @@ final class MembersSnapshot {
     try {
       MembersState state = readEpochs(format, at, reader, epochs);
       if (at.header().end().isEmpty()) {
-        state = readChanges(at, reader, state);
+        state = readChanges(at, reader, state).at(at);
       }
       if (!of(tree, state).equals(snapshot)) {
         throw new DecodeException("the snapshot has bytes that its block does not commit to");

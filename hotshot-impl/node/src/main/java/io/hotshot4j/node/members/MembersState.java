@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.l1.L1Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,8 +21,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of changes after a block: a function of the headers up to it. Most blocks leave it
- * unchanged. Methods throw a {@link ChangeException} for anything that voters must reject.
+ * The state of changes and the L1 position after a block: a function of the headers up to it. Most
+ * blocks leave it unchanged. Methods throw a {@link ChangeException} for anything that voters must
+ * reject.
  */
 final class MembersState {
   /** How far a sequence number may jump, so that a mistake cannot use up the numbers. */
@@ -49,10 +51,22 @@ final class MembersState {
   private final long link;
   private final Optional<Complete> latest;
   private final Transfer transfer;
+  private final Optional<L1Position> position;
   private final Hash changeHash;
   private final Hash transferHash;
 
   MembersState(Base base, long number, long link, Optional<Complete> latest, Transfer transfer) {
+    this(base, number, link, latest, transfer, Optional.empty());
+  }
+
+  private MembersState(
+      Base base,
+      long number,
+      long link,
+      Optional<Complete> latest,
+      Transfer transfer,
+      Optional<L1Position> position) {
+    this.position = position;
     this.base = base;
     this.number = number;
     this.link = link;
@@ -102,6 +116,22 @@ final class MembersState {
     return transfer;
   }
 
+  /** Returns the L1 position; empty before the first batch, or unless the format has a tree. */
+  Optional<L1Position> position() {
+    return position;
+  }
+
+  /**
+   * Returns this state with the L1 position that a block names, which {@link L1Delivery} validates.
+   * From the first batch on, only a fallback block names none.
+   */
+  MembersState at(Block block) {
+    Optional<L1Position> named = HeaderPart.position(base.format(), block);
+    return named.isEmpty() || named.equals(position)
+        ? this
+        : new MembersState(base, number, link, latest, transfer, named);
+  }
+
   /** Returns whether no header of this epoch has carried an installment. */
   boolean isUntouched() {
     return link == membership().root().height().value();
@@ -127,7 +157,7 @@ final class MembersState {
 
   /** Returns the application's part of a header that ends the epoch. */
   Bytes ending(NextEpoch next) {
-    return HeaderPart.Ending.of(number, link, rosterOf(next)).encoded();
+    return HeaderPart.Ending.of(number, link, rosterOf(next)).at(position).encoded();
   }
 
   private Roster rosterOf(NextEpoch next) {
@@ -195,11 +225,11 @@ final class MembersState {
   private MembersState after(Block block, boolean verifies) {
     BlockHeader header = block.header();
     if (header.end().isPresent()) {
-      requirePart(block, ending(header.end().get()));
+      requirePart(block, at(block).ending(header.end().get()));
       return begin(block, number, rosterOf(header.end().get()));
     }
     if (base.format().isSilent(header)) {
-      return this;
+      return at(block);
     }
     Optional<Installment> installment;
     try {
@@ -211,7 +241,7 @@ final class MembersState {
     }
     if (installment.isEmpty()) {
       requirePart(block, repeated());
-      return this;
+      return at(block);
     }
     int proposer = membership().leader(block.view()).index();
     MembersState next =
@@ -222,7 +252,7 @@ final class MembersState {
             header.timestampMillis(),
             verifies);
     requirePart(block, next.summary(link, installment).encoded());
-    return next;
+    return next.at(block);
   }
 
   private void requirePart(Block block, Bytes expected) {
@@ -238,16 +268,17 @@ final class MembersState {
       unlisted.add(next);
     }
     return new MembersState(
-        new Base(
-            base.format(),
-            membership().next(ending),
-            () -> next,
-            base.first(),
-            List.copyOf(unlisted)),
-        lastNumber,
-        ending.height().value(),
-        Optional.empty(),
-        Transfer.NONE);
+            new Base(
+                base.format(),
+                membership().next(ending),
+                () -> next,
+                base.first(),
+                List.copyOf(unlisted)),
+            lastNumber,
+            ending.height().value(),
+            Optional.empty(),
+            Transfer.NONE)
+        .at(ending);
   }
 
   private MembersState with(

@@ -37,6 +37,10 @@ final class SampleMembers {
     return pair;
   }
 
+  static KeyPair keyOf(PublicKey member) {
+    return Objects.requireNonNull(BY_KEY.get(member));
+  }
+
   /** Returns a seat of stake 1. Addresses take long to compute, so seeds from 250 have none. */
   static Seat seat(int seed) {
     return SEATS.computeIfAbsent(

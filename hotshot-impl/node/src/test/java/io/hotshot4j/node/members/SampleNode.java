@@ -10,6 +10,7 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
@@ -34,8 +35,10 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.storage.MemoryStorage;
@@ -66,6 +69,14 @@ final class SampleNode {
 
   int reads;
   Bytes ownData = Bytes.EMPTY;
+  Optional<L1Source> l1 = Optional.empty();
+  List<Transaction> pending = List.of();
+  int maxTransactions = 10;
+  int maxPayloadBytes = 1000;
+
+  /** The payload of the block that was built last, or that is validated next. */
+  Payload payload = Payload.EMPTY;
+
   long time = NOW;
   Set<PublicKey> upgraded;
   Supplier<Optional<String>> staleReason = Optional::empty;
@@ -105,6 +116,7 @@ final class SampleNode {
                 });
     members = new Members(format, this::read, () -> Instant.ofEpochMilli(time));
     members.use(engine);
+    l1.ifPresent(members::followL1);
     PublicKey self = genesis.committee().member(0).key();
     application =
         (SnapshotMembersApplication) members.wrap(new Tree(archived), genesis, self, storage);
@@ -133,7 +145,8 @@ final class SampleNode {
     @Override
     public CompletionStage<BlockDraft> build(BuildContext context) {
       Hash root = treeBelow(chain.size()).root();
-      return CompletableFuture.completedStage(new BlockDraft(Payload.EMPTY, root, ownData));
+      return CompletableFuture.completedStage(
+          new BlockDraft(Payload.of(context.pending()), root, ownData));
     }
 
     @Override
@@ -219,10 +232,18 @@ final class SampleNode {
     BlockDraft draft =
         application
             .build(
-                new BuildContext(view, tip(), state(), List.of(), 10, 1000, Duration.ofSeconds(1)),
+                new BuildContext(
+                    view,
+                    tip(),
+                    state(),
+                    pending,
+                    maxTransactions,
+                    maxPayloadBytes,
+                    Duration.ofSeconds(1)),
                 BlockStamp.of(time, membership().leader(view), end))
             .toCompletableFuture()
             .join();
+    payload = draft.payload();
     return block(0, draft.stateCommitment(), draft.header(), end);
   }
 
@@ -243,7 +264,10 @@ final class SampleNode {
 
   /** Returns why voters reject a block; empty if they accept it. */
   String objection(Block block) {
-    return application.validateHeader(block, state()).toCompletableFuture().join()
+    return application
+                .validate(new ProposedBlock(block, payload, state()))
+                .toCompletableFuture()
+                .join()
             instanceof Verdict.Rejected rejected
         ? rejected.reason()
         : "";
@@ -254,6 +278,7 @@ final class SampleNode {
     chain.add(block);
     EpochEnd.of(block, proof(block)).ifPresent(epochs::addVerified);
     apply(block);
+    payload = Payload.EMPTY;
     return block;
   }
 

@@ -15,6 +15,7 @@ import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Preferences;
 import io.hotshot4j.examples.common.http.SubmitTokens;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.ChainReader;
 import io.javalin.config.JavalinConfig;
@@ -59,6 +60,13 @@ final class Submission {
   private static final ApiError NOT_RUNNING =
       ApiError.unavailable(
           "not_running", "the node is not accepting transactions; see /readyz for the reason");
+
+  private static final ApiError RESERVED =
+      ApiError.of(
+          400,
+          "reserved_namespace",
+          "namespace %d is reserved for messages from L1: use another; no transaction of this request was accepted"
+              .formatted(L1Entry.NAMESPACE));
 
   /** Fails a future without the stack trace that it would otherwise take for each refusal. */
   private static final class Refusal extends CompletionException {
@@ -232,6 +240,10 @@ final class Submission {
 
   private CompletableFuture<List<SubmitResult>> submit(
       Admitted request, List<Transaction> transactions) {
+    if ((node.l1Follower().isPresent() || node.l1Position().isPresent())
+        && transactions.stream().anyMatch(L1Entry::isIn)) {
+      return CompletableFuture.failedFuture(new Refusal(RESERVED));
+    }
     return node.submit(transactions)
         .handle(
             (results, failure) -> {

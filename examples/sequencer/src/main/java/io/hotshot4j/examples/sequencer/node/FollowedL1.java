@@ -7,7 +7,9 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import java.util.Optional;
 
-/** A node's follower of L1, if it has one, and the decided position in any case. Thread-safe. */
+/**
+ * A node's follower of L1, if it has one, and the position that its execution reports. Thread-safe.
+ */
 final class FollowedL1 implements L1Source {
   private volatile Optional<L1Follower> follower = Optional.empty();
   private volatile Optional<L1Position> position = Optional.empty();

@@ -91,6 +91,7 @@ final class Participation implements NodeExtension {
     this.nats = settings.network().nats().map(given -> Links.natsOptions(given, identity));
     ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
     this.members = Members.create(format, this::copyOfBlock);
+    gateway.l1Follower().filter(any -> execution.isEmpty()).ifPresent(members::followL1);
     this.settlement =
         Settlement.builder().members(members).root(this::rootBelow).paths(this::path).build();
     boolean hasRelay = settings.network().cdn().isPresent() || nats.isPresent();

@@ -90,7 +90,7 @@ public final class SequencerGateway implements NodeGateway {
 
   @Override
   public Optional<L1Position> l1Position() {
-    return l1.position();
+    return l1.position().or(() -> members.flatMap(Members::l1Position));
   }
 
   Meters registry() {

@@ -4,6 +4,7 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NotAdmittedException;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.TransactionRefusedException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
@@ -326,7 +327,7 @@ final class Submissions {
       return;
     }
     try {
-      log.resume(transaction -> resultOf(node.resubmit(transaction)));
+      log.resume(transaction -> resubmit(node, transaction));
     } catch (NotAdmittedException e) {
       if (!isStranded) {
         LOG.warn(
@@ -337,6 +338,22 @@ final class Submissions {
       isStranded = true;
     } catch (IllegalStateException e) {
       LOG.debug("resubmission is postponed", e);
+    }
+  }
+
+  /** One that is refused counts as a duplicate, so that it leaves the log and blocks no other. */
+  private static SubmitResult resubmit(HotShotNode node, Transaction transaction) {
+    try {
+      return resultOf(node.resubmit(transaction));
+    } catch (IllegalStateException e) {
+      if (!(e.getCause() instanceof TransactionRefusedException refusal)) {
+        throw e;
+      }
+      LOG.warn(
+          "transaction {}, accepted before the last shutdown, is now refused and was dropped: {}",
+          transaction.hash(),
+          refusal.getMessage());
+      return SubmitResult.DUPLICATE;
     }
   }
 

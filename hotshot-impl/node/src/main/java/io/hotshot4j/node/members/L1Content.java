@@ -1,0 +1,115 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Batch;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.light.NamespacedTransaction;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The transactions that an L1 entry adds to a block: itself, and a copy of each message's data at
+ * the start of the message's namespace.
+ *
+ * @param transactions in the order that they have within each namespace
+ */
+record L1Content(List<Transaction> transactions) {
+  static final L1Content NONE = new L1Content(List.of());
+
+  static final int MAX_TRANSACTIONS = 1 + L1Batch.MAX_MESSAGES;
+
+  /** The count of a payload, and the length of each transaction in it. */
+  private static final int FRAMING = Integer.BYTES;
+
+  /** A copy in the reserved namespace would be a second entry, so there is none. */
+  static L1Content of(L1Entry entry) {
+    Stream<Transaction> copies =
+        entry.batch().messages().stream()
+            .filter(message -> message.namespace() != L1Entry.NAMESPACE)
+            .map(it -> new NamespacedTransaction(it.namespace(), it.data()).toTransaction());
+    return new L1Content(Stream.concat(Stream.of(entry.toTransaction()), copies).toList());
+  }
+
+  /** Returns the length of the largest payload that has nothing else. */
+  static int maxBytes(int members) {
+    int copy = NamespacedTransaction.PREFIX_LENGTH + L1Message.MAX_DATA_BYTES;
+    return FRAMING * (1 + MAX_TRANSACTIONS)
+        + L1Entry.maxBytes(members)
+        + L1Batch.MAX_MESSAGES * copy;
+  }
+
+  private int bytes() {
+    return transactions.stream().mapToInt(Payload::encodedLength).sum();
+  }
+
+  boolean fits(BuildContext block) {
+    return transactions.size() <= block.maxTransactions()
+        && FRAMING + bytes() <= block.maxPayloadBytes();
+  }
+
+  /**
+   * Returns the context for the rest of a block. A pending transaction that equals a copy is left
+   * out, because the copy decides it.
+   */
+  BuildContext rest(BuildContext block) {
+    int count = block.maxTransactions() - transactions.size();
+    int bytes = block.maxPayloadBytes() - bytes();
+    List<Transaction> pending = new ArrayList<>();
+    int free = bytes - FRAMING;
+    for (Transaction each : block.pending()) {
+      int length = Payload.encodedLength(each);
+      if (pending.size() < count
+          && length <= free
+          && !L1Entry.isIn(each)
+          && !transactions.contains(each)) {
+        pending.add(each);
+        free -= length;
+      }
+    }
+    return new BuildContext(
+        block.view(), block.parent(), block.parentState(), pending, count, bytes, block.timeLeft());
+  }
+
+  /** Returns the whole payload, given the rest. The sort is stable, so copies come first. */
+  Payload addedTo(Payload rest) {
+    if (transactions.isEmpty()) {
+      return rest;
+    }
+    List<Transaction> all = new ArrayList<>(transactions);
+    all.addAll(rest.transactions());
+    all.sort(Comparator.comparing(NamespacedTransaction::namespaceOf, Long::compareUnsigned));
+    return Payload.of(all);
+  }
+
+  /** Returns why a payload does not have these transactions in their places, or empty. */
+  Optional<String> objectionTo(Payload payload) {
+    Map<Long, Deque<Transaction>> due = new HashMap<>();
+    for (Transaction each : transactions) {
+      due.computeIfAbsent(NamespacedTransaction.namespaceOf(each), any -> new ArrayDeque<>())
+          .add(each);
+    }
+    for (Transaction each : payload.transactions()) {
+      Deque<Transaction> next = due.get(NamespacedTransaction.namespaceOf(each));
+      if (next != null && !next.isEmpty() && !next.remove().equals(each)) {
+        return misplaced(each);
+      }
+    }
+    return due.values().stream().flatMap(Deque::stream).findFirst().flatMap(L1Content::misplaced);
+  }
+
+  private static Optional<String> misplaced(Transaction transaction) {
+    return Optional.of(
+        "namespace %s must start with the copies of its L1 messages, in index order"
+            .formatted(Long.toUnsignedString(NamespacedTransaction.namespaceOf(transaction))));
+  }
+}

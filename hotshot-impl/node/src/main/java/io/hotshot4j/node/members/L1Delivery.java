@@ -1,0 +1,169 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.L1Rules;
+import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.node.NodeException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds and validates what blocks of {@link ChainFormat#BLOCK_TREE} have from L1, as
+ * doc/spec/l1-sequencer.md describes. In the other formats there is no position and no source, so
+ * this changes nothing. Only the objections to transactions may be used off the application thread.
+ */
+final class L1Delivery {
+  private static final Logger LOG = LoggerFactory.getLogger(L1Delivery.class);
+
+  private static final Optional<String> RESERVED =
+      Optional.of(
+          "namespace %d is reserved for messages from L1: use another"
+              .formatted(L1Entry.NAMESPACE));
+
+  private final Genesis genesis;
+  private final Optional<L1Source> source;
+  private final L1Rules rules;
+  private volatile Optional<L1Position> decided = Optional.empty();
+  private boolean hasReported;
+  private boolean hasWarned;
+
+  L1Delivery(Genesis genesis, Optional<L1Source> source) {
+    this.genesis = genesis;
+    this.source = source;
+    this.rules = new L1Rules(genesis, Ed25519.verifier());
+  }
+
+  /** Throws if this node reads L1, and some batch would fit in no block of this committee. */
+  void requireCapacity(Committee committee) {
+    int bytes = L1Content.maxBytes(committee.size());
+    if (source.isPresent()
+        && (genesis.maxTransactions() < L1Content.MAX_TRANSACTIONS
+            || genesis.maxBlockBytes() < bytes)) {
+      throw new NodeException(
+          ("this network cannot follow L1: its blocks hold %d transactions and %d bytes, but the"
+                  + " largest batch with its copies needs %d and %d; start the node without an inbox")
+              .formatted(
+                  genesis.maxTransactions(),
+                  genesis.maxBlockBytes(),
+                  L1Content.MAX_TRANSACTIONS,
+                  bytes));
+    }
+  }
+
+  /** Receives the position after each applied block, and after the start or a restore. */
+  void onDecided(Optional<L1Position> position) {
+    if (!hasReported || !position.equals(decided)) {
+      hasReported = true;
+      decided = position;
+      source.ifPresent(it -> it.onDecided(position));
+    }
+  }
+
+  Optional<String> objectionToSubmitted(Transaction transaction) {
+    return source.isPresent() && L1Entry.isIn(transaction)
+        ? RESERVED
+        : objectionToPending(transaction);
+  }
+
+  /** Until the first batch is decided, a transaction that is pending may still be included. */
+  Optional<String> objectionToPending(Transaction transaction) {
+    return decided.isPresent() && L1Entry.isIn(transaction) ? RESERVED : Optional.empty();
+  }
+
+  /**
+   * What a leader adds to its application's draft.
+   *
+   * @param rest the context for that draft
+   */
+  record Plan(BuildContext rest, L1Content content, Bytes prefix) {
+    BlockDraft complete(BlockDraft draft) {
+      return prefix.isEmpty()
+          ? draft
+          : new BlockDraft(
+              content.addedTo(draft.payload()),
+              draft.stateCommitment(),
+              ChainFormat.concat(prefix, draft.header()));
+    }
+  }
+
+  /** Plans a block. One that ends its epoch has no entry, and its position is in the ending. */
+  Plan plan(BuildContext context, MembersState parent, boolean ends) {
+    Optional<L1Entry> entry =
+        source
+            .filter(any -> !ends)
+            .flatMap(it -> it.entry(parent.position(), parent.membership().committee()))
+            .filter(it -> fits(it, context));
+    Optional<L1Position> position = entry.map(it -> it.batch().position()).or(parent::position);
+    L1Content content = entry.map(L1Content::of).orElse(L1Content.NONE);
+    return new Plan(
+        position.isPresent() ? content.rest(context) : context,
+        content,
+        position.filter(any -> !ends).map(L1Position::headerPrefix).orElse(Bytes.EMPTY));
+  }
+
+  /** Only a committee that has grown since the start can make this fail. */
+  private boolean fits(L1Entry entry, BuildContext context) {
+    boolean fits = L1Content.of(entry).fits(context);
+    if (!fits && !hasWarned) {
+      LOG.warn(
+          "the L1 batch from message {} does not fit in a block with its {} signatures: reduce the"
+              + " number of members",
+          entry.batch().first(),
+          entry.signatures().size());
+    }
+    hasWarned = !fits;
+    return fits;
+  }
+
+  /**
+   * Returns why a block is invalid, or empty.
+   *
+   * @param payload null if the block is validated by its header
+   * @param isFallback whether the block repeats its parent's state, and so names no position
+   * @throws ChangeException if the header is malformed
+   */
+  Optional<String> objectionTo(
+      Block block, @Nullable Payload payload, MembersState parent, boolean isFallback) {
+    Optional<L1Position> named = HeaderPart.position(parent.base().format(), block);
+    if (named.isEmpty() && parent.position().isEmpty()) {
+      return Optional.empty();
+    }
+    if (payload == null || genesis.availability().isDispersed()) {
+      return Optional.of("a network with a DA committee cannot follow L1");
+    }
+    List<Transaction> entries = payload.transactions().stream().filter(L1Entry::isIn).toList();
+    if (entries.isEmpty()) {
+      return isFallback || named.equals(parent.position())
+          ? Optional.empty()
+          : Optional.of("a block without an L1 entry must name its parent's L1 position");
+    }
+    if (entries.size() > 1 || block.header().end().isPresent()) {
+      return Optional.of("a block has at most one L1 entry, and none if it ends its epoch (I4)");
+    }
+    try {
+      L1Entry entry = L1Entry.of(entries.get(0));
+      if (!named.equals(Optional.of(entry.batch().position()))) {
+        return Optional.of("the header must name the L1 position after the block's entry");
+      }
+      return L1Content.of(entry)
+          .objectionTo(payload)
+          .or(() -> rules.objectionTo(entry, parent.position(), parent.membership().committee()));
+    } catch (DecodeException e) {
+      return Optional.of("the L1 entry is malformed: " + e.getMessage());
+    }
+  }
+}
