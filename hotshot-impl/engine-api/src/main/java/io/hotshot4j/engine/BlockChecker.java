@@ -4,14 +4,17 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.engine.EngineApi.Status;
+import io.hotshot4j.engine.internal.relay.RawTransactions;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.JsonException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -50,6 +53,13 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
         positions.state(decoded.map(ExecutionBlock::hash).orElse(parentHash), entry, position);
     if (decoded.isEmpty()) {
       return Verdict.accept(after);
+    }
+    try {
+      for (Bytes raw : position.isPresent() ? decoded.get().transactions() : List.<Bytes>of()) {
+        RawTransactions.requireCanonical(raw);
+      }
+    } catch (DecodeException e) {
+      return Verdict.reject("a transaction is not in canonical RLP (X8): " + e.getMessage());
     }
     BlockRules.Place place =
         new BlockRules.Place(

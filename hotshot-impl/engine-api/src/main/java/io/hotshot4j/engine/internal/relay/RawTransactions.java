@@ -41,6 +41,38 @@ public final class RawTransactions {
     }
   }
 
+  /**
+   * Throws unless a transaction of a type that a bridge reads is in canonical RLP. EthereumJS also
+   * executes other encodings, for which the bridge would not pay.
+   */
+  public static void requireCanonical(Bytes raw) throws DecodeException {
+    requireEnvelope(raw);
+    int type = Math.max(LEGACY, raw.get(0));
+    if (type > DYNAMIC_FEE) {
+      return;
+    }
+    RlpReader outer = new RlpReader(type == LEGACY ? raw : raw.slice(1, raw.length() - 1));
+    RlpReader fields = outer.list("the transaction");
+    outer.end("the transaction");
+    // Nonce, gas price and gas limit. Type 1 adds the chain id, and type 2 also the priority fee.
+    for (int i = 0; i < 3 + type; i++) {
+      fields.number(256, "a field before the recipient");
+    }
+    int recipient = fields.bytes("the recipient").length();
+    if (recipient != 0 && recipient != 20) {
+      throw new DecodeException("the recipient has " + recipient + " bytes");
+    }
+    fields.number(256, "the value");
+    fields.bytes("the data");
+    if (type != LEGACY) {
+      fields.list("the access list");
+    }
+    for (int i = 0; i < 3; i++) {
+      fields.number(256, "a field of the signature");
+    }
+    fields.end("the signature");
+  }
+
   /** Returns the versioned hashes of a transaction's blobs; most transactions have none. */
   public static List<Hash> blobHashes(Bytes raw) throws DecodeException {
     if (raw.isEmpty() || raw.get(0) != BLOB) {

@@ -38,6 +38,32 @@ class RawTransactionsTest {
     return raw;
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"unprotected", "legacy", "access-list", "dynamic-fee", "creation", "set-code"})
+  void whatAWalletSignsIsCanonical(String name) throws IOException, DecodeException {
+    RawTransactions.requireCanonical(signed(name));
+  }
+
+  /** Each differs in one place from {@code 01cb01010101800180c0010101}, which is canonical. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "01cd820001010101800180c0010101", // A leading zero in the chain id.
+        "01cb01010101800080c0010101", // In the value.
+        "01cd01010101800180c00101820001", // In s.
+        "01cb01010101010180c0010101", // A short recipient.
+        "01cb010101018001c0c0010101", // A list as data.
+        "01cb0101010180018080010101", // A string as the access list.
+        "01cc01010101800180c001010101", // Another field.
+        "01cb01010101800180c001010100", // A trailing byte.
+        "01f80b01010101800180c0010101" // The long form of a length.
+      })
+  void otherEncodingsAreNotCanonical(String hex) throws DecodeException {
+    RawTransactions.requireCanonical(Bytes.ofHex("01cb01010101800180c0010101"));
+    assertThrows(DecodeException.class, () -> RawTransactions.requireCanonical(Bytes.ofHex(hex)));
+  }
+
   private static Bytes encode(Bytes raw, Consumer<ObjectNode> edit) throws JsonException {
     ObjectNode listed = Transactions.toJson(raw);
     edit.accept(listed);
