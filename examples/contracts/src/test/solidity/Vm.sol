@@ -10,6 +10,9 @@ interface Vm {
     function expectEmit() external;
     function prank(address sender) external;
     function warp(uint256 time) external;
+    function roll(uint256 number) external;
+    function deal(address account, uint256 amount) external;
+    function etch(address account, bytes calldata code) external;
     function assume(bool condition) external pure;
     function store(address account, bytes32 slot, bytes32 value) external;
     function toString(bytes32 value) external pure returns (string memory);
@@ -23,6 +26,8 @@ interface Vm {
     function parseJsonUint(string calldata json, string calldata key) external pure returns (uint256);
     function parseJsonUintArray(string calldata json, string calldata key) external pure returns (uint256[] memory);
     function parseJsonBytesArray(string calldata json, string calldata key) external pure returns (bytes[] memory);
+    function readLine(string calldata path) external view returns (string memory);
+    function parseBytes(string calldata text) external pure returns (bytes memory);
     function keyExistsJson(string calldata json, string calldata key) external pure returns (bool);
 }
 

@@ -18,6 +18,7 @@ final class Anvil implements AutoCloseable {
   private static final String READY = "Listening on ";
 
   private final Process process;
+  private final URI url;
   private final JsonRpc client;
   private final String account;
 
@@ -35,7 +36,8 @@ final class Anvil implements AutoCloseable {
     builder.environment().put("HOME", home.toString());
     process = builder.start();
     try {
-      client = new JsonRpc(URI.create("http://" + address(process)), Duration.ofSeconds(30));
+      url = URI.create("http://" + address(process));
+      client = new JsonRpc(url, Duration.ofSeconds(30));
       account = client.call("eth_accounts").items().get(0).text();
     } catch (IOException | RuntimeException e) {
       process.destroy();
@@ -54,6 +56,14 @@ final class Anvil implements AutoCloseable {
       said.append(line).append('\n');
     }
     throw new IOException("anvil did not start:\n" + said);
+  }
+
+  URI url() {
+    return url;
+  }
+
+  JsonRpc client() {
+    return client;
   }
 
   /** Deploys a contract and gives its address. */

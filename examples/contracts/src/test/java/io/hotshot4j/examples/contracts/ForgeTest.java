@@ -37,6 +37,7 @@ class ForgeTest {
     packages.install(true);
     Path forge = Tools.program(packages.modules(), "forge").orElseThrow();
 
+    TransactionVectors.write(TARGET.resolve("vectors/transactions.txt"));
     run(List.of(forge.toString(), "test"));
     assertAll(
         () -> assertIsCommitted("LightClient", PUBLISHED),

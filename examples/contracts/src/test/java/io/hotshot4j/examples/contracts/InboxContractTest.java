@@ -1,0 +1,250 @@
+package io.hotshot4j.examples.contracts;
+
+import static io.hotshot4j.examples.contracts.SettledChain.GENESIS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.Confirmations;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.Destination;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
+import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The committed bridge on a real EVM, with calls and proofs made in Java. */
+@Tag("slow")
+class InboxContractTest {
+  private static final Path TARGET = Path.of("target").toAbsolutePath();
+  private static final EthereumKey PAYER = Mnemonic.account("test ".repeat(11) + "junk", 1);
+  private static final EthereumKey USER = EthereumKey.of(Bytes.ofHex("22".repeat(32)));
+  private static final BigInteger ETHER = BigInteger.TEN.pow(18);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  private final Anvil l1 = new Anvil(Tools.anvil(TARGET.resolve("tools")), TARGET);
+  private final StringBuilder table = new StringBuilder();
+
+  InboxContractTest() throws Exception {}
+
+  @BeforeAll
+  static void needsNpm() throws Exception {
+    NodeJs.assumeNpm();
+  }
+
+  @AfterEach
+  void stop() {
+    l1.close();
+  }
+
+  @Test
+  void aRoundTripCostsWhatTheReadmeSays() throws Exception {
+    SettledChain chain = new SettledChain(l1);
+    InboxContract bridge = bridge(chain);
+    EthereumAddress exit = bridge.exit().orElseThrow();
+    assertEquals(InboxContract.exitOf(31337, bridge.address()), exit);
+    assertEquals(GENESIS, bridge.genesis());
+    Block opening = chain.deliver(bridge.address(), 1);
+    Block later = chain.deliver(bridge.address(), 2);
+    SignedTransaction transfer = transfer(exit);
+    List<Transaction> entries = new ArrayList<>(List.of(entry(1, Bytes.ofUtf8("fields"))));
+    for (int i = 0; i < 128; i++) {
+      entries.add(entry(2, i == 0 ? transfer.encoded() : Bytes.ofUtf8("transaction " + i)));
+    }
+    Payload payload = Payload.of(entries);
+    Block carrier = chain.execute(payload, Bytes.EMPTY);
+    chain.idle(1021);
+    chain.settle();
+
+    send(bridge, InboxContract.confirm(chain.prove(opening)), BigInteger.ZERO);
+    assertEquals(1, bridge.openedAt());
+    Json deposited = send(bridge, InboxContract.deposit(USER.address()), ETHER);
+    assertEquals(1, bridge.indexIn(deposited));
+    row("`deposit`", deposited);
+    row("`confirm`", send(bridge, InboxContract.confirm(chain.prove(later)), BigInteger.ZERO));
+    Bytes proof =
+        NamespaceTree.of(payload).proveTransaction(1).write(new CanonicalWriter(64)).toBytes();
+    assertFalse(bridge.isPaid(transfer.hash()));
+    Bytes call = InboxContract.withdraw(chain.prove(carrier), proof, entries.get(1));
+    row("`withdraw` to an empty account", send(bridge, call, BigInteger.ZERO));
+    assertTrue(bridge.isPaid(transfer.hash()));
+    assertEquals(
+        ETHER, l1.client().call("eth_getBalance", USER.address().toString(), "latest").quantity());
+
+    measureMessages(bridge.address().toString());
+    assertTrue(
+        Files.readString(Path.of("README.md")).contains(table),
+        () -> "the table in README.md is not what was measured:\n" + table);
+  }
+
+  private void measureMessages(String inbox) throws IOException {
+    l1.client().call("evm_setAutomine", false);
+    byte[] data = new byte[4096];
+    Arrays.fill(data, (byte) 1);
+    row("`send`, 128 bytes", l1.transact(inbox, InboxContract.send(7, Bytes.wrap(data, 0, 128))));
+    Bytes largest = InboxContract.send(7, Bytes.wrap(data));
+    row("`send`, 4,096 bytes", l1.transact(inbox, largest));
+    for (int i = 1; i < 16; i++) {
+      l1.transact(inbox, largest);
+    }
+    long head = l1.client().call("eth_blockNumber").counter();
+    Bytes read = new AbiWriter().number(3).number(head).call("read(uint64,uint64)");
+    row("`read` of 16 messages of 4,096 bytes", l1.transact(inbox, read));
+  }
+
+  @Test
+  void theWriterConfirmsMessage0AtOnceAndOthersAfterHalfTheWindow() throws Exception {
+    SettledChain chain = new SettledChain(l1);
+    InboxContract bridge = bridge(chain);
+    try (BatchWriter writer = writer(chain, bridge.address())) {
+      round(writer, "");
+      chain.deliver(bridge.address(), 1);
+      chain.settle();
+      round(writer, "");
+      assertEquals(1, bridge.next());
+
+      send(bridge, InboxContract.deposit(USER.address()), ETHER);
+      chain.deliver(bridge.address(), 2);
+      chain.idle(50);
+      chain.settle();
+      pass(Duration.ofHours(5));
+      round(writer, "");
+      assertEquals(1, bridge.next());
+      pass(Duration.ofMinutes(61));
+      round(writer, "");
+      assertEquals(2, bridge.next());
+
+      // Nothing is sent for a message that the chain has not delivered.
+      send(bridge, InboxContract.deposit(USER.address()), ETHER);
+      long gas = writer.gasUsedToday();
+      pass(Duration.ofHours(7));
+      round(writer, "");
+      pass(Duration.ofHours(6));
+      round(writer, "message 2 is overdue");
+      assertEquals(gas, writer.gasUsedToday());
+      chain.deliver(bridge.address(), 3);
+      chain.settle();
+      round(writer, "");
+      assertFalse(bridge.isOverdue());
+    }
+  }
+
+  @Test
+  void theWriterSendsNothingUnlessTheChainFollowsItsInbox() throws Exception {
+    SettledChain chain = new SettledChain(l1);
+    InboxContract bridge = bridge(chain);
+    Bytes creation = InboxContract.inbox(GENESIS, EthereumAddress.ZERO, 1, Duration.ofSeconds(1));
+    EthereumAddress plain = new Deployer(l1.client(), PAYER).create(creation, BigInteger.ZERO);
+    send(
+        new InboxContract(l1.client(), plain),
+        InboxContract.send(7, creation.slice(0, 9)),
+        BigInteger.ZERO);
+    try (BatchWriter writer = writer(chain, bridge.address());
+        BatchWriter withoutLightClient = writer(chain, plain)) {
+      chain.idle(100);
+      chain.execute(Payload.EMPTY, Bytes.EMPTY);
+      chain.idle(2);
+      chain.settle();
+      round(writer, "");
+      assertEquals(4, chain.reads, "the search ends at the latest execution block");
+      chain.deliver(plain, 1);
+      chain.settle();
+      round(writer, "the chain follows the inbox " + plain);
+      round(withoutLightClient, "");
+      assertEquals(0, writer.gasUsedToday() + withoutLightClient.gasUsedToday());
+    }
+  }
+
+  private InboxContract bridge(SettledChain chain) throws Exception {
+    l1.client().call("evm_setAutomine", true);
+    Bytes creation = InboxContract.bridge(GENESIS, chain.lightClient, 1, InboxContract.WINDOW);
+    return new InboxContract(l1.client(), new Deployer(l1.client(), PAYER).create(creation, ETHER));
+  }
+
+  private BatchWriter writer(SettledChain chain, EthereumAddress inbox) {
+    WriterSettings settings =
+        new WriterSettings(
+            List.of(l1.url()), chain.lightClient, INTERVAL, INTERVAL, 1L << 40, 1L << 40);
+    Destination upToDate =
+        new Destination() {
+          @Override
+          public long writtenUntil(Contract contract) {
+            return 0;
+          }
+
+          @Override
+          public Optional<Batch> next(Contract contract) {
+            return Optional.empty();
+          }
+        };
+    return new BatchWriter(settings, settings.account(PAYER), upToDate)
+        .confirming(new Confirmations(inbox, GENESIS, chain));
+  }
+
+  private static void round(BatchWriter writer, String problem) throws InterruptedException {
+    assertEquals(INTERVAL, writer.round());
+    assertEquals(problem.isEmpty(), writer.problem().isEmpty(), writer.problem());
+    assertTrue(writer.problem().contains(problem), writer.problem());
+  }
+
+  private void pass(Duration time) throws IOException {
+    l1.client().call("evm_increaseTime", time.toSeconds());
+    l1.client().call("evm_mine");
+  }
+
+  private Json send(InboxContract inbox, Bytes call, BigInteger wei) throws Exception {
+    return new Deployer(l1.client(), PAYER).transact(Optional.of(inbox.address()), call, wei);
+  }
+
+  private void row(String name, Json receipt) throws IOException {
+    table.append(
+        String.format(Locale.ROOT, "| %s | %,d |\n", name, receipt.field("gasUsed").counter()));
+  }
+
+  private static SignedTransaction transfer(EthereumAddress to) {
+    BigInteger fee = BigInteger.TEN.pow(9);
+    return new EthereumTransaction(
+            EthereumTransaction.Type.DYNAMIC_FEE,
+            1337,
+            0,
+            fee,
+            fee,
+            21_000,
+            Optional.of(to),
+            ETHER,
+            Bytes.EMPTY,
+            List.of())
+        .sign(USER);
+  }
+
+  private static Transaction entry(long namespace, Bytes content) {
+    return Transaction.of(new CanonicalWriter(64).i64(namespace).raw(content).toBytes());
+  }
+}
