@@ -126,6 +126,28 @@ class SequencerProgramTest {
     assertOneLine(run, option, value, allowed);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "INBOX | '' | --l1-inbox requires --l1-provider",
+        "'' | http://127.0.0.1:1/SECRET | --l1-provider requires --l1-inbox",
+        "0x12 | http://127.0.0.1:1/SECRET | 40 hex digits",
+        "http://127.0.0.1:1/SECRET | http://127.0.0.1:1 | 40 hex digits",
+        "INBOX | 127.0.0.1:1/SECRET | one URL",
+        "INBOX | ws://127.0.0.1:1/SECRET | one URL",
+        "INBOX | http://127.0.0.1:1/SECRET,http://127.0.0.1:2 | one URL",
+      })
+  void wrongL1OptionsAreNamedWithoutTheProvidersKey(String inbox, String url, String message) {
+    Map<String, String> environment = environment();
+    environment.put("ESPRESSO_SEQUENCER_L1_INBOX", inbox.replace("INBOX", "0x" + "1".repeat(40)));
+    environment.put("ESPRESSO_SEQUENCER_L1_PROVIDER", url);
+    Run run = Run.of(SequencerProgram.commandLine(environment));
+    assertEquals(2, run.exitCode(), run.err());
+    assertOneLine(run, message);
+    assertFalse(run.err().contains("SECRET"), run.err());
+  }
+
   /** With another code systemd would start it again for ever. */
   @Test
   void aCertificateWithoutItsKeyIsAWrongCommand() {

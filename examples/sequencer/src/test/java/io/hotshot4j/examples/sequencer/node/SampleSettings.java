@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.transport.cdn.CdnAddress;
@@ -27,6 +28,19 @@ public final class SampleSettings {
       Optional<Path> genesis,
       boolean rejoin,
       Retention retention) {
+    return of(chainId, cdn, key, storage, genesis, rejoin, retention, Optional.empty());
+  }
+
+  /** The same, for a node that may read L1. */
+  static SequencerSettings of(
+      long chainId,
+      CdnAddress cdn,
+      Optional<Path> key,
+      Optional<Path> storage,
+      Optional<Path> genesis,
+      boolean rejoin,
+      Retention retention,
+      Optional<L1Follower.Builder> l1) {
     return new SequencerSettings(
         OptionalLong.of(chainId),
         Optional.of("127.0.0.1"),
@@ -56,6 +70,6 @@ public final class SampleSettings {
             Optional.empty(),
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty()),
-        Optional.empty());
+        l1);
   }
 }

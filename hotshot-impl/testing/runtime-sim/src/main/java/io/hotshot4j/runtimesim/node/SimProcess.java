@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.internal.NodeRuntime;
@@ -26,6 +27,7 @@ import io.hotshot4j.storage.internal.DiskStorage;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The parts of a node that end with its process. */
 public final class SimProcess {
@@ -98,6 +100,16 @@ public final class SimProcess {
       Application application,
       NodeOptions options,
       int allowedVersion) {
+    return startWithStorage(genesis, crypto, storage -> application, options, allowedVersion);
+  }
+
+  /** The same, for an application that reads the node's storage. */
+  public HotShotNode startWithStorage(
+      Genesis genesis,
+      CryptoSuite crypto,
+      Function<ConsensusStorage, Application> application,
+      NodeOptions options,
+      int allowedVersion) {
     var storage = DiskStorage.open(disk, SEGMENT_BYTES, () -> (int) dice.number(), () -> writing);
     var epochs =
         new EpochSettings(
@@ -111,7 +123,7 @@ public final class SimProcess {
                 crypto,
                 transport,
                 storage,
-                application,
+                application.apply(storage),
                 options,
                 new Voting(Voting.DEFAULT.broadcastLimit(), true),
                 forcesRejoin,
