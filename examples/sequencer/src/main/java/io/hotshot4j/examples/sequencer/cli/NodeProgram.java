@@ -8,7 +8,6 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.sequencer.node.EpochOptions;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
@@ -146,9 +145,9 @@ public abstract class NodeProgram extends Program {
     try {
       return L1Follower.builder(inbox.strip(), provider);
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(
-          program(),
-          "Invalid value for option '--l1-inbox': " + Urls.origins(String.valueOf(e.getMessage())));
+      // The value may be the provider's URL, given to the wrong option.
+      String reason = String.valueOf(e.getMessage()).replace("'" + inbox.strip() + "'", "it");
+      throw new ParameterException(program(), "Invalid value for option '--l1-inbox': " + reason);
     }
   }
 
