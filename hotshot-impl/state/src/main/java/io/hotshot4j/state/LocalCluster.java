@@ -1,16 +1,29 @@
 package io.hotshot4j.state;
 
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.state.internal.app.LocalInbox;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.receipt.MessageReceipt;
+import io.hotshot4j.state.receipt.ReceiptHandler;
+import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
@@ -28,10 +41,16 @@ public final class LocalCluster<R> implements AutoCloseable {
 
   private static final long RETAINED_BYTES = 16 << 20;
 
+  private static final long DELIVERY_SECONDS = 30;
+
+  private static final long POLLS_PER_SECOND = 10;
+
   private final Genesis genesis;
+  private final LocalInbox inbox;
   private final List<ReplicatedState<R>> nodes;
 
-  private LocalCluster(Genesis genesis, List<ReplicatedState<R>> nodes) {
+  private LocalCluster(Genesis genesis, LocalInbox inbox, List<ReplicatedState<R>> nodes) {
+    this.inbox = inbox;
     this.genesis = genesis;
     this.nodes = List.copyOf(nodes);
   }
@@ -51,6 +70,7 @@ public final class LocalCluster<R> implements AutoCloseable {
     Genesis genesis =
         StateRules.second(
             Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))), machine.machineVersion());
+    LocalInbox inbox = new LocalInbox(genesis, keys.stream().map(Ed25519::signer).toList());
     MemoryNetwork network = MemoryNetwork.create();
     List<ReplicatedState<R>> nodes = new ArrayList<>();
     try {
@@ -58,6 +78,7 @@ public final class LocalCluster<R> implements AutoCloseable {
         nodes.add(
             ReplicatedState.builder(machine, Backend.memory())
                 .genesis(genesis)
+                .l1Source(inbox)
                 .crypto(Ed25519.suite(key))
                 .storage(MemoryStorage.create(RETAINED_BYTES))
                 .transport(node -> network.endpoint(node.id()))
@@ -73,7 +94,7 @@ public final class LocalCluster<R> implements AutoCloseable {
         nodes.forEach(ReplicatedState::close);
       }
     }
-    return new LocalCluster<>(genesis, nodes);
+    return new LocalCluster<>(genesis, inbox, nodes);
   }
 
   /** Returns a member, counting from 0. Close it to see the others continue without it. */
@@ -89,6 +110,53 @@ public final class LocalCluster<R> implements AutoCloseable {
   /** Returns the genesis, which a client needs to sign its own requests. */
   public Genesis genesis() {
     return genesis;
+  }
+
+  /**
+   * Delivers the next message to {@link StateMachine#onL1Message}, without any L1, and waits until
+   * a member has applied its block.
+   *
+   * @param sender the 20 bytes of an address
+   * @param data 1 to 4,096 bytes
+   * @throws IllegalArgumentException if the sender or the data has another length
+   * @throws HotShotException if the message has not arrived after 30 s, for example because the
+   *     machine throws an {@link Error}. It stays in the queue
+   */
+  public MessageReceipt deliverL1Message(Bytes sender, long namespace, Bytes data) {
+    List<ReplicatedState<R>> running =
+        nodes.stream().filter(it -> it.engine().status().state() == NodeState.RUNNING).toList();
+    if (running.isEmpty()) {
+      throw new HotShotException("No member of the cluster is running");
+    }
+    BlockHeight from = running.get(0).summary().height().next();
+    long index = inbox.send(next -> new L1Message(next, sender, namespace, 0, data)).index();
+    CompletableFuture<MessageReceipt> arrived = new CompletableFuture<>();
+    ReceiptHandler handler =
+        block ->
+            block.l1Messages().stream()
+                .filter(each -> each.message().index() == index)
+                .forEach(arrived::complete);
+    Subscription subscription = running.get(0).subscribe(from, handler);
+    try (subscription) {
+      for (long left = DELIVERY_SECONDS * POLLS_PER_SECOND; left > 0; left--) {
+        running.forEach(node -> node.engine().requestBlock());
+        try {
+          return arrived.get(1_000 / POLLS_PER_SECOND, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+          continue; // The block may have been built just before the message was sent.
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new HotShotException("Interrupted while waiting for L1 message " + index, e);
+    }
+    String cause =
+        running.stream()
+            .flatMap(node -> node.l1Status().problem().stream())
+            .findFirst()
+            .orElse("check that a quorum is running");
+    throw new HotShotException(
+        "L1 message %d has not arrived within %d s: %s".formatted(index, DELIVERY_SECONDS, cause));
   }
 
   /** Stops all members. Idempotent. */

@@ -6,6 +6,7 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
@@ -19,6 +20,8 @@ import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -155,6 +158,15 @@ public interface ReplicatedState<R> extends AutoCloseable {
 
   /** Returns a summary of the applied state. */
   StateSummary summary();
+
+  /**
+   * Returns the L1 position after the applied block, and what this node's {@linkplain
+   * StateBuilder#followL1 follower} knows, if it has one. The problem also says why this node
+   * leaves messages out of its blocks. Does not block.
+   */
+  default L1Status l1Status() {
+    return new L1Status(Optional.empty(), 0, List.of(), 0, Optional.empty());
+  }
 
   /**
    * Returns the consensus node, for its status, events, epochs and metrics. It is replaced after

@@ -7,6 +7,8 @@ import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
@@ -19,6 +21,7 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.Transport;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -151,6 +154,37 @@ public final class StateBuilder<R> {
     if (extension instanceof Members members) {
       runs.members = Optional.of(members);
     }
+    return this;
+  }
+
+  /**
+   * Reads an inbox on L1, whose messages go to {@link StateMachine#onL1Message}. They arrive while
+   * members with more than two thirds of the stake do this, and the network has the {@linkplain
+   * StateRules second rules}. The first batch fixes the inbox for good. Every node executes
+   * messages, with or without this setting.
+   *
+   * <p>{@link #start} fails if blocks are too small for a batch, or if the provider shows that the
+   * inbox is a bridge or belongs to another chain. It does not need the provider to be reachable.
+   *
+   * @param inbox the address of the contract, as {@code 0x} and 40 hexadecimal digits
+   * @param provider a JSON-RPC endpoint of L1, which no other member should use
+   * @throws IllegalArgumentException if the address or the URL is malformed
+   */
+  public StateBuilder<R> followL1(String inbox, URI provider) {
+    return l1Source(L1Follower.builder(inbox, provider).build());
+  }
+
+  /**
+   * Like {@link #followL1(String, URI)}, with another time between polls than 4 s.
+   *
+   * @param pollInterval from 100 ms to a minute, and the same on all members
+   */
+  public StateBuilder<R> followL1(String inbox, URI provider, Duration pollInterval) {
+    return l1Source(L1Follower.builder(inbox, provider).pollInterval(pollInterval).build());
+  }
+
+  StateBuilder<R> l1Source(L1Source source) {
+    runs.l1 = source;
     return this;
   }
 

@@ -5,7 +5,10 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
@@ -18,7 +21,9 @@ import io.hotshot4j.state.internal.front.SystemScheduler;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,6 +89,8 @@ final class StateRuns<R> implements NodeExtension {
 
   volatile Retention history = Retention.NONE;
 
+  volatile L1Source l1 = L1Source.NONE;
+
   final Outage outage = new Outage();
 
   final Subscriptions subscriptions = new Subscriptions();
@@ -104,6 +111,7 @@ final class StateRuns<R> implements NodeExtension {
           "The genesis has a DA committee, but a state machine needs every payload on every node."
               + " Remove 'daCommittee' from the genesis, or implement DispersedApplication");
     }
+    follower().ifPresent(any -> requireRoomForEntries(run.genesis()));
     Waiter waiter = run.own(new Waiter(lifetime, subscriptions));
     PatientBackend patient = patient(run, backend, waiter);
     StateApplication<R> application =
@@ -112,6 +120,7 @@ final class StateRuns<R> implements NodeExtension {
     run.own(application::close);
     application.keepReceipts(receiptBytes, subscriptions::wake);
     application.decided().retain(history);
+    application.l1().follow(l1);
     members.ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
     patient.onOpened();
     SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));
@@ -120,6 +129,25 @@ final class StateRuns<R> implements NodeExtension {
     run.own(waiter); // Again, so that no query keeps the scheduler from closing.
     // After the engine is closed, and while the scheduler can still fail the pending calls.
     run.own(() -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop()));
+  }
+
+  private static void requireRoomForEntries(Genesis genesis) {
+    int needed = EntryForm.maxPayloadBytes(genesis.committee().size());
+    if (genesis.maxBlockBytes() < needed) {
+      throw new HotShotException(
+          ("The genesis limits blocks to %d bytes, but the largest batch from L1 needs %d. Start"
+                  + " the node without followL1, or create a network with larger blocks")
+              .formatted(genesis.maxBlockBytes(), needed));
+    }
+  }
+
+  Optional<L1Follower> follower() {
+    return l1 instanceof L1Follower follower ? Optional.of(follower) : Optional.empty();
+  }
+
+  @Override
+  public Transport wrapTransport(NodeRun run, Transport transport) {
+    return follower().map(it -> it.wrap(transport)).orElse(transport);
   }
 
   private PatientBackend patient(NodeRun run, StateBackend backend, Waiter waiter) {
@@ -136,6 +164,7 @@ final class StateRuns<R> implements NodeExtension {
 
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
+    follower().ifPresent(it -> NodeExtension.following(it).attach(run, engine));
     Opened<R> parts = Objects.requireNonNull(opened);
     Setting<R> setting =
         new Setting<>(

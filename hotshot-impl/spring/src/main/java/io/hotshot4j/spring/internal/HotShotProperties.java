@@ -8,6 +8,8 @@ import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.transport.tcp.MeshOptions;
 import io.hotshot4j.transport.tcp.MeshTransport;
 import io.hotshot4j.transport.tcp.PeerAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +30,33 @@ record HotShotProperties(
     @Nullable Long snapshotEvery,
     @Nullable Long retainedBlocks,
     @Nullable Duration requestLifetime,
-    @DefaultValue Mesh mesh) {
+    @DefaultValue Mesh mesh,
+    @DefaultValue L1 l1) {
+
+  /** The provider is a string, because Spring's report of a failed conversion would show it. */
+  record L1(@Nullable String inbox, @Nullable String provider, @Nullable Duration pollInterval) {
+    void applyTo(StateBuilder<?> builder) {
+      if (inbox == null && provider == null && pollInterval == null) {
+        return;
+      }
+      if (inbox == null || provider == null) {
+        throw new HotShotException(
+            "Set both hotshot.l1.inbox and hotshot.l1.provider to follow L1, or nothing under hotshot.l1");
+      }
+      URI url;
+      try {
+        url = new URI(provider);
+      } catch (URISyntaxException e) {
+        // Without the cause, whose message has the URL and its secrets.
+        throw new HotShotException("hotshot.l1.provider is not a valid URL: " + e.getReason());
+      }
+      if (pollInterval == null) {
+        builder.followL1(inbox, url);
+      } else {
+        builder.followL1(inbox, url, pollInterval);
+      }
+    }
+  }
 
   record Mesh(
       @DefaultValue("0") int port,
@@ -63,6 +91,7 @@ record HotShotProperties(
     if (requestLifetime != null) {
       builder.requestLifetime(requestLifetime);
     }
+    l1.applyTo(builder);
     builder.options(it -> startMode == null ? it : it.withStartMode(startMode));
     builder.options(it -> snapshotEvery == null ? it : it.withSnapshotEvery(snapshotEvery));
     builder.options(it -> retainedBlocks == null ? it : it.withRetainedBlocks(retainedBlocks));

@@ -20,6 +20,7 @@ import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -180,5 +181,28 @@ class HotShotAutoConfigurationTest {
     var problem = new RequestFailures().describe(new RequestException(reason, inDoubt, "why"));
     assertEquals(status, problem.getStatus());
     assertEquals(Map.of("reason", reason.name(), "inDoubt", inDoubt), problem.getProperties());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "provider, http://127.0.0.1/s3cret, Set both",
+    "inbox provider, http://127.0.0.1/ s3cret, not a valid URL",
+    "inbox provider, ws://127.0.0.1/s3cret, http://",
+    "inbox provider poll-interval, http://127.0.0.1/s3cret, 100 ms to 1 minute"
+  })
+  void refusesBadL1PropertiesWithoutShowingTheUrl(String names, String provider, String expected) {
+    Map<String, String> values =
+        Map.of("inbox", "0x" + "1b".repeat(20), "provider", provider, "poll-interval", "1ms");
+    Map<String, Object> properties = new HashMap<>(Map.of("hotshot.home", directory.toString()));
+    values.forEach(
+        (name, value) -> {
+          if (names.contains(name)) {
+            properties.put("hotshot.l1." + name, value);
+          }
+        });
+    var failure =
+        assertThrows(BeansException.class, () -> start(properties, COUNTER, Backend.memory()));
+    String text = failure + " " + failure.getMostSpecificCause();
+    assertTrue(text.contains(expected) && !text.contains("s3cret"), text);
   }
 }

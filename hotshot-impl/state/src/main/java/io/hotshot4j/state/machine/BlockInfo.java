@@ -24,7 +24,7 @@ public interface BlockInfo {
    * Returns the key that has signed the request with this transaction. Unless a client has signed
    * it itself, this is the key of the node that it was submitted to.
    *
-   * @throws IllegalStateException in a hook or a migration
+   * @throws IllegalStateException in a hook, a migration or a message from L1
    */
   PublicKey client();
 }

@@ -2,6 +2,7 @@ package io.hotshot4j.state.machine;
 
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Message;
 
 /**
  * The rules of a replicated application. All state must be in the {@link Store}.
@@ -51,6 +52,24 @@ public interface StateMachine<R> {
 
   /** Like {@link #beginBlock}, after the transactions. */
   default void endBlock(Store state, BlockInfo block) throws Exception {}
+
+  /**
+   * Executes a message from the {@linkplain io.hotshot4j.state.StateBuilder#followL1 inbox on L1}.
+   * Each is delivered once and in order, after {@link #beginBlock} and before the block's
+   * transactions. It has the work limit of a call. Adding this method to the machine of a network
+   * that already follows L1 needs a new {@linkplain #machineVersion version}.
+   *
+   * <p>An {@link Error}, such as a stack overflow or a failed assertion, is no outcome. Blocks
+   * continue, but messages wait until the members run code that returns or throws an exception.
+   *
+   * @param message anyone can send one, so check its sender and its data
+   * @throws Exception to fail the message, as the default does. All its writes are discarded, even
+   *     after {@link Store#keep}, the state {@linkplain StateView#l1Failure records the failure},
+   *     and the next message follows
+   */
+  default void onL1Message(Store state, L1Message message, BlockInfo block) throws Exception {
+    throw new UnsupportedOperationException("this state machine has no onL1Message");
+  }
 
   /** Returns the limits on work for a version of this machine. The first rules have none. */
   default WorkLimits workLimits(int machineVersion) {

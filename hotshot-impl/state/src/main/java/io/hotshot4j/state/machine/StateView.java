@@ -2,6 +2,7 @@ package io.hotshot4j.state.machine;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.l1.L1Position;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,5 +73,21 @@ public interface StateView {
    */
   default int machineVersion() {
     return 1;
+  }
+
+  /**
+   * Returns how far the chain has followed L1, or empty before the first batch. While a message is
+   * executed, this is the position after its batch.
+   */
+  default Optional<L1Position> l1Position() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the height at which a message from L1 has failed, if it has. Any other message below
+   * the {@linkplain #l1Position position} takes effect.
+   */
+  default Optional<BlockHeight> l1Failure(long index) {
+    return Optional.empty();
   }
 }

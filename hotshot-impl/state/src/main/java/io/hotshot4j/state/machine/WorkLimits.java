@@ -27,7 +27,10 @@ public final class WorkLimits {
     return new WorkLimits(perCall, perBlock);
   }
 
-  /** Returns the most that a call may use. One that needs more fails as if it had thrown. */
+  /**
+   * Returns the most that a call or a message from L1 may use. One that needs more fails as if it
+   * had thrown.
+   */
   public long perCall() {
     return perCall;
   }

@@ -20,8 +20,13 @@ public interface BlockReceipt {
   /** Returns the time in the block's header. */
   Instant time();
 
-  /** Returns the events that were emitted before the first call. */
+  /** Returns the events that were emitted before the first message and the first call. */
   List<Event> beginEvents();
+
+  /** Returns the block's messages from L1, which are executed in this order before its calls. */
+  default List<MessageReceipt> l1Messages() {
+    return List.of();
+  }
 
   /** Returns the block's calls in the order of their execution. There may be none. */
   List<CallReceipt> calls();
@@ -32,6 +37,7 @@ public interface BlockReceipt {
   /** Returns all of the block's events in the order in which they were emitted. */
   default List<Event> events() {
     List<Event> all = new ArrayList<>(beginEvents());
+    l1Messages().forEach(message -> all.addAll(message.events()));
     calls().forEach(call -> all.addAll(call.events()));
     all.addAll(endEvents());
     return List.copyOf(all);

@@ -107,6 +107,7 @@ final class HostRules {
         || name.equals(root + ".node.members.Change")
         // Nor is a signature on what L1 has finalized: true batches never conflict.
         || name.equals(root + ".l1.Signing")
+        || name.equals(root + ".state.internal.app.LocalInbox")
         || name.equals(root + ".transport.nats.internal.Identity")
         || name.equals(root + ".transport.tcp.internal.mesh.Identity")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");

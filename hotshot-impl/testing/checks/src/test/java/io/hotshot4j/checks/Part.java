@@ -91,7 +91,7 @@ enum Part {
   SPRING(
       "hotshot-impl/spring",
       "spring..",
-      List.of(API, TRANSPORT, STATE, TRANSPORT_TCP, MICROMETER),
+      List.of(API, TRANSPORT, STATE, L1, TRANSPORT_TCP, MICROMETER),
       List.of("org.springframework..")),
   SIM(
       "hotshot-impl/testing/sim",
@@ -101,7 +101,7 @@ enum Part {
   RUNTIME_SIM(
       "hotshot-impl/testing/runtime-sim",
       "runtimesim..",
-      List.of(API, TRANSPORT, CORE, RUNTIME, STORAGE, CRYPTO, SIM, STATE),
+      List.of(API, TRANSPORT, CORE, RUNTIME, STORAGE, CRYPTO, SIM, STATE, L1),
       List.of()),
   TESTKIT(
       "hotshot-impl/testing/testkit",

@@ -9,6 +9,7 @@ import io.hotshot4j.state.internal.exec.Reading;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
@@ -143,7 +144,7 @@ public final class Admissions implements Screening {
   public List<Runnable> prepare(Payload payload) {
     // A larger block is a faulty leader's, or one of release 3. A voter's allowance covers its
     // rest.
-    List<Transaction> all = payload.transactions();
+    List<Transaction> all = EntryForm.requests(payload.transactions());
     return signatures.verifications(
         all.subList(0, Math.min(all.size(), Quarantine.MOST_REQUESTS + Drafting.MOST_BARRIERS)));
   }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The time that this member spends on the calls of a proposal before it withholds its vote. It
@@ -38,11 +39,15 @@ final class Allowance {
     this.nanos = BASE_NANOS << Math.min(vote.failedViews(), MOST_DOUBLINGS);
   }
 
-  /** Runs the first hook, whose time does not count, because it is the same for every leader. */
-  void begin(BlockRun<?> run) {
+  /**
+   * Runs the first hook and the messages from L1, whose time does not count, because a leader
+   * cannot choose them.
+   */
+  <T> T untimed(Supplier<T> beginning) {
     long before = nanoTime.getAsLong();
-    run.begin();
+    T result = beginning.get();
     startNanos += nanoTime.getAsLong() - before;
+    return result;
   }
 
   /** Gives the block's only call more time. */

@@ -1,19 +1,27 @@
 package io.hotshot4j.state.internal.app;
 
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.wire.Envelope;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A block that this node has built, or has been asked to vote for.
  *
+ * @param hasMessages whether it delivers messages from L1
  * @param requests those that have calls
  * @param skipped the calls of the last request that were not executed
  */
-record Attempt(Slot slot, List<Envelope> requests, BitSet skipped, boolean isOwn) {
+record Attempt(
+    Slot slot, boolean hasMessages, List<Envelope> requests, BitSet skipped, boolean isOwn) {
   Attempt {
     requests = requests.stream().filter(each -> !each.calls().isEmpty()).toList();
+  }
+
+  static boolean hasMessages(Optional<L1Entry> entry) {
+    return entry.isPresent() && !entry.get().batch().messages().isEmpty();
   }
 
   /** Returns whether the block executes exactly one call. */

@@ -1,28 +1,33 @@
 package io.hotshot4j.state.internal.app;
 
+import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.state.internal.exec.Abandoned;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.JvmFailure;
 import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Lru;
+import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.internal.wire.Envelope;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the requests and calls of this node's blocks. */
 final class Drafting<R> {
@@ -62,28 +67,38 @@ final class Drafting<R> {
    * Executes pending requests of one group until the block is full or the time is up.
    *
    * @param begin starts the block anew, with the condition that interrupts it
+   * @param entries offers the block's entry from L1
    */
   Draft<R> draft(
       Slot slot,
       Function<BooleanSupplier, BlockRun<R>> begin,
-      List<Transaction> pending,
-      Duration timeLeft)
+      Supplier<Optional<L1Entry>> entries,
+      BuildContext context)
       throws DecodeException {
     quarantine.onProposing(slot);
     Map<Boolean, List<Envelope>> isBarrier =
-        inOrder(pending).stream()
+        inOrder(context.pending()).stream()
             .collect(Collectors.partitioningBy(each -> each.calls().isEmpty()));
-    Job job = new Job(begin, timeLeft.toNanos());
+    Job job =
+        new Job(begin, quarantine.awaitsDecision() ? Optional.empty() : entries.get(), context);
+    boolean hasMessages = Attempt.hasMessages(job.entry);
     job.take(isBarrier.getOrDefault(true, List.of()), MOST_BARRIERS);
-    for (var group : quarantine.groups(isBarrier.getOrDefault(false, List.of()))) {
+    boolean allowsCalls = !hasMessages || !quarantine.l1.areSuspect();
+    for (var group :
+        quarantine.groups(allowsCalls ? isBarrier.getOrDefault(false, List.of()) : List.of())) {
       quarantine.onTurn(group.getKey());
       if (job.take(group.getValue(), group.getKey().limit()) > 0 || job.isFull()) {
         break;
       }
     }
     Layer<R> layer = job.run.finish();
-    quarantine.onAttempt(new Attempt(slot, job.taken, job.skipped, true));
-    Payload payload = Payload.of(job.taken.stream().map(Envelope::encoded).toList());
+    quarantine.onAttempt(new Attempt(slot, hasMessages, job.taken, job.skipped, true));
+    Payload payload =
+        Payload.of(
+            Stream.concat(
+                    job.entry.map(EntryForm::encode).stream(),
+                    job.taken.stream().map(Envelope::encoded))
+                .toList());
     return new Draft<>(payload, Bytes.wrap(job.skipped.toByteArray()), layer);
   }
 
@@ -103,7 +118,13 @@ final class Drafting<R> {
     final Function<BooleanSupplier, BlockRun<R>> begin;
     final long deadlineNanos;
     final long callNanos;
+    Optional<L1Entry> entry;
     BlockRun<R> run;
+
+    /** The engine offers requests for a whole block, of which the entry takes a part. */
+    int transactionsLeft;
+
+    long bytesLeft;
     boolean hasCalled;
 
     /** Whether the check has refused a call of the current request. */
@@ -114,21 +135,55 @@ final class Drafting<R> {
 
     long runningSinceNanos;
 
-    Job(Function<BooleanSupplier, BlockRun<R>> begin, long nanosLeft) {
+    Job(
+        Function<BooleanSupplier, BlockRun<R>> begin,
+        Optional<L1Entry> offered,
+        BuildContext context) {
       this.begin = begin;
       this.run = begin.apply(this::interrupts);
       run.begin();
+      this.entry = offered.filter(this::delivers);
+      this.transactionsLeft = entry.isEmpty() ? Integer.MAX_VALUE : context.maxTransactions() - 1;
+      this.bytesLeft =
+          entry
+              .map(EntryForm::encode)
+              .map(
+                  it ->
+                      (long) context.maxPayloadBytes() - Integer.BYTES - Payload.encodedLength(it))
+              .orElse(Long.MAX_VALUE);
+      long nanosLeft = context.timeLeft().toNanos();
       // A slow hook must not take the time of the calls. The rest of the time is for the
       // commitment.
       this.deadlineNanos = nanoTime.getAsLong() + Math.min(BUILD_NANOS, nanosLeft / 4);
       this.callNanos = Math.max(LEAST_CALL_NANOS, nanosLeft);
     }
 
+    /** Delivers an entry, or leaves the block as it is without one. */
+    private boolean delivers(L1Entry offered) {
+      try {
+        Optional<String> objection = run.deliver(offered);
+        objection.ifPresent(why -> quarantine.l1.onUndeliverable(why, null));
+        return objection.isEmpty();
+      } catch (JvmFailure e) {
+        quarantine.l1.onUndeliverable(
+            e.getMessage() + "; messages wait until the members can execute this one", e);
+        run = begin.apply(this::interrupts);
+        run.begin();
+        return false;
+      }
+    }
+
+    private boolean hasRoomFor(Envelope request) {
+      return transactionsLeft > 0
+          && Payload.encodedLength(request.encoded()) <= bytesLeft
+          && run.hasRoomFor(request);
+    }
+
     /** Takes up to so many of the requests that can run, and returns their number. */
     int take(List<Envelope> requests, int limit) {
       int count = 0;
       for (int i = 0; i < requests.size() && count < limit && !isFull(); i++) {
-        count += run.hasRoomFor(requests.get(i)) && offer(requests.get(i)) ? 1 : 0;
+        count += hasRoomFor(requests.get(i)) && offer(requests.get(i)) ? 1 : 0;
       }
       return count;
     }
@@ -149,6 +204,8 @@ final class Drafting<R> {
       boolean isTaken = execute(request);
       if (isTaken) {
         taken.add(request);
+        transactionsLeft--;
+        bytesLeft -= Payload.encodedLength(request.encoded());
       } else {
         skipped.clear();
         admissions.onPostponed(request);
@@ -181,6 +238,7 @@ final class Drafting<R> {
           running = -1;
         }
         run = begin.apply(this::interrupts); // The failure may have interrupted a write.
+        entry.ifPresent(run::deliver);
         taken.forEach(each -> run.add(each, call -> false));
         if (skipped.cardinality() == request.calls().size()
             || !isFirst && isTimeUp(nanoTime.getAsLong())) {

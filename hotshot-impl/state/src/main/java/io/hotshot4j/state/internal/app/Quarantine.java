@@ -38,7 +38,7 @@ final class Quarantine {
   /** Limits the signatures that voters verify within their allowance, unlike the leader. */
   static final int MOST_REQUESTS = 1024;
 
-  /** After so many failed blocks, none has calls until one is decided. */
+  /** After so many failed blocks, none has calls or messages until one is decided. */
   private static final int MOST_FAILED_BLOCKS = 2;
 
   /** The failed trials that exclude a call. One is enough if a cause is known. */
@@ -86,6 +86,7 @@ final class Quarantine {
     final BitSet excluded = new BitSet();
   }
 
+  final L1Entries l1;
   private final LongSupplier nanoTime;
   private final Lru<Hash, Standing> standings = new Lru<>(CAPACITY, any -> 1);
   private final Lru<Hash, String> causes = new Lru<>(CAPACITY, any -> 1);
@@ -97,6 +98,7 @@ final class Quarantine {
   private long nextTrialNanos;
 
   Quarantine(LongSupplier nanoTime) {
+    this.l1 = new L1Entries(nanoTime);
     this.nanoTime = nanoTime;
     this.nextTrialNanos = nanoTime.getAsLong();
   }
@@ -108,9 +110,14 @@ final class Quarantine {
 
   // ---------------------------------------------------------------- what to propose
 
+  /** Returns whether blocks must have neither calls nor messages until one is decided. */
+  boolean awaitsDecision() {
+    return failedBlocks >= MOST_FAILED_BLOCKS;
+  }
+
   /** Returns the groups that may be proposed now. The lane that has waited longest comes first. */
   List<Map.Entry<Group, List<Envelope>>> groups(List<Envelope> pending) {
-    if (failedBlocks >= MOST_FAILED_BLOCKS) {
+    if (awaitsDecision()) {
       return List.of();
     }
     boolean mayTry = nanoTime.getAsLong() - nextTrialNanos >= 0;
@@ -205,7 +212,9 @@ final class Quarantine {
   }
 
   void onAttempt(Attempt block) {
-    if (!block.requests().isEmpty()) {
+    if (block.hasMessages()) {
+      latest = block;
+    } else if (!block.requests().isEmpty()) {
       latest = block;
       onTurn(group(block.requests().get(0)));
     }
@@ -235,6 +244,10 @@ final class Quarantine {
 
   private void onFailed(Attempt block) {
     failedBlocks++;
+    if (block.hasMessages()) {
+      l1.onFailed(block); // If its requests are at fault, they fail again without the messages.
+      return;
+    }
     for (Envelope request : block.requests()) {
       Standing standing = standing(request);
       standing.limit = Math.min(standing.limit, Math.max(1, block.requests().size() / 2));

@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
@@ -9,6 +10,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
@@ -16,9 +18,9 @@ import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -30,6 +32,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Builds and executes blocks, each once, and keeps their layers until a block is decided. */
@@ -61,9 +64,11 @@ final class Speculation<R> {
   }
 
   /** Builds a block from those of the pending requests that can run. */
-  BlockDraft build(Slot slot, List<Transaction> pending, Duration timeLeft) throws DecodeException {
+  BlockDraft build(Slot slot, BuildContext context, boolean endsEpoch) throws DecodeException {
+    Supplier<Optional<L1Entry>> entries =
+        () -> endsEpoch ? Optional.empty() : quarantine.l1.offer(slot, parentOf(slot), context);
     Drafting.Draft<R> built =
-        drafting.draft(slot, interrupts -> begin(slot, interrupts), pending, timeLeft);
+        drafting.draft(slot, interrupts -> begin(slot, interrupts), entries, context);
     draft = built;
     return new BlockDraft(built.payload(), built.layer().trie().commitment(), built.skipped());
   }
@@ -80,6 +85,10 @@ final class Speculation<R> {
     if (layer != null) {
       return layer;
     }
+    Optional<L1Entry> entry = EntryForm.entry(payload.transactions());
+    if (entry.isPresent() && block.header().end().isPresent()) {
+      throw new DecodeException("a block that ends its epoch cannot have an L1 entry (I4)");
+    }
     Bytes skipped = ownData.apply(block.header());
     Drafting.Draft<R> own = draft;
     layer =
@@ -88,7 +97,7 @@ final class Speculation<R> {
                 && own.payload().equals(payload)
                 && own.skipped().equals(skipped)
             ? own.layer()
-            : run(slot, payload.transactions(), skipped, allowance);
+            : run(slot, entry, EntryForm.requests(payload.transactions()), skipped, allowance);
     Hash claimed = block.header().stateCommitment();
     Hash computed = layer.trie().commitment();
     if (computed.equals(claimed)) {
@@ -103,14 +112,19 @@ final class Speculation<R> {
   }
 
   private Layer<R> run(
-      Slot slot, List<Transaction> payload, Bytes header, @Nullable Allowance allowance)
+      Slot slot,
+      Optional<L1Entry> entry,
+      List<Transaction> payload,
+      Bytes header,
+      @Nullable Allowance allowance)
       throws DecodeException {
     if (header.length() > Envelope.MAX_CALLS / Byte.SIZE) {
       throw new DecodeException("the header skips more calls than a request can have");
     }
     BitSet skipped = BitSet.valueOf(header.toByteArray());
     if (allowance != null) {
-      return run(slot, openForVote(slot, payload, skipped, allowance), skipped, allowance);
+      return run(
+          slot, entry, openForVote(slot, entry, payload, skipped, allowance), skipped, allowance);
     }
     quarantine.onExecuting(slot);
     List<Envelope> requests = new ArrayList<>(payload.size());
@@ -118,11 +132,15 @@ final class Speculation<R> {
       requests.add(signatures.open(each));
     }
     // Drafts and votes keep the normal stack, which bounds the depth of a certified block.
-    return LargeStack.ifNeeded(() -> run(slot, requests, skipped, null));
+    return LargeStack.ifNeeded(() -> run(slot, entry, requests, skipped, null));
   }
 
   private List<Envelope> openForVote(
-      Slot slot, List<Transaction> payload, BitSet skipped, Allowance allowance)
+      Slot slot,
+      Optional<L1Entry> entry,
+      List<Transaction> payload,
+      BitSet skipped,
+      Allowance allowance)
       throws DecodeException {
     quarantine.onProposing(slot);
     List<Envelope> requests = new ArrayList<>(payload.size());
@@ -130,7 +148,7 @@ final class Speculation<R> {
       allowance.beforeRequest(requests.size());
       requests.add(signatures.open(each));
     }
-    Attempt attempt = new Attempt(slot, requests, skipped, false);
+    Attempt attempt = new Attempt(slot, Attempt.hasMessages(entry), requests, skipped, false);
     quarantine.onAttempt(attempt);
     if (quarantine.hasHonestLeader(attempt)) {
       allowance.onProvenCall();
@@ -139,11 +157,21 @@ final class Speculation<R> {
   }
 
   private Layer<R> run(
-      Slot slot, List<Envelope> requests, BitSet skippedOfLast, @Nullable Allowance allowance)
+      Slot slot,
+      Optional<L1Entry> entry,
+      List<Envelope> requests,
+      BitSet skippedOfLast,
+      @Nullable Allowance allowance)
       throws DecodeException {
     BlockRun<R> run = begin(slot, () -> allowance != null && allowance.interrupts());
-    if (allowance != null) {
-      allowance.begin(run);
+    Supplier<Optional<String>> beginning =
+        () -> {
+          run.begin();
+          return entry.flatMap(run::deliver);
+        };
+    Optional<String> invalid = allowance == null ? beginning.get() : allowance.untimed(beginning);
+    if (invalid.isPresent()) {
+      throw new DecodeException(invalid.get());
     }
     for (int i = 0; i < requests.size(); i++) {
       Envelope request = requests.get(i);
@@ -160,6 +188,10 @@ final class Speculation<R> {
   }
 
   private BlockRun<R> begin(Slot slot, BooleanSupplier interrupts) {
+    return new BlockRun<>(machine, signatures.verifier, parentOf(slot), slot, interrupts);
+  }
+
+  private Trie parentOf(Slot slot) {
     Version applied = versions.current();
     Layer<R> parent = byLeaf.get(slot.parent());
     if (parent == null && !slot.parent().equals(applied.leaf())) {
@@ -167,8 +199,7 @@ final class Speculation<R> {
           "the block at height %s does not extend the state at height %s in %s"
               .formatted(slot.height(), applied.height(), versions));
     }
-    Trie base = parent == null ? applied.trie() : parent.trie();
-    return new BlockRun<>(machine, signatures.verifier, base, slot, interrupts);
+    return parent == null ? applied.trie() : parent.trie();
   }
 
   /** Frees the layers that do not descend from the applied block. */

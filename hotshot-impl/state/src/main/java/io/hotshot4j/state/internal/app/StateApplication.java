@@ -32,6 +32,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Committees;
+import io.hotshot4j.state.internal.exec.Delivery;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
@@ -176,6 +177,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return current.next().machineVersion() <= machine.machineVersion();
   }
 
+  public L1Entries l1() {
+    return speculation.quarantine.l1;
+  }
+
   public Admissions admissions() {
     return admissions;
   }
@@ -231,6 +236,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         decided.height(),
         lastDecided);
     isAhead = decided.height().isAfter(lastDecided);
+    l1().onDecided(versions.current().trie(), regime);
     return isAhead ? lastDecided : decided.height();
   }
 
@@ -299,7 +305,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
             context.view());
     try {
       return CompletableFuture.completedStage(
-          speculation.build(slot, context.pending(), context.timeLeft()));
+          speculation.build(slot, context, stamp.end().isPresent()));
     } catch (DecodeException | HotShotException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -399,7 +405,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     }
     Hash computed = layer.trie().commitment();
     if (!computed.equals(block.header().stateCommitment())) {
-      throw diverged(block, "computes " + computed, Optional.of(computed));
+      String failures = layer.delivery().map(Delivery::failures).orElse("");
+      throw diverged(block, "computes " + computed + failures, Optional.of(computed));
     }
     decided.remember(layer.executed());
     receipts.append(
@@ -407,7 +414,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         layer,
         records -> versions.commit(decision, layer.trie(), layer.replaced(), records));
     speculation.prune();
-    enter(layer.regime());
+    if (layer.delivery().isPresent() || !layer.regime().equals(regime)) {
+      enter(layer.regime());
+    }
     onProgress(node -> node.onApplied(block, layer.executed()));
     regime.requireImplementedBy(machine, block.height());
   }
@@ -417,6 +426,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       regime = next;
       LOG.info("in force after height {}: {}", decided.height(), next);
     }
+    l1().onDecided(versions.current().trie(), next);
   }
 
   private static DivergenceException diverged(Block block, String how, Optional<Hash> computed) {

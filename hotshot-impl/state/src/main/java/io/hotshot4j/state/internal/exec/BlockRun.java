@@ -9,6 +9,10 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Batch;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.L1Rules;
 import io.hotshot4j.state.internal.trie.Nodes;
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -29,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executes the requests of one block. The caller has verified their signatures. */
+/** Executes one block. The caller has verified the signatures of its requests. */
 public final class BlockRun<R> {
   private static final Logger LOG = LoggerFactory.getLogger(BlockRun.class);
 
@@ -40,6 +44,7 @@ public final class BlockRun<R> {
   private static final long FULL_BYTES = 8 << 20;
 
   private final StateMachine<R> machine;
+  private final Verifier keys;
   private final Slot slot;
   private final Overlay state;
   private final Regime regime;
@@ -54,6 +59,7 @@ public final class BlockRun<R> {
   /** Null until the first hook has run. */
   private @Nullable List<Event> beginEvents;
 
+  private Optional<Delivery> delivery = Optional.empty();
   private Regime nextRegime;
 
   private record Info(
@@ -84,6 +90,7 @@ public final class BlockRun<R> {
   public BlockRun(
       StateMachine<R> machine, Verifier keys, Trie parent, Slot slot, BooleanSupplier isAbandoned) {
     this.machine = machine;
+    this.keys = keys;
     this.slot = slot;
     this.regime = Regime.of(parent);
     regime.requireImplementedBy(machine, new BlockHeight(slot.height().value() - 1));
@@ -106,6 +113,56 @@ public final class BlockRun<R> {
     machine.genesis(
         new Writing(state, BlockHeight.GENESIS, new Meter(() -> false), committees, regime));
     return state.finish(none -> {});
+  }
+
+  /**
+   * Delivers the messages of the block's entry, before any request, or returns why the block cannot
+   * have it and changes nothing. The block's limits never hold a message back.
+   *
+   * @throws JvmFailure if a message has no outcome. After any exception, this run is unusable
+   */
+  public Optional<String> deliver(L1Entry entry) {
+    begin();
+    if (!regime.allowsEntries()) {
+      return Optional.of("a block cannot have an L1 entry under " + regime);
+    }
+    Optional<String> objection =
+        new L1Rules(slot.epoch().genesis(), keys)
+            .objectionTo(entry, L1Table.position(state), slot.epoch().committee());
+    if (objection.isEmpty()) {
+      L1Batch batch = entry.batch();
+      L1Table.advance(state, batch.position());
+      List<CallResult<Boolean>> results = new ArrayList<>();
+      batch.messages().forEach(message -> results.add(deliver(message)));
+      delivery = Optional.of(new Delivery(batch, results));
+    }
+    return objection;
+  }
+
+  private CallResult<Boolean> deliver(L1Message message) {
+    String what = "L1 message " + message.index();
+    CallResult<Boolean> result =
+        run(
+            what,
+            info(Optional.empty()),
+            limits.perCall(),
+            block -> {
+              machine.onL1Message(store, message, block);
+              return Outcome.done(true);
+            });
+    work = Meter.sum(work, meter.used());
+    if (result.thrown() == null) {
+      return result;
+    }
+    // Unlike a call, a message cannot be sent again, so a fault of the code must not consume it.
+    if (result.thrown() instanceof Error error && !(error instanceof Meter.Stop)) {
+      throw new JvmFailure(
+          "onL1Message has thrown %s for %s at height %s".formatted(error, what, slot.height()),
+          error);
+    }
+    state.rollBack(true); // A failed message has no effect, whatever it has kept.
+    L1Table.addFailure(state, message.index(), slot.height());
+    return CallResult.threw(result.thrown());
   }
 
   /**
@@ -281,6 +338,6 @@ public final class BlockRun<R> {
     }
     List<Ref> replaced = new ArrayList<>();
     return new Layer<>(
-        slot, state.finish(replaced::add), replaced, executed, first, last, nextRegime);
+        slot, state.finish(replaced::add), replaced, executed, first, delivery, last, nextRegime);
   }
 }

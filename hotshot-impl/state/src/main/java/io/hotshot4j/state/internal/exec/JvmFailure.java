@@ -8,7 +8,7 @@ public final class JvmFailure extends HotShotException {
   private static final long serialVersionUID = 1L;
   private static final int MAX_CAUSES = 32;
 
-  private JvmFailure(String message, Throwable cause) {
+  JvmFailure(String message, Throwable cause) {
     super(message, cause);
   }
 

@@ -4,6 +4,7 @@ import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.machine.Event;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state after a block that is not applied yet.
@@ -18,5 +19,6 @@ public record Layer<R>(
     List<Ref> replaced,
     List<Executed<R>> executed,
     List<Event> beginEvents,
+    Optional<Delivery> delivery,
     List<Event> endEvents,
     Regime regime) {}

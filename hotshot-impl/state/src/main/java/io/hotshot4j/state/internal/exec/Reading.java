@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
@@ -81,6 +82,20 @@ public class Reading implements StateView {
   /** Returns whether a migration has begun in this state, and has not ended. */
   public boolean isMigrating() {
     return Regime.decode(overlay.get(Space.REGIME.prefix())).isMigrating();
+  }
+
+  @Override
+  public Optional<L1Position> l1Position() {
+    Optional<L1Position> position = L1Table.position(overlay);
+    meter.read(0);
+    return position;
+  }
+
+  @Override
+  public Optional<BlockHeight> l1Failure(long index) {
+    Optional<BlockHeight> height = L1Table.failure(overlay, index);
+    meter.read(0);
+    return height;
   }
 
   @Override

@@ -49,6 +49,11 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
     return rules == 1 ? new Regime(2, 1, false) : new Regime(rules, machineVersion + 1, true);
   }
 
+  /** Returns whether a block may have an entry from L1. */
+  public boolean allowsEntries() {
+    return rules > 1 && !isMigrating;
+  }
+
   /** Throws unless a machine can execute the blocks after this height. */
   public void requireImplementedBy(StateMachine<?> machine, BlockHeight height) {
     if (machineVersion > machine.machineVersion()) {

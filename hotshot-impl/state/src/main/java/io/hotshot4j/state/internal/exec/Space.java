@@ -8,7 +8,9 @@ enum Space {
   REQUESTS,
   COMMITTEE,
   APPROVALS,
-  REGIME;
+  REGIME,
+  L1_POSITION,
+  L1_FAILURES;
 
   /** Returns the trie's key for a key in this space. */
   Bytes key(Bytes within) {

@@ -8,14 +8,16 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.internal.exec.CallResult;
-import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallReceipt;
 import io.hotshot4j.state.receipt.CallReceipt.Status;
+import io.hotshot4j.state.receipt.MessageReceipt;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +28,8 @@ import java.util.Optional;
 
 /**
  * The stored form of a receipt. Requests are copied whole, and a call that is done without events
- * adds nothing, so that encoding costs almost nothing per call.
+ * adds nothing, so that encoding costs almost nothing per call. Messages from L1 are numbered
+ * before the calls.
  */
 final class ReceiptCodec {
   /** A decided block must be applied however much it has emitted. */
@@ -40,6 +43,7 @@ final class ReceiptCodec {
       BlockHeight height,
       Instant time,
       List<Event> beginEvents,
+      List<MessageReceipt> l1Messages,
       List<CallReceipt> calls,
       List<Event> endEvents)
       implements BlockReceipt {}
@@ -52,6 +56,9 @@ final class ReceiptCodec {
       Optional<String> reason,
       List<Event> events)
       implements CallReceipt {}
+
+  private record OfMessage(L1Message message, Optional<String> failure, List<Event> events)
+      implements MessageReceipt {}
 
   private record Ending(Status status, Optional<String> reason, List<Event> events) {}
 
@@ -66,9 +73,12 @@ final class ReceiptCodec {
         Long.BYTES + length(layer.beginEvents()) + length(layer.endEvents()) + Integer.BYTES;
     length += requests.stream().mapToLong(Payload::encodedLength).sum();
     List<Listed> listed = new ArrayList<>();
+    List<List<? extends CallResult<?>>> groups = new ArrayList<>(1 + layer.executed().size());
+    layer.delivery().ifPresent(delivery -> groups.add(delivery.results()));
+    layer.executed().forEach(request -> groups.add(request.results()));
     int index = 0;
-    for (Executed<R> request : layer.executed()) {
-      for (CallResult<R> result : request.results()) {
+    for (List<? extends CallResult<?>> results : groups) {
+      for (CallResult<?> result : results) {
         if (result.status() != CallResult.Status.DONE || !result.events().isEmpty()) {
           listed.add(new Listed(index, result));
           length += 2 * Integer.BYTES + 1 + reason(result).length() + length(result.events());
@@ -130,11 +140,23 @@ final class ReceiptCodec {
     for (int index = reader.i32(); index != END_OF_OUTCOMES; index = reader.i32()) {
       endings.put(index, ending(reader));
     }
-    List<CallReceipt> calls = new ArrayList<>();
+    List<Transaction> payload = new ArrayList<>();
     while (reader.remaining() > 0) {
-      Envelope request = Envelope.decode(Transaction.of(bytes(reader)));
+      payload.add(Transaction.of(bytes(reader)));
+    }
+    List<MessageReceipt> messages = new ArrayList<>();
+    for (L1Message message :
+        EntryForm.entry(payload).map(entry -> entry.batch().messages()).orElse(List.of())) {
+      Ending how = endings.getOrDefault(messages.size(), PLAIN);
+      Optional<String> failure =
+          how.status() == Status.DONE ? Optional.empty() : Optional.of(how.reason().orElse(""));
+      messages.add(new OfMessage(message, failure, how.events()));
+    }
+    List<CallReceipt> calls = new ArrayList<>();
+    for (Transaction each : EntryForm.requests(payload)) {
+      Envelope request = Envelope.decode(each);
       for (Transaction call : request.calls()) {
-        Ending how = endings.getOrDefault(calls.size(), PLAIN);
+        Ending how = endings.getOrDefault(messages.size() + calls.size(), PLAIN);
         calls.add(
             new OfCall(
                 request.client(),
@@ -146,7 +168,7 @@ final class ReceiptCodec {
                 how.events()));
       }
     }
-    return new OfBlock(height, time, begin, List.copyOf(calls), end);
+    return new OfBlock(height, time, begin, List.copyOf(messages), List.copyOf(calls), end);
   }
 
   private static Ending ending(CanonicalReader reader) throws DecodeException {

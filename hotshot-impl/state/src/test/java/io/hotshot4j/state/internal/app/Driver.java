@@ -26,16 +26,19 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.exec.CallResult;
+import io.hotshot4j.state.internal.exec.Declaration;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -55,7 +58,7 @@ public final class Driver {
   public long millis = 1_000;
 
   /** The last decided block. */
-  public Block tip = GENESIS.block();
+  public Block tip;
 
   /** How long each call takes. */
   public long nanosPerCall;
@@ -63,6 +66,13 @@ public final class Driver {
   /** The time that has passed outside of calls. */
   long idleNanos;
 
+  /** What the engine allows in the next block, and the end of the epoch that it has. */
+  int maxTransactions = 100;
+
+  int maxPayloadBytes = 1 << 20;
+  Optional<NextEpoch> end = Optional.empty();
+
+  private final Genesis genesis;
   private long view;
   private long sequence;
 
@@ -79,13 +89,15 @@ public final class Driver {
     this(member, new TestBackend(), GENESIS, wrap);
   }
 
-  private Driver(
+  Driver(
       int member,
       TestBackend backend,
       Genesis genesis,
       Function<Script, StateMachine<String>> wrap) {
     this.machine = new Script(member);
     this.backend = backend;
+    this.genesis = genesis;
+    this.tip = genesis.block();
     CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(member));
     this.application =
         new StateApplication<>(
@@ -127,11 +139,22 @@ public final class Driver {
 
   Envelope request(int client, long expiry, String... calls) {
     List<Transaction> all = Stream.of(calls).map(Transaction::ofUtf8).toList();
-    return join(Envelope.sign(GENESIS.domain(), signer(client), sequence++, expiry, all));
+    return join(Envelope.sign(genesis.domain(), signer(client), sequence++, expiry, all));
   }
 
   public Transaction request(String... calls) {
     return request(9, EXPIRY, calls).encoded();
+  }
+
+  /** Returns a quorum's approvals of the next switch. */
+  Transaction[] approvals() {
+    long approved = Declaration.APPROVED.sequence(application.regime());
+    long expiry = Declaration.expiry(millis);
+    return IntStream.range(0, 3)
+        .mapToObj(
+            i -> join(Envelope.sign(genesis.domain(), signer(i), approved, expiry, List.of())))
+        .map(Envelope::encoded)
+        .toArray(Transaction[]::new);
   }
 
   public DecidedBlock build(Block parent, Transaction... pending) {
@@ -142,12 +165,13 @@ public final class Driver {
             parent,
             StateRef.of(Hash.ZERO),
             List.of(pending),
-            100,
-            1 << 20,
+            maxTransactions,
+            maxPayloadBytes,
             Duration.ofSeconds(15));
     BlockDraft draft =
         join(
-            application.build(context, BlockStamp.of(millis, Membership.of(GENESIS).leader(next))));
+            application.build(
+                context, BlockStamp.of(millis, Membership.of(genesis).leader(next), end)));
     return block(parent, draft.payload(), draft.stateCommitment(), draft.header());
   }
 
@@ -166,7 +190,9 @@ public final class Driver {
             millis,
             state,
             skipped);
-    Block block = Block.extending(parent.leaf(), new View(++view), Epoch.FIRST, header);
+    Block block =
+        Block.extending(
+            parent.leaf(), new View(++view), Epoch.FIRST, end.map(header::ending).orElse(header));
     var proof = new CommitProof(List.of(block.leaf()), block.leaf(), GENESIS.quorumCertificate());
     return new DecidedBlock(block, payload, proof);
   }

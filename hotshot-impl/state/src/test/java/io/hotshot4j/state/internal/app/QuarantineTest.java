@@ -150,7 +150,8 @@ class QuarantineTest {
   private static Attempt lone(Envelope batch, long view, int call) {
     Slot slot =
         new Slot(Hash.ZERO, new BlockHeight(1), 0, Membership.of(Driver.GENESIS), new View(view));
-    return new Attempt(slot, List.of(batch), BitSet.valueOf(new long[] {call == 0 ? 2 : 1}), false);
+    return new Attempt(
+        slot, false, List.of(batch), BitSet.valueOf(new long[] {call == 0 ? 2 : 1}), false);
   }
 
   @Test

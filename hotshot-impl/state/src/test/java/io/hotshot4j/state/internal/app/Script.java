@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -58,6 +59,19 @@ public final class Script implements StateMachine<String> {
     return Outcome.done(result.toString());
   }
 
+  /** A message is a script too. Version 2 throws an exception where version 1 has an error. */
+  @Override
+  public void onL1Message(Store state, L1Message message, BlockInfo block) throws Exception {
+    try {
+      execute(state, Transaction.of(message.data()), block);
+    } catch (AssertionError e) {
+      if (state.machineVersion() == 1) {
+        throw e;
+      }
+      throw new IllegalArgumentException("not supported", e);
+    }
+  }
+
   private static long recurse(int depth) {
     return depth == 0 ? 0 : 1 + recurse(depth - 1);
   }
@@ -96,6 +110,7 @@ public final class Script implements StateMachine<String> {
       }
       case "info" ->
           List.of(block.height(), block.time(), block.proposer().index(), block.client());
+      case "l1" -> state.add("l1", state.l1Position().orElseThrow().next());
       case "approve" -> state.approveCommittee(Driver.committee(Integer.parseInt(words[1])));
       case "name" -> {
         state.nameCommittee(Driver.committee(Integer.parseInt(words[1])));

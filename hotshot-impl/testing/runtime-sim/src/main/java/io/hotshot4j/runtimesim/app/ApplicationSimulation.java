@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.machine.StateMachine;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -37,6 +39,7 @@ public final class ApplicationSimulation<A extends Application> {
   Optional<UnaryOperator<A>> restarted = Optional.empty();
   Optional<Function<A, ?>> state = Optional.empty();
   IntFunction<Transaction> transactions = number -> Transaction.ofUtf8("transaction " + number);
+  Optional<LongFunction<L1Message>> l1Messages = Optional.empty();
   Hash initialState = Hash.ZERO;
   int nodes = 4;
   int protocolVersion = SigningDomain.PROTOCOL_VERSION;
@@ -124,6 +127,21 @@ public final class ApplicationSimulation<A extends Application> {
    */
   public ApplicationSimulation<A> transactions(IntFunction<Transaction> byNumber) {
     transactions = Objects.requireNonNull(byNumber, "byNumber");
+    return this;
+  }
+
+  /**
+   * Sets the function that creates messages for {@link StateMachine#onL1Message}, given their index
+   * from 0. They are delivered without any L1. All must arrive, and at least one must succeed.
+   *
+   * @throws IllegalStateException unless this simulates a state machine
+   */
+  public ApplicationSimulation<A> l1Messages(LongFunction<L1Message> byIndex) {
+    if (machine.isEmpty()) {
+      throw new IllegalStateException(
+          "l1Messages applies only to a state machine; give your application an L1Source instead");
+    }
+    l1Messages = Optional.of(byIndex);
     return this;
   }
 

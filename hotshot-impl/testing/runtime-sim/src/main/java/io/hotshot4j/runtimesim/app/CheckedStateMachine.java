@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.runtimesim.app.History.Seen;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.BlockInfo;
@@ -80,6 +81,20 @@ final class CheckedStateMachine<R> implements StateMachine<R> {
   @Override
   public void endBlock(Store state, BlockInfo block) throws Exception {
     machine.endBlock(state, block);
+  }
+
+  /** The state commitment covers whether a message has failed. */
+  @Override
+  public void onL1Message(Store state, L1Message message, BlockInfo block) throws Exception {
+    position = new CanonicalWriter(40).hash(position).i64(message.index()).sha256();
+    try {
+      machine.onL1Message(state, message, block);
+      history.hasHandled = true;
+    } catch (Exception | Error e) {
+      // Failure policy: only noted, for the report of a run in which no message succeeds.
+      history.lastMessageFailure = e.toString();
+      throw e;
+    }
   }
 
   @Override

@@ -36,6 +36,11 @@ final class History {
   /** Whether a state machine has accepted any transaction. */
   boolean hasDone;
 
-  /** Its latest other outcome. */
+  /** Whether it has accepted any message from L1. */
+  boolean hasHandled;
+
+  String lastMessageFailure = "none";
+
+  /** Its latest other outcome of a transaction. */
   String lastFailure = "none";
 }

@@ -10,8 +10,10 @@ import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.NodeClock;
+import io.hotshot4j.runtimesim.kit.PaddedSignatures;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.node.SimProcess;
 import io.hotshot4j.sim.kit.Dice;
@@ -41,7 +43,7 @@ final class Member<A extends Application> {
   private Platter platter = new Platter();
   private @Nullable A application;
   private StateBackend backend = Backend.memory();
-  private @Nullable Application machine;
+  private @Nullable StateApplication<?> machine;
   private @Nullable SimProcess running;
   private @Nullable HotShotNode node;
   private int starts;
@@ -88,7 +90,13 @@ final class Member<A extends Application> {
         new CheckedStateMachine<>(run.settings.machine.orElseThrow().get(), this, run.history);
     StateApplication<?> next =
         new StateApplication<>(
-            checked, backend, run.genesis, crypto, CACHE_BYTES, universe.time::nowNanos);
+            checked,
+            backend,
+            run.genesis,
+            PaddedSignatures.accepting(crypto),
+            CACHE_BYTES,
+            universe.time::nowNanos);
+    run.settings.l1Messages.ifPresent(any -> next.l1().follow(run.inbox));
     machine = next;
     return checked.checking(next);
   }
@@ -204,6 +212,15 @@ final class Member<A extends Application> {
   /** Whether it runs, may vote, and has applied the block of this height. */
   boolean isReadyAt(long target) {
     return height >= target && node != null && node.status().rejoining().isEmpty();
+  }
+
+  /** Returns the number of messages from L1 that its state machine has been given. */
+  long delivered() {
+    return Objects.requireNonNull(machine).l1().position().map(L1Position::next).orElse(0L);
+  }
+
+  Optional<String> l1Problem() {
+    return Objects.requireNonNull(machine).l1().problem();
   }
 
   int index() {

@@ -8,12 +8,14 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.kit.FakeSigner;
 import io.hotshot4j.runtimesim.kit.Fault;
+import io.hotshot4j.runtimesim.kit.PaddedSignatures;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.net.SimNet;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.StateRules;
+import io.hotshot4j.state.internal.app.LocalInbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -34,11 +36,13 @@ final class Run<A extends Application> {
   final Universe universe;
   final Genesis genesis;
   final SimNet net;
+  final LocalInbox inbox;
   final History history = new History();
   private final Dice dice;
   private final List<Member<A>> members = new ArrayList<>();
   private final List<Transaction> open = new ArrayList<>();
   private int submitted;
+  private long sent;
   private boolean paused;
   private @Nullable AssertionError failure;
 
@@ -60,6 +64,9 @@ final class Run<A extends Application> {
             .machine
             .map(it -> StateRules.second(plain, it.get().machineVersion()))
             .orElse(plain);
+    inbox =
+        new LocalInbox(
+            genesis, keys.stream().map(key -> PaddedSignatures.signer(crypto, key)).toList());
     net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
     for (PublicKey key : keys) {
       CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);
@@ -77,6 +84,7 @@ final class Run<A extends Application> {
       wipeOne();
       catchUp("a disk was wiped");
       requireTransactions();
+      settings.l1Messages.ifPresent(any -> requireMessages());
     } catch (RuntimeException e) {
       // Failure policy: whatever ends a run is reported with its seed.
       fail("The run of seed " + seed + " ended with " + e + "\n", e);
@@ -130,6 +138,7 @@ final class Run<A extends Application> {
       }
       open.add(next);
       submit(next);
+      settings.l1Messages.ifPresent(byIndex -> sent = inbox.send(byIndex).index() + 1);
     }
     universe.time.after(dice.between(0, SECOND / 3), this::submit);
   }
@@ -182,6 +191,25 @@ final class Run<A extends Application> {
               .map(first -> "the first rejection reason: " + first.value().reason())
               .orElse("");
       noTransactionWas("decided", objection);
+    }
+  }
+
+  private void requireMessages() {
+    paused = true;
+    Member<A> first = members.get(0);
+    runUntil(() -> first.delivered() == sent, CATCH_UP_SECONDS * SECOND);
+    if (first.delivered() < sent) {
+      String cause = members.stream().flatMap(it -> it.l1Problem().stream()).findFirst().orElse("");
+      first.broke(
+          Rule.PROGRESS,
+          first.height(),
+          "L1 message %d of %d was not delivered\n%s".formatted(first.delivered(), sent, cause));
+    } else if (!history.hasHandled) {
+      first.broke(
+          Rule.PROGRESS,
+          first.height(),
+          "all %d L1 messages failed; supply valid ones with l1Messages(...)\nthe last failure: %s"
+              .formatted(sent, history.lastMessageFailure));
     }
   }
 

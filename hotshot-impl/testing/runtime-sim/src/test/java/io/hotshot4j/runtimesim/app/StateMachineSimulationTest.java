@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation.Result;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.state.machine.BlockInfo;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -176,5 +179,38 @@ class StateMachineSimulationTest {
     String start =
         Pattern.quote(rule.toString()) + " was violated on node \\d at height \\d+, seed \\d:";
     assertTrue(report.matches("(?s)" + start + ".*") && report.contains(detail), report);
+  }
+
+  private record Handling(LongUnaryOperator amount) implements StateMachine<Long> {
+    @Override
+    public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
+      return Outcome.done(state.add("calls", 1));
+    }
+
+    @Override
+    public void onL1Message(Store state, L1Message message, BlockInfo block) {
+      state.add("sum", amount.applyAsLong(message.index()));
+    }
+  }
+
+  private static void assertReported(StateMachine<?> machine, String expected) {
+    var simulation =
+        ApplicationSimulation.ofStateMachine(machine)
+            .l1Messages(
+                index -> new L1Message(index, Bytes.wrap(new byte[20]), 0, 0, Bytes.ofLong(index)));
+    String report = assertThrows(AssertionError.class, simulation::run).toString();
+    assertTrue(report.contains(expected), report);
+  }
+
+  @Test
+  void aHandlerOfMessagesMustExistBeDeterministicAndHaveAnOutcome() {
+    long[] count = {0};
+    assertReported(new Votes(), "has no onL1Message");
+    assertReported(new Handling(index -> ++count[0]), "Determinism");
+    LongUnaryOperator failing =
+        index -> {
+          throw new AssertionError("as asked");
+        };
+    assertReported(new Handling(failing), "AssertionError: as asked for L1 message 0");
   }
 }

@@ -1,0 +1,154 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.state.internal.exec.L1Table;
+import io.hotshot4j.state.internal.exec.Regime;
+import io.hotshot4j.state.internal.exec.Slot;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.EntryForm;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses the entries from L1 for this node's blocks, and holds back messages whose blocks fail.
+ * They never expire, so they could otherwise halt the network. This affects no block's validity.
+ */
+public final class L1Entries {
+  private static final Logger LOG = LoggerFactory.getLogger(L1Entries.class);
+  private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
+  private static final int MOST_DOUBLINGS = 5;
+
+  /** A block or two may fail for other reasons. */
+  private static final int FAILURES_TO_ALERT = 3;
+
+  private static final String NEEDS_SECOND_RULES =
+      "following L1 needs the second state rules; create the genesis with StateRules.second, or"
+          + " call approveUpgrade(1) on the members";
+
+  private final LongSupplier nanoTime;
+  private L1Source source = L1Source.NONE;
+  private volatile Optional<L1Position> position = Optional.empty();
+  private volatile Optional<String> problem = Optional.empty();
+  private volatile boolean hasFirstRules;
+
+  /** The height of the last failed block with messages; 0 if the position has moved since. */
+  private long failedHeight;
+
+  private int ownFailures;
+  private long pausedUntilNanos;
+
+  L1Entries(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /** Takes entries from a source. Before the start. */
+  public void follow(L1Source entries) {
+    source = entries;
+  }
+
+  /** Returns the position after the applied block. Any thread. */
+  public Optional<L1Position> position() {
+    return position;
+  }
+
+  /** Returns why this node leaves entries out of its blocks, if it does. Any thread. */
+  public Optional<String> problem() {
+    return hasFirstRules && isFollowing() ? Optional.of(NEEDS_SECOND_RULES) : problem;
+  }
+
+  private boolean isFollowing() {
+    return !source.equals(L1Source.NONE);
+  }
+
+  /** Takes the position from the applied state, whenever that or the regime may have changed. */
+  void onDecided(Trie state, Regime regime) {
+    hasFirstRules = regime.rules() == 1;
+    if (hasFirstRules) {
+      return; // The source stays idle, and asks for no blocks.
+    }
+    Optional<L1Position> after = L1Table.position(state);
+    if (!after.equals(position)) {
+      failedHeight = 0;
+      ownFailures = 0;
+    }
+    problem = ownFailures == 0 ? Optional.empty() : problem;
+    position = after;
+    source.onDecided(after);
+  }
+
+  /** Returns the entry to propose in a block that does not end its epoch, if any. */
+  Optional<L1Entry> offer(Slot slot, Trie parent, BuildContext limits) {
+    if (!isFollowing() || limits.maxTransactions() == 0) {
+      return Optional.empty();
+    }
+    Regime regime = Regime.of(parent);
+    if (regime.rules() == 1) {
+      alert(NEEDS_SECOND_RULES, null);
+    }
+    // The block that replaces a failed one is left to calls, so they cannot starve.
+    if (!regime.allowsEntries()
+        || slot.height().value() <= failedHeight
+        || ownFailures > 0 && nanoTime.getAsLong() - pausedUntilNanos < 0) {
+      return Optional.empty();
+    }
+    return source
+        .entry(L1Table.position(parent), slot.epoch().committee())
+        .filter(entry -> fits(entry, limits.maxPayloadBytes()));
+  }
+
+  private boolean fits(L1Entry entry, int maxPayloadBytes) {
+    int length = Integer.BYTES + Payload.encodedLength(EntryForm.encode(entry));
+    if (length > maxPayloadBytes) {
+      onUndeliverable(
+          "the entry needs a block of %d bytes, but the limit is %d; name fewer members"
+              .formatted(length, maxPayloadBytes),
+          null);
+    }
+    return length <= maxPayloadBytes;
+  }
+
+  /** Returns whether a block with messages has failed, so that they share none with calls. */
+  boolean areSuspect() {
+    return failedHeight > 0;
+  }
+
+  /** Only this node's own failures make it pause, so a faulty leader cannot censor messages. */
+  void onFailed(Attempt block) {
+    failedHeight = block.slot().height().value();
+    if (block.isOwn() && block.requests().isEmpty()) {
+      pause();
+      if (ownFailures >= FAILURES_TO_ALERT && problem.isEmpty()) {
+        alert(
+            "blocks with the next L1 messages keep failing; check that onL1Message is fast,"
+                + " deterministic and the same on all members",
+            null);
+      }
+    }
+  }
+
+  /** Notes that this node cannot put the next entry into a block. */
+  void onUndeliverable(String cause, @Nullable Throwable failure) {
+    pause();
+    alert(cause, failure);
+  }
+
+  private void pause() {
+    long nanos = FIRST_PAUSE_NANOS << Math.min(ownFailures, MOST_DOUBLINGS);
+    pausedUntilNanos = nanoTime.getAsLong() + nanos;
+    ownFailures++;
+  }
+
+  private void alert(String cause, @Nullable Throwable failure) {
+    if (problem.isEmpty()) {
+      LOG.error("not proposing messages from L1: {}", cause, failure);
+    }
+    problem = Optional.of(cause);
+  }
+}
