@@ -2,11 +2,18 @@ package io.hotshot4j.examples.evmnode.cli;
 
 import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.examples.evmnode.demo.BridgeDemo;
+import io.hotshot4j.examples.evmnode.demo.Chain;
 import io.hotshot4j.examples.evmnode.demo.EvmDemo;
 import io.hotshot4j.examples.evmnode.demo.Workspace;
 import io.hotshot4j.examples.sequencer.cli.DemoOptions;
 import io.hotshot4j.examples.sequencer.cli.DemoSteps;
+import io.hotshot4j.examples.sequencer.demo.Demo;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +37,13 @@ public final class EvmDemoProgram extends Program {
       description = "Select the EVM demo.")
   private boolean evm;
 
+  @Option(
+      names = "--bridge",
+      scope = CommandLine.ScopeType.INHERIT,
+      description =
+          "Start without coins and with an L1 instead. Users deposit, transfer and withdraw ether.")
+  private boolean bridge;
+
   @Option(names = "--background", description = "Return at the end, and leave the chain running.")
   private boolean background;
 
@@ -40,6 +54,15 @@ public final class EvmDemoProgram extends Program {
   /** Runs the program. */
   public static void main(String[] arguments) {
     System.exit(Programs.commandLine(new EvmDemoProgram(), Map.of(), Map.of()).execute(arguments));
+  }
+
+  /** Runs a command of {@code evm-node} in this process, and returns its exit code. */
+  public static int evmNode(
+      List<String> arguments, Consumer<String> results, Consumer<String> messages) {
+    return EvmNodeProgram.run(
+        arguments,
+        Map.of(),
+        program -> program.setOut(Lines.to(results)).setErr(Lines.to(messages)));
   }
 
   @Override
@@ -53,7 +76,14 @@ public final class EvmDemoProgram extends Program {
           if (!background) {
             Programs.closeAtExit(demo::stop);
           }
-          demo.whole(() -> EvmDemo.up(space));
+          if (bridge) {
+            demo.say("installing anvil (first run only) ...");
+            Path anvil = Demo.attempt(() -> Tools.anvil(state.resolve("tools")));
+            demo.whole(
+                () -> new BridgeDemo(space, Chain.FOUNDERS, EvmDemoProgram::evmNode).up(anvil));
+          } else {
+            demo.whole(() -> EvmDemo.up(space));
+          }
           if (background) {
             demo.say("stop the demo with: examples/demo down");
           } else {

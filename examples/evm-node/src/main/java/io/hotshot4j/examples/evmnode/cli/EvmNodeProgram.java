@@ -3,9 +3,10 @@ package io.hotshot4j.examples.evmnode.cli;
 import com.google.common.collect.ImmutableMap;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.evmnode.bridge.DepositProgram;
+import io.hotshot4j.examples.evmnode.bridge.WithdrawProgram;
 import io.hotshot4j.examples.evmnode.node.EngineExecution;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
-import io.hotshot4j.examples.evmnode.settlement.DeployProgram;
 import io.hotshot4j.examples.evmnode.settlement.ProveProgram;
 import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
@@ -39,6 +40,8 @@ import picocli.CommandLine.Mixin;
       "  evm-node fee-key FILE       export the key of a member's fee account",
       "  evm-node deploy             deploy the chain's contracts on L1",
       "  evm-node prove              prove an execution block's hash on L1",
+      "  evm-node deposit AMOUNT     move ether from L1 to the chain",
+      "  evm-node withdraw AMOUNT    move it back",
       "  evm-node members propose | show | approve | submit | status",
       "  evm-node inspect | check | backup | restore | export | import"
     })
@@ -51,6 +54,16 @@ public final class EvmNodeProgram extends NodeProgram {
           .putAll(SettlementArguments.VARIABLES)
           .put("--genesis", "ESPRESSO_SEQUENCER_GENESIS")
           .put("--execution-blocks", "ESPRESSO_SEQUENCER_EXECUTION_BLOCKS")
+          .put("--eth-url", NodeOptions.variable("--eth-url"))
+          .put("--evm-genesis", NodeOptions.variable("--evm-genesis"))
+          .buildOrThrow();
+
+  /** Those of {@code deposit} and {@code withdraw}, whose {@code --bridge} is an address. */
+  private static final Map<String, String> BRIDGE_VARIABLES =
+      ImmutableMap.<String, String>builder()
+          .putAll(L1_VARIABLES)
+          .put("--bridge", "ESPRESSO_SEQUENCER_BRIDGE")
+          .put("--account-key", "ESPRESSO_SEQUENCER_ACCOUNT_KEY")
           .buildOrThrow();
 
   @Mixin private ClientArguments client = new ClientArguments();
@@ -97,6 +110,10 @@ public final class EvmNodeProgram extends NodeProgram {
           Optional.of(Programs.commandLine(new DeployProgram(), L1_VARIABLES, environment));
       case "prove" ->
           Optional.of(Programs.commandLine(new ProveProgram(), L1_VARIABLES, environment));
+      case "deposit" ->
+          Optional.of(Programs.commandLine(new DepositProgram(), BRIDGE_VARIABLES, environment));
+      case "withdraw" ->
+          Optional.of(Programs.commandLine(new WithdrawProgram(), BRIDGE_VARIABLES, environment));
       default -> Optional.empty();
     };
   }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -33,6 +34,7 @@ public final class Chain {
   private final Workspace space;
   private final Clients clients;
   private final boolean runsClients;
+  private final int founders;
   private final List<Member> members = new ArrayList<>();
 
   /**
@@ -41,6 +43,11 @@ public final class Chain {
    * @param runsClients whether to run {@link EthereumJs}; otherwise the clients must be running
    */
   public Chain(Workspace space, Clients clients, boolean runsClients) {
+    this(space, clients, runsClients, FOUNDERS);
+  }
+
+  Chain(Workspace space, Clients clients, boolean runsClients, int founders) {
+    this.founders = founders;
     this.space = space;
     this.clients = clients;
     this.runsClients = runsClients;
@@ -48,16 +55,29 @@ public final class Chain {
 
   /** Starts the founders, and returns once each client has a finalized block. */
   public void start() {
-    say("starting %s members, each with its own execution client ...".formatted(FOUNDERS));
+    prepare();
+    startMembers(number -> List.of());
+  }
+
+  /** Starts the founders' clients, and writes the genesis. */
+  void prepare() {
+    say("starting %s members, each with its own execution client ...".formatted(founders));
     List<String> genesis = new ArrayList<>(List.of("genesis"));
     genesis.addAll(engineOptions(1));
-    for (int i = 0; i < FOUNDERS; i++) {
+    for (int i = 0; i < founders; i++) {
       genesis.add(entry(add().number()).toString());
     }
     members.forEach(this::requireEmptyClient);
     space.write("genesis.json", space.run(genesis));
+  }
+
+  /** Starts the founders' nodes, with more options for each number. */
+  void startMembers(IntFunction<List<String>> options) {
     say("the clients are up; waiting for the first block ...");
-    members.forEach(member -> member.node().start());
+    for (Member member : members) {
+      member.node().add(options.apply(member.number()));
+      member.node().start();
+    }
     awaitEverywhere(1);
   }
 
@@ -180,7 +200,7 @@ public final class Chain {
             "--port=" + space.port(number, Workspace.Port.API),
             "--peer-host=127.0.0.1",
             "--peer-port=" + space.port(number, Workspace.Port.MESH),
-            IntStream.rangeClosed(1, FOUNDERS)
+            IntStream.rangeClosed(1, founders)
                 .mapToObj(peer -> "127.0.0.1:" + space.port(peer, Workspace.Port.MESH))
                 .collect(Collectors.joining(",", "--peers=", ""))));
     return options;

@@ -38,12 +38,21 @@ public final class EthereumJs {
 
   /** Writes new secrets and the genesis of a chain on Prague, or else on Cancun. */
   public static Clients configure(Workspace space, boolean prague) {
+    return configure(space, prague, true);
+  }
+
+  static Clients configureWithoutCoins(Workspace space) {
+    return configure(space, true, false);
+  }
+
+  private static Clients configure(Workspace space, boolean prague, boolean hasCoins) {
     Bytes key = random(32);
+    List<EthereumAddress> funded = hasCoins ? List.of(EthereumKey.of(key).address()) : List.of();
     return new Clients(
         urls(space, Workspace.Port.ENGINE),
         urls(space, Workspace.Port.ETH),
         space.write("jwt.hex", random(32).toHex()),
-        space.write("evm-genesis.json", genesis(EthereumKey.of(key).address(), prague)),
+        space.write("evm-genesis.json", genesis(funded, prague)),
         space.write("funded.key", "0x" + key.toHex() + "\n"));
   }
 
@@ -90,7 +99,7 @@ public final class EthereumJs {
   }
 
   /** Unlike production clients, this one runs without the system contracts. */
-  private static String genesis(EthereumAddress funded, boolean prague) {
+  private static String genesis(List<EthereumAddress> funded, boolean prague) {
     ObjectNode genesis = new ObjectMapper().createObjectNode();
     ObjectNode config = genesis.putObject("config").put("chainId", CHAIN_ID);
     EARLIER_FORKS.forEach(fork -> config.put(fork + "Block", 0));
@@ -102,10 +111,12 @@ public final class EthereumJs {
     Stream.of("nonce", "timestamp", "difficulty").forEach(field -> genesis.put(field, "0x0"));
     genesis.put("gasLimit", "0x" + Long.toHexString(GAS_LIMIT));
     genesis.put("baseFeePerGas", "0x" + Long.toHexString(1_000_000_000));
-    genesis
-        .putObject("alloc")
-        .putObject("0x" + funded.bytes().toHex())
-        .put("balance", "0x" + BigInteger.TEN.pow(24).toString(16));
+    ObjectNode alloc = genesis.putObject("alloc");
+    for (EthereumAddress account : funded) {
+      alloc
+          .putObject("0x" + account.bytes().toHex())
+          .put("balance", "0x" + BigInteger.TEN.pow(24).toString(16));
+    }
     return genesis.toPrettyString();
   }
 }

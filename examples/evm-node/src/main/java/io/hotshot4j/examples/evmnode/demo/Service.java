@@ -2,6 +2,7 @@ package io.hotshot4j.examples.evmnode.demo;
 
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +22,12 @@ public final class Service {
     this.name = name;
     this.port = port;
     this.program = program;
-    this.arguments = arguments;
+    this.arguments = new ArrayList<>(arguments);
+  }
+
+  /** Adds arguments for all later starts. */
+  void add(List<String> more) {
+    arguments.addAll(more);
   }
 
   /** Starts the process without waiting for it. */

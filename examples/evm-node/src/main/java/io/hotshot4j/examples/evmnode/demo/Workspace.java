@@ -62,6 +62,11 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
     return firstPort + (member - 1) * PORTS.size() + PORTS.indexOf(kind);
   }
 
+  /** A demo with L1 has no fifth member, and uses its first port. */
+  int l1Port() {
+    return port(Chain.FOUNDERS + 1, Port.API);
+  }
+
   Path file(String name) {
     return directory.resolve(name);
   }

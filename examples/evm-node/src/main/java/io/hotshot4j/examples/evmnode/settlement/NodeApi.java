@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -9,18 +10,40 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.ExecutionBlock;
+import io.hotshot4j.examples.l2adaptor.writer.SettledState;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.TransactionProof;
 import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Fetches the parts of a proof from a node, which is not trusted. */
-final class NodeApi {
+public final class NodeApi {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ANSWER = 4 << 20;
+  private static final int MAX_ENDS = 8;
+
+  /**
+   * The latest decided execution block.
+   *
+   * @param position how far the chain has followed L1; empty before its first batch
+   */
+  public record Tip(long number, Hash hash, Optional<L1Position> position) {}
+
+  /**
+   * A payload's entry in a settled block.
+   *
+   * @param proof its encoded {@code TransactionProof}
+   */
+  public record Transfer(SettledState.Proof settled, Transaction entry, Bytes proof) {}
+
+  private record Proven(Transaction transaction, Bytes proof) {}
 
   private final Http http = new Http("proof-client", MAX_ANSWER);
   private final URI node;
@@ -29,7 +52,8 @@ final class NodeApi {
     this.node = node;
   }
 
-  Hash genesis() throws IOException {
+  /** Returns the hash of the genesis. */
+  public Hash genesis() throws IOException {
     return http.getJson(node, "/v0/config/genesis", TIMEOUT).field("hash").hash();
   }
 
@@ -38,15 +62,8 @@ final class NodeApi {
    * only a hash, so the number is checked here, against that block's payload commitment.
    */
   Block carrier(long number) throws IOException, DecodeException {
-    Block block =
-        block(http.getJson(node, "/v0/evm/block/" + number, TIMEOUT).field("height").integer());
-    CanonicalReader answer =
-        binary("/v0/availability/transaction/" + block.height().value() + "/0");
-    skipDecidedBlock(answer);
-    Transaction fields = Transaction.of(answer.bytes(MAX_ANSWER, "fields"));
-    if (!TransactionProof.read(answer).verify(fields.hash(), block.header().payloadCommitment())) {
-      throw new IOException("the returned fields are not in HotShot block " + block.height());
-    }
+    Block block = block(execution("" + number).field("height").integer());
+    Transaction fields = entry(block, 0).transaction();
     long carried = ExecutionBlock.of(Payload.of(List.of(fields))).orElseThrow().number();
     if (carried != number) {
       throw new IOException(
@@ -56,12 +73,92 @@ final class NodeApi {
     return block;
   }
 
-  Block block(long height) throws IOException, DecodeException {
+  /** Returns what the node reports as its latest block. Nothing proves it. */
+  public Tip tip() throws IOException, DecodeException {
+    Json latest = execution("latest");
+    long number = latest.field("number").integer();
+    BlockHeader header = block(latest.field("height").integer()).header();
+    // The header that ends an epoch has no position, and keeps that of its parent.
+    for (int back = 1; header.end().isPresent(); back++) {
+      if (back > MAX_ENDS) {
+        throw new IOException("each of the latest execution blocks ends an epoch; try again");
+      }
+      header = block(execution("" + (number - back)).field("height").integer()).header();
+    }
+    return new Tip(number, latest.field("hash").hash(), L1Position.ofHeader(header.application()));
+  }
+
+  /** Returns an entry of a block, after checking its proof. */
+  private Proven entry(Block block, long index) throws IOException, DecodeException {
+    CanonicalReader answer =
+        binary("/v0/availability/transaction/" + block.height().value() + "/" + index);
+    skipDecidedBlock(answer);
+    Transaction entry = Transaction.of(answer.bytes(MAX_ANSWER, "entry"));
+    TransactionProof proof = TransactionProof.read(answer);
+    if (!proof.verify(entry.hash(), block.header().payloadCommitment())) {
+      throw new IOException("the returned entry is not in HotShot block " + block.height());
+    }
+    return new Proven(entry, proof.write(new CanonicalWriter(1024)).toBytes());
+  }
+
+  /** Proves a transfer to the exit address, which a node keeps also if it prunes the block. */
+  public Transfer transfer(long number, long index, Optional<SettledState> accepted)
+      throws IOException, DecodeException {
+    Block carrier;
+    try {
+      carrier = carrier(number);
+    } catch (IOException missing) {
+      SettledState newest = accepted.orElseThrow(() -> missing);
+      Json kept;
+      try {
+        String route = "/v0/evm/exit/%d/%d/%d".formatted(number, index, newest.height());
+        kept = http.getJson(node, route, TIMEOUT);
+      } catch (IOException e) {
+        throw new IOException(Problems.text(missing) + "; " + Problems.text(e), e);
+      }
+      return new Transfer(
+          newest.prove(
+              block(newest.height()),
+              Block.read(new CanonicalReader(kept.field("block").bytes())),
+              kept.field("path").bytes()),
+          Transaction.of(kept.field("entry").bytes()),
+          kept.field("proof").bytes());
+    }
+    SettledState.Proof settled = settled(carrier, accepted);
+    // The block's fields come before its transactions.
+    Proven entry = entry(carrier, index + 1);
+    return new Transfer(settled, entry.transaction(), entry.proof());
+  }
+
+  /** Proves a block against the light client's newest state. */
+  SettledState.Proof settled(Block block, Optional<SettledState> accepted)
+      throws IOException, DecodeException {
+    long height = block.height().value();
+    SettledState newest =
+        accepted.orElseThrow(
+            () ->
+                new IOException(
+                    "the light client has no state yet; start a node with --light-client and --sequencer-mnemonic"));
+    if (newest.height() < height) {
+      throw new IOException(
+          ("the block is at HotShot height %d, but the light client has only height %d; it gets a"
+                  + " new state in each --batch-interval")
+              .formatted(height, newest.height()));
+    }
+    Bytes path = height == newest.height() ? Bytes.EMPTY : blockProof(height, newest.height());
+    return newest.prove(block(newest.height()), block, path);
+  }
+
+  private Json execution(String number) throws IOException {
+    return http.getJson(node, "/v0/evm/block/" + number, TIMEOUT);
+  }
+
+  private Block block(long height) throws IOException, DecodeException {
     return Block.read(binary("/v0/availability/leaf/" + height));
   }
 
   /** Returns the encoded proof that a block is below the one at {@code until}. */
-  Bytes blockProof(long height, long until) throws IOException, DecodeException {
+  private Bytes blockProof(long height, long until) throws IOException, DecodeException {
     CanonicalReader answer = binary("/v0/block-state/" + until + "/" + height);
     Block.read(answer);
     skipDecidedBlock(answer);

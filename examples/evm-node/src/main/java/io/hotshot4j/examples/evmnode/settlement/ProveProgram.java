@@ -5,11 +5,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
-import io.hotshot4j.settlement.internal.l1.AcceptedState;
+import io.hotshot4j.examples.l2adaptor.writer.SettledState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -19,12 +18,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -90,25 +87,12 @@ public final class ProveProgram extends Subcommand {
     EthereumAddress lightClient = lightClient(l1);
     // All reads name one block, because the light client may get a new state between them.
     BigInteger l1Number = l1.call("eth_blockNumber").quantity();
-    Map<String, String> nodesByProblem = new LinkedHashMap<>();
-    for (URI node : nodes) {
-      try {
-        prove(new NodeApi(node), l1, lightClient, l1Number);
-        return;
-      } catch (IOException | DecodeException | IllegalArgumentException e) {
-        nodesByProblem.merge(
-            Problems.text(e), Urls.origins(node.toString()), (a, b) -> a + ", " + b);
-      }
-    }
-    throw new IOException(
-        nodesByProblem.entrySet().stream()
-            .map(problem -> problem.getKey() + " (asked " + problem.getValue() + ")")
-            .collect(Collectors.joining("; ")));
+    new Nodes(nodes).ask(node -> prove(node, l1, lightClient, l1Number)).forEach(this::say);
   }
 
   private EthereumAddress lightClient(JsonRpc l1) throws IOException {
     try {
-      return AcceptedState.lightClientOf(l1, contract);
+      return SettledState.lightClientOf(l1, contract);
     } catch (RpcErrorException e) {
       throw new IOException(
           "%s does not name a light client (%s); check --execution-blocks"
@@ -117,15 +101,16 @@ public final class ProveProgram extends Subcommand {
     }
   }
 
-  /** Prints the result only if the contract accepts this node's proof. */
-  private void prove(NodeApi node, JsonRpc l1, EthereumAddress lightClient, BigInteger l1Number)
+  /** Returns the lines of the result, if the contract accepts this node's proof. */
+  private List<String> prove(
+      NodeApi node, JsonRpc l1, EthereumAddress lightClient, BigInteger l1Number)
       throws IOException, DecodeException {
     String l1Block = "0x" + l1Number.toString(16);
-    Optional<AcceptedState> newest = AcceptedState.read(l1, lightClient, node.genesis(), l1Block);
+    Optional<SettledState> newest = SettledState.read(l1, lightClient, node.genesis(), l1Block);
     Block carrier = node.carrier(number);
-    ExecutionProof proof = ExecutionProof.fetch(node, carrier, newest);
+    SettledState.Proof proof = node.settled(carrier, newest);
     Hash hash = Objects.requireNonNullElse(expected, carrier.header().stateCommitment());
-    Bytes call = proof.call(hash);
+    Bytes call = proof.proveExecution(hash);
     try {
       Map<String, String> request = Map.of("to", contract.toString(), "data", "0x" + call.toHex());
       String height = "0x" + new AbiWriter().number(carrier.height().value()).toBytes().toHex();
@@ -136,21 +121,24 @@ public final class ProveProgram extends Subcommand {
     } catch (RpcErrorException e) {
       throw new IOException(refusal(e, hash, proof), e);
     }
-    say("execution block %d has hash %s".formatted(number, hash));
-    say(
+    List<String> lines = new ArrayList<>();
+    lines.add("execution block %d has hash %s".formatted(number, hash));
+    lines.add(
         "  committed by HotShot block %d, leaf %s"
             .formatted(carrier.height().value(), carrier.commitment()));
-    say(
+    lines.add(
         "  final by the state at height %d, signed by the members of epoch %d"
             .formatted(proof.state().height(), proof.state().epoch()));
-    say("  accepted by the light client %s, history slot %d".formatted(lightClient, proof.slot()));
-    say("  verified by the contract %s in L1 block %d".formatted(contract, l1Number));
+    lines.add(
+        "  accepted by the light client %s, history slot %d".formatted(lightClient, proof.slot()));
+    lines.add("  verified by the contract %s in L1 block %d".formatted(contract, l1Number));
     if (printsCall) {
-      say("call data 0x" + call.toHex());
+      lines.add("call data 0x" + call.toHex());
     }
+    return lines;
   }
 
-  private static String refusal(RpcErrorException error, Hash hash, ExecutionProof proof)
+  private static String refusal(RpcErrorException error, Hash hash, SettledState.Proof proof)
       throws IOException {
     if (error.data().isText() && error.data().text().startsWith(WRONG_HASH)) {
       return "the contract refuses the hash %s: HotShot block %s commits to %s"

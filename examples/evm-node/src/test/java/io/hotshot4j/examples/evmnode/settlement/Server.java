@@ -14,10 +14,11 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /** An HTTP server on loopback whose URL contains an API key, like a hosted provider's. */
-final class Server implements AutoCloseable {
-  static final String API_KEY = "key-0f-the-pr0vider";
+public final class Server implements AutoCloseable {
+  public static final String API_KEY = "key-0f-the-pr0vider";
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -28,7 +29,7 @@ final class Server implements AutoCloseable {
   private final HttpServer http;
 
   /** Answers a JSON-RPC request. An exception closes the connection. */
-  interface Rpc {
+  public interface Rpc {
     Object answer(JsonNode request) throws IOException;
   }
 
@@ -50,7 +51,7 @@ final class Server implements AutoCloseable {
     http.start();
   }
 
-  static Server provider(Rpc rpc) throws IOException {
+  public static Server provider(Rpc rpc) throws IOException {
     return new Server(
         exchange -> {
           JsonNode request = JSON.readTree(exchange.getRequestBody());
@@ -58,6 +59,15 @@ final class Server implements AutoCloseable {
           response.set("id", request.get("id"));
           return new Http.Response(200, JSON.writeValueAsBytes(response));
         });
+  }
+
+  /** Returns a node that answers each route with these bytes. */
+  public static Server node(Function<String, byte[]> routes) throws IOException {
+    return new Server(
+        exchange ->
+            new Http.Response(
+                200,
+                routes.apply(exchange.getRequestURI().getPath().substring(1 + API_KEY.length()))));
   }
 
   /** Returns a node that gives an honest node's answers to other routes than those requested. */
@@ -74,7 +84,7 @@ final class Server implements AutoCloseable {
         });
   }
 
-  URI url() {
+  public URI url() {
     return URI.create("http://127.0.0.1:" + http.getAddress().getPort() + "/" + API_KEY);
   }
 

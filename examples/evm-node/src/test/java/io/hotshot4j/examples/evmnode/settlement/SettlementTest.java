@@ -140,7 +140,7 @@ class SettlementTest {
         lies.put("/v0/evm/block/3", "/v0/evm/block/2");
         assertRefused("carries execution block 2, not 3", prove(3, only));
         lies.put(fieldsRoute(2), fieldsRoute(3));
-        assertRefused("are not in HotShot block " + height(2), prove(3, only));
+        assertRefused("is not in HotShot block " + height(2), prove(3, only));
         lies.clear();
         String below = "/v0/block-state/" + height(4) + "/";
         lies.put(below + height(3), below + height(2));

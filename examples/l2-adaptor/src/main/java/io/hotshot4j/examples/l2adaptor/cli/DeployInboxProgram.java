@@ -6,13 +6,12 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
+import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.RpcErrorException;
-import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -31,9 +30,6 @@ import picocli.CommandLine.Option;
         "Deploys an inbox on L1, through which anyone can force a transaction into the network, and"
             + " prints its address. A network has one inbox, which all its rollups share.")
 final class DeployInboxProgram extends Subcommand {
-  /** Anvil finalizes each block by itself, so members would seldom read up to the same one. */
-  private static final int ANVIL_STEP = 4;
-
   @Mixin private L1Arguments l1 = new L1Arguments();
 
   @Option(
@@ -77,7 +73,7 @@ final class DeployInboxProgram extends Subcommand {
     if (!lightClient.equals(EthereumAddress.ZERO)) {
       requireLightClient(provider, network);
     }
-    int blocks = step == null ? defaultStep(provider) : step;
+    int blocks = step == null ? Deployment.defaultStep(provider) : step;
     tell("Deploying an inbox for the network %s, with step %d...".formatted(network, blocks));
     EthereumAddress inbox =
         deployer.create(
@@ -109,15 +105,6 @@ final class DeployInboxProgram extends Subcommand {
       throw new ProgramException(
           "--light-client %s follows the network 0x%s, not %s; correct it or omit it"
               .formatted(lightClient, followed.toHex(), network));
-    }
-  }
-
-  private static int defaultStep(JsonRpc provider) throws IOException {
-    try {
-      Json client = provider.call("web3_clientVersion");
-      return client.isText() && client.text().startsWith("anvil") ? ANVIL_STEP : 1;
-    } catch (RpcErrorException e) {
-      return 1;
     }
   }
 }

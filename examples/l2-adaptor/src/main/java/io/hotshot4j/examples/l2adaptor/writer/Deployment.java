@@ -5,16 +5,25 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 
 /** Deploys the contracts of a rollup or an EVM chain on L1. */
 public final class Deployment extends Deployer {
+  /** Anvil finalizes each block by itself, so members would seldom read up to the same one. */
+  private static final int ANVIL_STEP = 4;
+
   private final EthereumAddress payer;
 
   /** Creates a deployment that this key pays for. */
@@ -43,6 +52,29 @@ public final class Deployment extends Deployer {
   public EthereumAddress executionBlocks(EthereumAddress lightClient)
       throws IOException, InterruptedException {
     return create(Contracts.executionBlocks(), new AbiWriter().address(lightClient));
+  }
+
+  /** Deploys the bridge of an EVM chain, and pays so many wei into it. */
+  public EthereumAddress bridge(
+      Hash genesis, EthereumAddress lightClient, long step, Duration window, BigInteger wei)
+      throws IOException, InterruptedException {
+    return create(InboxContract.bridge(genesis, lightClient, step, window), wei);
+  }
+
+  /** Throws unless an address has a light client of the network with this genesis hash. */
+  public static void requireLightClient(JsonRpc provider, EthereumAddress address, Hash genesis)
+      throws IOException {
+    new LightClientContract(provider, address).requireGenesis(genesis);
+  }
+
+  /** Returns the step that suits an inbox on this L1. */
+  public static int defaultStep(JsonRpc provider) throws IOException {
+    try {
+      Json client = provider.call("web3_clientVersion");
+      return client.isText() && client.text().startsWith("anvil") ? ANVIL_STEP : 1;
+    } catch (RpcErrorException e) {
+      return 1;
+    }
   }
 
   /** Deploys a rollup of phase 2, to which anyone may post finalized states. */

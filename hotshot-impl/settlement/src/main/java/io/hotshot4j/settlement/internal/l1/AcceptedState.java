@@ -10,9 +10,6 @@ import java.util.Optional;
 
 /** A light client's newest state, as the proofs for other contracts need it. */
 public final class AcceptedState {
-  /** The type of a finalized state in a function's signature. */
-  public static final String TYPE = LightClientContract.STATE;
-
   private static final long HISTORY = 8192;
 
   private final LightClientContract.Newest newest;
@@ -23,12 +20,6 @@ public final class AcceptedState {
     this.newest = newest;
     this.committee = committee;
     this.slot = slot;
-  }
-
-  /** Returns the light client that a contract uses. */
-  public static EthereumAddress lightClientOf(JsonRpc provider, EthereumAddress contract)
-      throws IOException {
-    return LightClientContract.usedBy(provider, contract).address();
   }
 
   /** Reads the state in an L1 block, if the light client of this network has one. */

@@ -1,9 +1,10 @@
-package io.hotshot4j.examples.evmnode.settlement;
+package io.hotshot4j.examples.evmnode.cli;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
@@ -11,7 +12,10 @@ import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +29,8 @@ import picocli.CommandLine.Option;
     name = "evm-node deploy",
     description =
         "Deploys the chain's light client on L1, and the contract that proves execution blocks"
-            + " against it. Prints their addresses.")
-public final class DeployProgram extends Subcommand {
+            + " against it. With --bridge, also deploys and funds its bridge. Prints their addresses.")
+final class DeployProgram extends Subcommand {
   @Mixin private L1Arguments l1 = new L1Arguments();
 
   @Option(
@@ -43,14 +47,37 @@ public final class DeployProgram extends Subcommand {
       converter = Values.Http.class,
       description =
           "Comma-separated API URLs of nodes. The light client then starts in the current epoch"
-              + " and trusts no former member. [default: none; it starts in epoch 1]")
+              + " and trusts no former member. Required with --bridge once the chain has started."
+              + " [default: none; it starts in epoch 1]")
   private List<URI> nodes = new ArrayList<>();
+
+  @Mixin private BridgeArguments bridge = new BridgeArguments();
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    Deployment deployment = new Deployment(l1.clients().get(0), l1.requiredKey());
+    JsonRpc provider = l1.clients().get(0);
+    EthereumKey payer = l1.requiredKey();
     Genesis genesis =
         Programs.expecting(() -> GenesisFile.read(genesisFile), SequencerException.class);
+    if (!bridge.isWanted()) {
+      deployLightClient(new Deployment(provider, payer), genesis);
+      return;
+    }
+    BigInteger funding = bridge.check(provider, payer.address(), genesis, nodes, this::tell);
+    if (bridge.isDryRun()) {
+      return;
+    }
+    EthereumAddress lightClient =
+        bridge.lightClient().isPresent()
+            ? bridge.lightClient().get()
+            : deployLightClient(new Deployment(provider, payer), genesis);
+    say(
+        "bridge "
+            + bridge.deploy(provider, payer, genesis.hash(), lightClient, funding, this::tell));
+  }
+
+  private EthereumAddress deployLightClient(Deployment deployment, Genesis genesis)
+      throws IOException, InterruptedException {
     Membership first = firstEpoch(genesis);
     tell(
         "Deploying 2 contracts for genesis %s, from epoch %s on."
@@ -58,6 +85,7 @@ public final class DeployProgram extends Subcommand {
     EthereumAddress lightClient = deployment.lightClient(first, nodes);
     say("light client " + lightClient);
     say("execution blocks " + deployment.executionBlocks(lightClient));
+    return lightClient;
   }
 
   private Membership firstEpoch(Genesis genesis) {

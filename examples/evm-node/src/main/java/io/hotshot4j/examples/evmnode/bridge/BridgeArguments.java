@@ -1,0 +1,227 @@
+package io.hotshot4j.examples.evmnode.bridge;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.evmnode.settlement.NodeApi;
+import io.hotshot4j.examples.evmnode.settlement.Nodes;
+import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
+import io.hotshot4j.examples.l2adaptor.cli.Values;
+import io.hotshot4j.examples.l2adaptor.writer.BridgeContract;
+import io.hotshot4j.examples.l2adaptor.writer.Deployment;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+
+/** The options of {@code deploy --bridge}, and its checks. */
+public final class BridgeArguments {
+  /** More than the three contracts need together. */
+  private static final BigInteger GAS = BigInteger.valueOf(8_000_000);
+
+  private static final Duration CLIENT_LAG = Duration.ofSeconds(3);
+
+  @Option(
+      names = "--bridge",
+      description =
+          "Also deploy the bridge, and pay into it the value of all coins that the chain has. That"
+              + " ether leaves the bridge only through withdrawals.")
+  private boolean wanted;
+
+  @Option(
+      names = "--evm-genesis",
+      paramLabel = "FILE",
+      description = "The execution clients' genesis file. Required with --bridge.")
+  private @Nullable Path evmGenesis;
+
+  @Option(
+      names = "--eth-url",
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description = "JSON-RPC URL of an execution client that you trust. Required with --bridge.")
+  private @Nullable URI ethUrl;
+
+  @Option(
+      names = "--light-client",
+      paramLabel = "ADDRESS",
+      converter = Values.Address.class,
+      description =
+          "With --bridge: use this light client, which you have deployed earlier. [default: deploy"
+              + " one]")
+  private @Nullable EthereumAddress lightClient;
+
+  @Option(
+      names = "--step",
+      paramLabel = "BLOCKS",
+      converter = Step.class,
+      description =
+          "Members read up to L1 blocks whose numbers are multiples of this, 1 to 1024."
+              + " [default: 1, or 4 on anvil]")
+  private @Nullable Long step;
+
+  @Option(
+      names = "--window",
+      defaultValue = "12h",
+      paramLabel = "DURATION",
+      converter = Window.class,
+      description =
+          "The bridge refuses deposits while a message is unconfirmed for longer than this, 1m to"
+              + " 720h. [default: 12h]")
+  private Duration window = Duration.ZERO;
+
+  @Option(
+      names = "--dry-run",
+      description = "With --bridge: check everything and print the cost, but send nothing.")
+  private boolean dryRun;
+
+  private static final class Step implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      return Converters.number(value, 1, 1024);
+    }
+  }
+
+  private static final class Window implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String value) {
+      return Converters.duration(value, Duration.ofMinutes(1), Duration.ofDays(30));
+    }
+  }
+
+  /** Returns whether a bridge is to be deployed. */
+  public boolean isWanted() {
+    if (wanted ? evmGenesis == null || ethUrl == null : dryRun) {
+      throw new ProgramException(
+          wanted
+              ? "--bridge requires --evm-genesis and --eth-url, to count the chain's coins"
+              : "--dry-run requires --bridge");
+    }
+    return wanted;
+  }
+
+  /** Returns whether nothing is to be sent. */
+  public boolean isDryRun() {
+    return dryRun;
+  }
+
+  /** Returns the light client that the bridge is to use, if it exists already. */
+  public Optional<EthereumAddress> lightClient() {
+    return Optional.ofNullable(lightClient).filter(given -> wanted);
+  }
+
+  /**
+   * Checks, before anything is sent, that the bridge would be safe and that the payer can fund it.
+   *
+   * @param out receives what will be spent
+   * @return the bridge's funding in wei
+   */
+  public BigInteger check(
+      JsonRpc l1, EthereumAddress payer, Genesis genesis, List<URI> nodes, Consumer<String> out)
+      throws IOException, InterruptedException {
+    JsonRpc client = client();
+    Supply supply =
+        Supply.of(
+            Objects.requireNonNull(evmGenesis),
+            client,
+            genesis.initialState(),
+            decided(client, genesis, nodes));
+    if (lightClient != null) {
+      Deployment.requireLightClient(l1, lightClient, genesis.hash());
+    }
+    nextBridge(l1, payer, lightClient == null ? 2 : 0);
+    BigInteger fees = l1.call("eth_gasPrice").quantity().multiply(GAS).shiftLeft(1);
+    out.accept(
+        ("The bridge will lock %s from %s: the %s of block 0, less %s at address zero, plus 1 gwei"
+                + " for its first message. Allow up to %s for fees.")
+            .formatted(
+                Ether.format(supply.funding()),
+                payer,
+                Ether.format(supply.allocated()),
+                Ether.format(supply.destroyed()),
+                Ether.format(fees)));
+    BigInteger balance = Checks.balance(l1, payer);
+    if (balance.compareTo(supply.funding().add(fees)) < 0) {
+      throw new IOException(
+          ("%s has only %s on L1, so the bridge would not cover the chain's coins. Fund the account,"
+                  + " or send coins to address zero on the EVM chain, which destroys them")
+              .formatted(payer, Ether.format(balance)));
+    }
+    return supply.funding();
+  }
+
+  /** Deploys the bridge with the funding that {@link #check} has returned. */
+  public EthereumAddress deploy(
+      JsonRpc l1,
+      EthereumKey payer,
+      Hash genesis,
+      EthereumAddress verifier,
+      BigInteger funding,
+      Consumer<String> out)
+      throws IOException, InterruptedException {
+    // Again, because other transactions of the account change the bridge's address.
+    out.accept(
+        ("Deploying the bridge at %s. If this is interrupted, look for it there before you deploy"
+                + " again: the funds of an unused bridge are lost.")
+            .formatted(nextBridge(l1, payer.address(), 0)));
+    long blocks = step == null ? Deployment.defaultStep(l1) : step;
+    return new Deployment(l1, payer).bridge(genesis, verifier, blocks, window, funding);
+  }
+
+  private JsonRpc client() {
+    return new JsonRpc(Objects.requireNonNull(ethUrl), L1Arguments.TIMEOUT);
+  }
+
+  /** Returns the number of a decided block of a chain that can still activate a bridge. */
+  private static long decided(JsonRpc client, Genesis genesis, List<URI> urls)
+      throws IOException, InterruptedException {
+    if (urls.isEmpty()) {
+      if (client.call("eth_blockNumber").counter() > 0) {
+        throw new IOException(
+            "the chain has started, so --bridge requires --sequencer-url, to check that it follows"
+                + " no other bridge");
+      }
+      return 0;
+    }
+    Nodes nodes = new Nodes(urls);
+    if (!nodes.ask(NodeApi::genesis).equals(genesis.hash())) {
+      throw new IOException("the nodes run another chain; check --genesis and --sequencer-url");
+    }
+    NodeApi.Tip tip = nodes.ask(NodeApi::tip);
+    if (tip.position().isPresent()) {
+      throw new IOException(
+          "the chain follows %s for good, so the funds of a new bridge would be lost"
+              .formatted(new EthereumAddress(tip.position().get().inbox())));
+    }
+    try {
+      return Checks.require(client, tip).number();
+    } catch (IOException e) {
+      // A client learns of a decided block just after its node.
+      Thread.sleep(CLIENT_LAG.toMillis());
+      return Checks.require(client, tip).number();
+    }
+  }
+
+  /**
+   * Returns the address of the bridge that the payer deploys after so many other transactions, if
+   * its exit address has no code.
+   */
+  private EthereumAddress nextBridge(JsonRpc l1, EthereumAddress payer, int earlier)
+      throws IOException {
+    long nonce = l1.call("eth_getTransactionCount", payer.toString(), "latest").counter();
+    EthereumAddress bridge = payer.created(nonce + earlier);
+    Checks.requireNoCode(client(), new BridgeContract(l1, bridge).comingExit());
+    return bridge;
+  }
+}

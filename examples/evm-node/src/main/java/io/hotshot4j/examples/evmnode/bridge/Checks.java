@@ -1,0 +1,50 @@
+package io.hotshot4j.examples.evmnode.bridge;
+
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.evmnode.settlement.NodeApi;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.math.BigInteger;
+
+/** Reads and checks that work on any execution client. */
+final class Checks {
+  private Checks() {}
+
+  static BigInteger balance(JsonRpc client, EthereumAddress account) throws IOException {
+    return client.call("eth_getBalance", account.toString(), "latest").quantity();
+  }
+
+  /**
+   * Returns a node's latest block, if the client has it too.
+   *
+   * @throws IOException if the client is behind
+   * @throws ProgramException if it belongs to another chain
+   */
+  static NodeApi.Tip require(JsonRpc client, NodeApi.Tip tip) throws IOException {
+    Json block = client.call("eth_getBlockByNumber", Json.quantity(tip.number()), false);
+    if (block.isNull()) {
+      throw new IOException(
+          "the client does not have block %d of the nodes; check --eth-url"
+              .formatted(tip.number()));
+    }
+    if (!block.field("hash").hash().equals(tip.hash())) {
+      throw new ProgramException(
+          ("the client and the nodes differ in block %d, so they belong to different chains; check"
+                  + " --eth-url and --sequencer-url")
+              .formatted(tip.number()));
+    }
+    return tip;
+  }
+
+  /** Code could make a transfer fail, or pass the coins on, and the bridge would still pay. */
+  static void requireNoCode(JsonRpc client, EthereumAddress exit) throws IOException {
+    if (client.call("eth_getCode", exit.toString(), "latest").bytes().length() > 0) {
+      throw new ProgramException(
+          ("the exit address %s has code on the EVM chain, so this bridge is unsafe; deploy one"
+                  + " from another account")
+              .formatted(exit));
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.hotshot4j.examples.evmnode.bridge;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.evmnode.settlement.NodeApi;
+import io.hotshot4j.examples.l2adaptor.writer.SettledState;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/** Builds the call that has the bridge pay a transfer to its exit address. */
+final class Claim {
+  private final Link link;
+  private final JsonRpc client;
+  private final Hash hash;
+
+  Claim(Link link, JsonRpc client, Hash hash) {
+    this.link = link;
+    this.client = client;
+    this.hash = hash;
+  }
+
+  /** Throws if the client has never seen the transaction. */
+  void requireKnown() throws IOException {
+    if (client.call("eth_getTransactionByHash", hash.toString()).isNull()) {
+      throw new IOException(
+          "the client does not know this transaction: it was not executed, or is older than the"
+              + " client's index. Check the hash and --eth-url");
+    }
+  }
+
+  /**
+   * Returns a call that the bridge accepts now, or empty if it has paid already.
+   *
+   * @throws IOException if there is none yet
+   * @throws ProgramException if waiting would not help
+   */
+  Optional<Bytes> call() throws IOException {
+    if (link.bridge().isPaid(hash)) {
+      return Optional.empty();
+    }
+    Json receipt = client.call("eth_getTransactionReceipt", hash.toString());
+    if (receipt.isNull()) {
+      throw new IOException("the transfer is not in a block yet");
+    }
+    Json to = receipt.field("to");
+    if (to.isNull() || !to.bytes().equals(link.exit().bytes())) {
+      throw new ProgramException(
+          "the transaction is not a transfer to the exit address %s, so the bridge cannot pay it"
+              .formatted(link.exit()));
+    }
+    long number = receipt.field("blockNumber").counter();
+    long index = receipt.field("transactionIndex").counter();
+    return Optional.of(link.nodes().ask(node -> call(node, number, index)));
+  }
+
+  private Bytes call(NodeApi node, long number, long index) throws IOException, DecodeException {
+    // All reads name one block, because the light client may get a new state between them.
+    String l1Block = Json.quantity(link.l1().call("eth_blockNumber").counter());
+    Optional<SettledState> newest =
+        SettledState.read(
+            link.l1(),
+            SettledState.lightClientOf(link.l1(), link.bridge().address()),
+            node.genesis(),
+            l1Block);
+    NodeApi.Transfer transfer = node.transfer(number, index, newest);
+    Bytes bytes = transfer.entry().bytes();
+    if (bytes.length() < Long.BYTES
+        || !Keccak.hash(bytes.slice(Long.BYTES, bytes.length() - Long.BYTES)).equals(hash)) {
+      throw new IOException(
+          "the node's block %d lacks the transfer; check --eth-url".formatted(number));
+    }
+    Bytes call = transfer.settled().withdraw(transfer.entry(), transfer.proof());
+    try {
+      String to = link.bridge().address().toString();
+      link.l1().call("eth_call", Map.of("to", to, "data", "0x" + call.toHex()), l1Block);
+      return call;
+    } catch (RpcErrorException e) {
+      Optional<String> reason = Reverts.explain(e);
+      if (reason.isPresent() && !link.bridge().isPaid(hash)) {
+        throw new ProgramException(reason.get(), e);
+      }
+      throw new IOException("the bridge did not accept the proof (" + Problems.text(e) + ")", e);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package io.hotshot4j.examples.evmnode.settlement;
+
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.examples.common.text.Urls;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Asks one node after another until one of them gives a usable answer. */
+public final class Nodes {
+  /** Requests to one node. */
+  public interface Question<T> {
+    /** Returns the answer, or throws if the node has no usable one. */
+    T ask(NodeApi node) throws IOException, DecodeException;
+  }
+
+  private final Map<URI, NodeApi> nodes = new LinkedHashMap<>();
+
+  /** Creates a client of the nodes with these API URLs. */
+  public Nodes(List<URI> urls) {
+    urls.forEach(url -> nodes.put(url, new NodeApi(url)));
+  }
+
+  /**
+   * Returns the first usable answer.
+   *
+   * @throws IOException with the problems of all nodes
+   */
+  public <T> T ask(Question<T> question) throws IOException {
+    Map<String, String> nodesByProblem = new LinkedHashMap<>();
+    for (Map.Entry<URI, NodeApi> node : nodes.entrySet()) {
+      try {
+        return question.ask(node.getValue());
+      } catch (IOException | DecodeException | IllegalArgumentException e) {
+        nodesByProblem.merge(
+            Problems.text(e), Urls.origins(node.getKey().toString()), (a, b) -> a + ", " + b);
+      }
+    }
+    throw new IOException(
+        nodesByProblem.entrySet().stream()
+            .map(problem -> problem.getKey() + " (asked " + problem.getValue() + ")")
+            .collect(Collectors.joining("; ")));
+  }
+}

@@ -1,0 +1,144 @@
+package io.hotshot4j.examples.evmnode.bridge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.examples.evmnode.settlement.Server;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** An L1, a node and an execution client that give fixed answers, which a test can change. */
+final class World implements AutoCloseable {
+  static final EthereumAddress BRIDGE = EthereumAddress.parse("0x" + "5a".repeat(20));
+  static final String EXIT = "0x" + "e1".repeat(20);
+  static final Hash L1_HASH = Hash.parse("0x" + "11".repeat(32));
+  static final String TIP = "0x" + "22".repeat(32);
+
+  /** The transaction at index 1 of block 2, which the node has pruned. */
+  static final Bytes PRUNED = Bytes.ofHex("02c0");
+
+  /** Results by method, or by method and a word of the parameters; the longest key wins. */
+  final Map<String, Object> l1 = new ConcurrentHashMap<>();
+
+  final Map<String, Object> client = new ConcurrentHashMap<>();
+  final List<String> sent = new CopyOnWriteArrayList<>();
+  volatile Optional<EthereumAddress> followed = Optional.of(BRIDGE);
+  volatile boolean endsEpoch;
+
+  final Server l1Server = Server.provider(request -> answer(l1, request));
+  final Server clientServer = Server.provider(request -> answer(client, request));
+  final Server node = Server.node(this::route);
+
+  private final Genesis genesis;
+
+  /** The output of a call that reverts. */
+  record Revert(String error) {}
+
+  World(Genesis genesis) throws IOException {
+    this.genesis = genesis;
+    l1.put(call("exit()"), "0x" + "00".repeat(12) + EXIT.substring(2));
+    l1.put(call("genesis()"), genesis.hash().toString());
+    l1.put(call("next()"), word(1));
+    l1.put(call("paid(bytes32)"), word(0));
+    l1.put("eth_getBlockByNumber", Map.of("hash", L1_HASH.toString(), "number", "0x8"));
+    client.put("eth_getBlockByNumber", Map.of("hash", TIP, "baseFeePerGas", "0x1"));
+    client.put("eth_blockNumber", "0x7");
+    client.put("eth_getCode", "0x");
+    for (Map<String, Object> chain : List.of(l1, client)) {
+      chain.put("eth_chainId", "0x1");
+      chain.put("eth_gasPrice", "0x2");
+      chain.put("eth_getTransactionCount", "0x0");
+      chain.put("eth_getBalance", ether("10"));
+    }
+  }
+
+  static String call(String function) {
+    return "eth_call 0x" + AbiWriter.selector(function).toHex();
+  }
+
+  static String word(long number) {
+    return "0x%064x".formatted(number);
+  }
+
+  static String ether(String amount) {
+    return "0x" + Ether.parse(amount).toString(16);
+  }
+
+  private Object answer(Map<String, Object> results, JsonNode request) {
+    String method = request.path("method").asText();
+    if (method.equals("eth_sendRawTransaction")) {
+      sent.add(request.path("params").path(0).asText());
+    }
+    String text = request.toString().toLowerCase(Locale.ROOT);
+    Object result =
+        results.keySet().stream()
+            .filter(
+                key -> Stream.of(key.toLowerCase(Locale.ROOT).split(" ")).allMatch(text::contains))
+            .max(Comparator.comparingInt(String::length))
+            .map(results::get)
+            .orElse(null);
+    if (result instanceof Revert revert) {
+      String data = "0x" + AbiWriter.selector(revert.error()).toHex();
+      return Map.of("error", Map.of("code", 3, "message", "execution reverted", "data", data));
+    }
+    return Collections.singletonMap("result", result);
+  }
+
+  private byte[] route(String path) {
+    if (path.equals("/v0/config/genesis")) {
+      return Bytes.ofUtf8("{\"hash\": \"" + genesis.hash() + "\"}").toByteArray();
+    }
+    if (path.equals("/v0/evm/exit/2/1/7")) {
+      String kept = "{'block': '0x%s', 'entry': '0x%016x%s', 'proof': '0x01', 'path': '0x02'}";
+      String block = Bytes.wrap(route("/v0/availability/leaf/2")).toHex();
+      return Bytes.ofUtf8(kept.formatted(block, 2, PRUNED.toHex()).replace('\'', '"'))
+          .toByteArray();
+    }
+    if (path.equals("/v0/evm/block/2")) {
+      return Bytes.ofUtf8("{}").toByteArray();
+    }
+    if (path.startsWith("/v0/evm/block/")) {
+      int number = path.endsWith("latest") ? 7 : 6;
+      String block = "{\"number\": %d, \"height\": %d, \"hash\": \"%s\"}";
+      return Bytes.ofUtf8(block.formatted(number, number, TIP)).toByteArray();
+    }
+    boolean ends = endsEpoch && path.endsWith("/7");
+    Bytes part =
+        followed
+            .filter(inbox -> !ends)
+            .map(inbox -> new L1Position(inbox.bytes(), new L1Block(8, L1_HASH, 9), 3))
+            .map(L1Position::headerPrefix)
+            .orElse(Bytes.EMPTY);
+    BlockHeader plain = new BlockHeader(Hash.ZERO, 0, 0, Hash.ZERO, 1, Hash.parse(TIP), part);
+    BlockHeader header = ends ? plain.ending(NextEpoch.of(1, genesis.committee())) : plain;
+    Leaf leaf =
+        new Leaf(new View(7), Epoch.FIRST, new BlockHeight(7), Hash.ZERO, header.commitment());
+    return new Block(leaf, header).write(new CanonicalWriter(512)).toBytes().toByteArray();
+  }
+
+  @Override
+  public void close() {
+    List.of(l1Server, clientServer, node).forEach(Server::close);
+  }
+}
