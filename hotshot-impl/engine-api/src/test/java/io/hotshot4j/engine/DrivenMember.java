@@ -29,9 +29,12 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.ProposerSchedule;
@@ -79,6 +82,9 @@ final class DrivenMember implements AutoCloseable {
 
   /** The lowest height that the node has. */
   volatile long prunedBelow;
+
+  /** Set while the blocks that are built end their epoch. */
+  Optional<NextEpoch> end = Optional.empty();
 
   private final List<DecidedBlock> decided = new CopyOnWriteArrayList<>();
 
@@ -135,9 +141,24 @@ final class DrivenMember implements AutoCloseable {
                   }
                   case "termination" -> new CompletableFuture<>();
                   case "status" -> idleStatus();
+                  case "epochs" -> epochs();
                   case "requestBlock" -> CompletableFuture.completedFuture(null);
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
+  }
+
+  /** Every epoch has the committee of the genesis. */
+  private EpochHistory epochs() {
+    return (EpochHistory)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {EpochHistory.class},
+            (proxy, method, arguments) -> {
+              if (!method.getName().equals("membership")) {
+                throw new UnsupportedOperationException(method.getName());
+              }
+              return Optional.of(Membership.of(genesis));
+            });
   }
 
   private static NodeStatus idleStatus() {
@@ -219,8 +240,8 @@ final class DrivenMember implements AutoCloseable {
             maxEntries,
             maxBytes,
             Duration.ofMinutes(10));
-    BlockDraft draft = result(application.build(context, BlockStamp.of(millis, leader(view))));
-    return proposal(parent, view, millis, draft.payload(), draft.stateCommitment());
+    BlockDraft draft = result(application.build(context, BlockStamp.of(millis, leader(view), end)));
+    return proposal(parent, view, millis, draft);
   }
 
   static Transaction relayed(Bytes raw) {
@@ -228,6 +249,11 @@ final class DrivenMember implements AutoCloseable {
   }
 
   ProposedBlock proposal(Block parent, long view, long millis, Payload payload, Hash state) {
+    return proposal(parent, view, millis, new BlockDraft(payload, state, Bytes.EMPTY));
+  }
+
+  ProposedBlock proposal(Block parent, long view, long millis, BlockDraft draft) {
+    Payload payload = draft.payload();
     var header =
         new BlockHeader(
             application.commit(payload),
@@ -235,8 +261,9 @@ final class DrivenMember implements AutoCloseable {
             payload.transactions().size(),
             Hash.ZERO,
             millis,
-            state,
-            Bytes.EMPTY);
+            draft.stateCommitment(),
+            draft.header());
+    header = end.map(header::ending).orElse(header);
     return new ProposedBlock(
         Block.extending(parent.leaf(), new View(view), Epoch.FIRST, header),
         payload,
@@ -250,9 +277,14 @@ final class DrivenMember implements AutoCloseable {
   /** Checks that the member accepts the blocks, and that its client has executed them. */
   void assertAccepts(ProposedBlock... blocks) {
     for (ProposedBlock block : blocks) {
-      assertEquals(Verdict.accept(StateRef.of(hashOf(block))), validate(block));
+      assertEquals(hashOf(block), accepted(block).commitment());
       assertTrue(client.hasExecuted(hashOf(block)), "accepted without execution");
     }
+  }
+
+  StateRef accepted(ProposedBlock block) {
+    Verdict verdict = validate(block);
+    return assertInstanceOf(Verdict.Accepted.class, verdict, verdict::toString).state();
   }
 
   void assertRejects(String reason, ProposedBlock block) {

@@ -32,6 +32,15 @@ class GasLimitWarningTest {
   }
 
   @Test
+  void anL1EntryTakesItsBytesAndOnePlace() {
+    var warning = new GasLimitWarning(NETWORK, ForkSchedule.cancun());
+    var few = new GasLimitWarning(NETWORK.withMaxTransactions(104), ForkSchedule.cancun());
+
+    assertEquals(37_183_488 - 89_000, warning.highestSafeLimit(Fork.PRAGUE, 10_000));
+    assertEquals(2_079_000, few.highestSafeLimit(Fork.PRAGUE, 10_000));
+  }
+
+  @Test
   void sixtyMillionGasFitsIntoTheLargestBlockOnEveryFork() {
     Genesis largest = NETWORK.withMaxBlockBytes(Genesis.MOST_BLOCK_BYTES);
     assertEquals(65_367_244, limit(largest, Fork.CANCUN));

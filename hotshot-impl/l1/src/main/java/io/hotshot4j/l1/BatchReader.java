@@ -29,7 +29,7 @@ final class BatchReader {
   private final Optional<Function<Bytes, Optional<String>>> bridge;
 
   /** Empty until it is read, and again after a doubt. */
-  private Optional<Provider.Terms> known = Optional.empty();
+  private volatile Optional<Provider.Terms> known = Optional.empty();
 
   /** The batches of the blocks that other members name, by number. */
   private final NavigableMap<Long, L1Batch> lower = new TreeMap<>();
@@ -82,6 +82,11 @@ final class BatchReader {
     }
     known = Optional.of(terms);
     return terms;
+  }
+
+  /** Returns the exit address of a bridge whose constants have been read. Any thread. */
+  Optional<Bytes> exit() {
+    return known.flatMap(Provider.Terms::exit);
   }
 
   /** Reads everything again next time, in case an answer was false. */

@@ -47,6 +47,7 @@ public final class L1Follower implements L1Source {
   private volatile boolean hasDecided;
   private volatile @Nullable SignatureChannel channel;
   private volatile @Nullable Signing signing;
+  private volatile Optional<BatchReader> reading = Optional.empty();
 
   private L1Follower(Builder builder) {
     this.inbox = builder.inbox;
@@ -109,6 +110,7 @@ public final class L1Follower implements L1Source {
     }
     Signing run = new Signing(reader, wrapped.mailbox, genesis.domain(), crypto, wrapped::publish);
     signing = run;
+    reading = Optional.of(reader);
     Rounds rounds = new Rounds(engine, run);
     Worker worker = new Worker("hotshot-l1-follower", rounds, rounds::failed);
     LOG.info("following the inbox {} on L1 through {}", inbox, rpc.rpc());
@@ -130,6 +132,11 @@ public final class L1Follower implements L1Source {
   public void onDecided(Optional<L1Position> position) {
     decided = position;
     hasDecided = true;
+  }
+
+  /** Returns the exit address, if the provider has named the inbox a bridge. Does not block. */
+  public Optional<Bytes> exit() {
+    return reading.flatMap(BatchReader::exit);
   }
 
   /** Returns the position, and what the last poll found. Does not block. */

@@ -22,6 +22,15 @@ public interface Pruner {
   /** Replaces the guard. */
   void guardWith(Guard guard);
 
+  /**
+   * Sets a second guard, which can copy what it needs: it is asked right before each step, about
+   * exactly the blocks that are then pruned, and by {@link #needsNoneBelow}. It cannot keep blocks
+   * whose payloads are lost, or those below a snapshot from a peer.
+   */
+  default void copyWith(Guard copier) {
+    throw new UnsupportedOperationException();
+  }
+
   /** Returns the lowest height that the retention covers, of the blocks in the database. */
   long cutoff();
 

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.engine.scripted.Quirk;
 import io.hotshot4j.engine.scripted.ToyBlock;
 import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** Four running members. Every wait fails as soon as one of the {@link Invariants} is broken. */
 final class Network implements AutoCloseable {
@@ -33,11 +35,18 @@ final class Network implements AutoCloseable {
   final Invariants invariants;
   private long nonce;
 
+  /** Empty if the members do not follow L1. */
+  final Optional<L1Source> l1;
+
   Network(Settings settings) {
     this(settings, Genesis.DEFAULT_MAX_BLOCK_BYTES);
   }
 
   Network(Settings settings, int maxBlockBytes) {
+    this(settings, maxBlockBytes, genesis -> Optional.empty());
+  }
+
+  Network(Settings settings, int maxBlockBytes, Function<Genesis, Optional<L1Source>> source) {
     this.settings = settings;
     for (Set<Quirk> quirks : settings.quirks()) {
       members.add(new Member(this, members.size(), quirks));
@@ -49,6 +58,7 @@ final class Network implements AutoCloseable {
             .withInitialState(first)
             .withMaxBlockBytes(maxBlockBytes);
     invariants = new Invariants(first);
+    l1 = source.apply(genesis);
     members.forEach(member -> member.start(StartMode.FOUNDING));
   }
 

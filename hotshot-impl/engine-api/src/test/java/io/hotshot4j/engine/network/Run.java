@@ -47,12 +47,13 @@ final class Run {
   Run(Network network, Member member, ConsensusStorage disk, StartMode mode) {
     invariants = network.invariants;
     connection = network.settings.connect(member.client);
-    application =
+    var builder =
         EngineApplication.builder(connection, network.genesis, ForkSchedule.cancun().withPrague(0))
             .blockPeriod(Settings.PERIOD)
             .buildTime(Settings.BUILD_TIME)
-            .feeRecipients((epoch, proposer) -> Member.address(proposer.index()))
-            .build();
+            .feeRecipients((epoch, proposer) -> Member.address(proposer.index()));
+    network.l1.ifPresent(source -> builder.followL1(source, Ed25519.verifier()));
+    application = builder.build();
     CryptoSuite suite = Ed25519.suite(member.key);
     try {
       node =

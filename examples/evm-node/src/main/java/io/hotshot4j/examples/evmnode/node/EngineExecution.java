@@ -8,6 +8,8 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineStatus;
+import io.hotshot4j.examples.evmnode.exits.ExitRoute;
+import io.hotshot4j.examples.evmnode.exits.Exits;
 import io.hotshot4j.examples.evmnode.http.BlockRoute;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
@@ -17,9 +19,11 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.query.Pruner;
 import io.javalin.config.RoutesConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -35,6 +39,7 @@ public final class EngineExecution implements Execution {
   private volatile MeterRegistry meters = new CompositeMeterRegistry();
   private volatile L1Source source = L1Source.NONE;
   private volatile boolean readsL1;
+  private volatile Optional<Exits> exits = Optional.empty();
 
   /**
    * Creates an execution, which takes over the client.
@@ -57,6 +62,14 @@ public final class EngineExecution implements Execution {
   @Override
   public void follow(L1Source given) {
     source = given;
+  }
+
+  @Override
+  public void keepIn(Path directory, Pruner pruner, NodeGateway node) {
+    Exits kept =
+        new Exits(directory, pruner::stored, () -> node.l1Follower().flatMap(L1Follower::exit));
+    pruner.copyWith(kept);
+    exits = Optional.of(kept);
   }
 
   @Override
@@ -125,6 +138,7 @@ public final class EngineExecution implements Execution {
   public void register(RoutesConfig routes, String base, ChainReader chain, NodeGateway node) {
     new BlockRoute(chain, node, () -> status().map(EngineStatus::anchorNumber).orElse(0L))
         .register(routes, base);
+    new ExitRoute(exits, chain).register(routes, base);
   }
 
   @Override

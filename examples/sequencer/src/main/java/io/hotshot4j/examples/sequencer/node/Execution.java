@@ -6,11 +6,14 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.sequencer.http.ExecutionApi;
+import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.query.Pruner;
 import io.hotshot4j.settlement.Settlement;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -38,6 +41,12 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
    * @param rosters gives the members of an epoch, or empty if the node does not know them yet
    */
   Run begin(Genesis genesis, Function<Epoch, Optional<Roster>> rosters);
+
+  /**
+   * Provides the query database of a node with a state directory, so that what must outlast pruning
+   * can be copied. Called once, before {@link #register}.
+   */
+  default void keepIn(Path directory, Pruner pruner, NodeGateway node) {}
 
   /** Returns why blocks cannot be executed now, which makes the node unready. */
   Optional<String> trouble();

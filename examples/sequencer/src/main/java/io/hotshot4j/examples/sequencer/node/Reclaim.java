@@ -81,10 +81,11 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
       }
       Block block = StoredRecords.block(found.get().block()).block();
       BlockTree tree = chain.treeBelow(height);
-      // In an executed chain, a block with a payload is not a fallback block.
+      // In an executed chain, a block with a payload is not a fallback block. It also shows the L1
+      // position, unless it ends an epoch.
       boolean fits =
           isExecuted
-              ? block.header().payloadLength() > 0
+              ? block.header().payloadLength() > 0 && block.header().end().isEmpty()
               : tree.root().equals(block.header().stateCommitment());
       if (fits && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
         Bytes snapshot =

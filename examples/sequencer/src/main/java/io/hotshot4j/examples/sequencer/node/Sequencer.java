@@ -61,6 +61,8 @@ public final class Sequencer implements AutoCloseable {
           .state()
           .needs(() -> database.trouble().or(() -> execution.flatMap(Execution::trouble)));
       execution.ifPresent(it -> it.bindTo(gateway.registry().registry()));
+      state.ifPresent(
+          home -> execution.ifPresent(it -> it.keepIn(home.path(), database.pruner(), gateway)));
       database.pruner().retain(settings.retention());
       database.expect(
           state.map(StoredChain::heightOf).orElse(() -> 0),

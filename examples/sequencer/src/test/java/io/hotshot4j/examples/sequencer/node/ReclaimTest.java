@@ -16,7 +16,10 @@ import io.hotshot4j.storage.StorageView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +27,38 @@ class ReclaimTest {
   private static final Retention RETENTION = Retention.ofBlocks(10);
 
   @TempDir private Path directory;
+
+  @Test
+  void nothingIsPrunedBeforeItIsCopied() throws IOException {
+    SampleChains.fill(directory, 40);
+    NodeHome home = NodeHome.of(directory);
+    Path query = directory.resolve(Identity.QUERY);
+    try (QueryDatabase database = QueryDatabase.inDirectory(query)) {
+      database.bind(GENESIS);
+      SampleChains.blocks(40).forEach(block -> database.add(block).toCompletableFuture().join());
+    }
+    List<Long> asked = new ArrayList<>();
+    try (QueryStore database = QueryStore.open(query, GENESIS)) {
+      database
+          .pruner()
+          .copyWith(
+              (until, latest) -> {
+                asked.add(until);
+                return false;
+              });
+      database.pruner().retain(RETENTION);
+      SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, false, RETENTION);
+
+      new Reclaim(settings, home, database, Disk.of(directory)).reclaim();
+      database.pruner().prune();
+
+      assertEquals(Set.of(31L), Set.copyOf(asked));
+      assertEquals(1, database.pruner().stored().oldest());
+    }
+    try (StorageView log = StorageView.open(home.consensus())) {
+      assertEquals(Optional.of(new BlockHeight(1)), log.lowestDecided());
+    }
+  }
 
   /** The rebuild cannot go on while the disk is full, so pruning must not wait for it. */
   @Test

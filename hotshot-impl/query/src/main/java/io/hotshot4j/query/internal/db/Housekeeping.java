@@ -31,6 +31,7 @@ public final class Housekeeping implements Pruner {
   private final Compaction compaction = new Compaction();
   private volatile Retention retention = Retention.ALL;
   private volatile Guard guard = (until, latest) -> true;
+  private volatile Guard copier = (until, latest) -> true;
 
   /** The blocks below this height are pruned whatever the retention is, except the latest one. */
   private volatile long lostUntil;
@@ -53,6 +54,11 @@ public final class Housekeeping implements Pruner {
     guard = (until, latest) -> database.writer.unwatched(() -> asked.allows(until, latest));
   }
 
+  @Override
+  public void copyWith(Guard asked) {
+    copier = (until, latest) -> database.writer.unwatched(() -> asked.allows(until, latest));
+  }
+
   Guard guard() {
     return guard;
   }
@@ -73,7 +79,8 @@ public final class Housekeeping implements Pruner {
 
   @Override
   public boolean needsNoneBelow(long cutoff) {
-    return cutoff > database.oldest() || !read(Backfill::isOpen);
+    return (cutoff > database.oldest() || !read(Backfill::isOpen))
+        && onWriter(() -> copier.allows(cutoff, database.height()));
   }
 
   synchronized long cutoff(long oldest, long height) {
@@ -134,6 +141,9 @@ public final class Housekeeping implements Pruner {
       return false;
     }
     long until = Math.min(from, oldest + PRUNED_AT_ONCE);
+    if (!copier.allows(until, height) && oldest >= lostUntil) {
+      return false;
+    }
     database.change(
         "cannot prune the query database",
         connection -> {

@@ -1,0 +1,206 @@
+package io.hotshot4j.examples.evmnode.exits;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.engine.ExecutionBlock;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.light.BlockProof;
+import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.query.Pruner;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.support.internal.ethereum.RlpReader;
+import io.hotshot4j.support.internal.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The transfers to a bridge's exit address, with their proofs. It copies them from the blocks that
+ * are about to be pruned into a directory, and never deletes them. Any thread reads.
+ */
+public final class Exits implements Pruner.Guard {
+  private static final Logger LOG = LoggerFactory.getLogger(Exits.class);
+
+  /**
+   * A transfer in its HotShot block.
+   *
+   * @param entry the payload's entry, with its namespace
+   * @param proof its encoded {@code TransactionProof}
+   */
+  record Transfer(Block block, Bytes entry, Bytes proof) {}
+
+  private final Path directory;
+  private final KeptPaths paths;
+  private final Supplier<ChainReader> stored;
+  private final Supplier<Optional<Bytes>> named;
+  private boolean isFailing;
+
+  /**
+   * Creates the store. Its directory exists only once a chain that follows L1 is pruned.
+   *
+   * @param named gives the exit address according to L1, for a node that has never had message 0
+   */
+  public Exits(Path home, Supplier<ChainReader> stored, Supplier<Optional<Bytes>> named) {
+    this.directory = home.resolve("exits");
+    this.paths = new KeptPaths(directory);
+    this.stored = stored;
+    this.named = named;
+  }
+
+  @Override
+  public boolean allows(long until, long latest) {
+    try {
+      copy(stored.get(), until);
+      isFailing = false;
+    } catch (IOException | DecodeException | QueryException e) {
+      if (!isFailing) {
+        LOG.warn(
+            "pruning waits, because the proofs of withdrawals cannot be copied: {}", e.toString());
+      }
+      isFailing = true;
+    }
+    return !isFailing;
+  }
+
+  /** Reads no block twice, because a node with a full disk prunes its payloads first. */
+  private void copy(ChainReader chain, long until) throws IOException, DecodeException {
+    Path progress = directory.resolve("copied");
+    Optional<Bytes> copied = read(progress);
+    Optional<Bytes> exit = read(directory.resolve("address"));
+    long from =
+        Math.max(chain.oldest(), copied.isEmpty() ? 0 : new CanonicalReader(copied.get()).i64());
+    for (long height = from; height < until; height++) {
+      Optional<ArchivedBlock> block = chain.blockAt(height);
+      if (block.isPresent() && exit.isEmpty()) {
+        exit = learnExit(block.get());
+      }
+      if (block.isPresent() && exit.isPresent()) {
+        copy(block.get(), exit.get());
+        if (height >= chain.provableFrom()) {
+          paths.add(chain, height, at -> Files.exists(mark(at)));
+        }
+      }
+    }
+    if (from < until && Files.isDirectory(directory)) {
+      write(progress, new CanonicalWriter(Long.BYTES).i64(until).toBytes());
+    }
+  }
+
+  private Optional<Bytes> learnExit(ArchivedBlock block) throws IOException, DecodeException {
+    if (L1Position.ofHeader(block.block().header().application()).isEmpty()) {
+      return Optional.empty();
+    }
+    DurableFiles.createDirectories(directory);
+    Optional<Bytes> exit =
+        execution(block).flatMap(ExecutionBlock::l1Entry).stream()
+            .flatMap(entry -> entry.batch().messages().stream())
+            .filter(message -> message.index() == 0 && message.gwei() > 0)
+            .map(L1Message::data)
+            .findAny()
+            .or(named);
+    if (exit.isPresent()) {
+      write(directory.resolve("address"), exit.get());
+    }
+    return exit;
+  }
+
+  private static Optional<ExecutionBlock> execution(ArchivedBlock block) throws DecodeException {
+    return ExecutionBlock.of(block.payload().orElse(Payload.EMPTY));
+  }
+
+  /** The file has the block, and then the index, entry and proof of each transfer. */
+  private void copy(ArchivedBlock block, Bytes exit) throws IOException, DecodeException {
+    Optional<ExecutionBlock> execution = execution(block);
+    List<Bytes> all = execution.map(ExecutionBlock::transactions).orElse(List.of());
+    int[] found =
+        IntStream.range(0, all.size()).filter(i -> recipient(all.get(i)).equals(exit)).toArray();
+    if (found.length == 0) {
+      return;
+    }
+    NamespaceTree tree = NamespaceTree.of(block.payload().orElseThrow());
+    CanonicalWriter writer = block.block().write(new CanonicalWriter(4096));
+    for (int index : found) {
+      // The block's fields come before its transactions.
+      writer.i32(index).bytes(tree.payload().transactions().get(index + 1).bytes());
+      writer.bytes(tree.proveTransaction(index + 1).write(new CanonicalWriter(512)).toBytes());
+    }
+    write(transfers(execution.orElseThrow().number()), writer.toBytes());
+    write(mark(block.height()), Bytes.EMPTY);
+  }
+
+  /** Returns the recipient of a transaction of type 0, 1 or 2, and otherwise no bytes. */
+  static Bytes recipient(Bytes raw) {
+    int type = Math.max(0, raw.get(0));
+    if (type > 2) {
+      return Bytes.EMPTY;
+    }
+    try {
+      RlpReader fields =
+          new RlpReader(type == 0 ? raw : raw.slice(1, raw.length() - 1)).list("fields");
+      for (int i = 0; i < 3 + type; i++) {
+        fields.skip("a field");
+      }
+      return fields.bytes("the recipient");
+    } catch (DecodeException e) {
+      return Bytes.EMPTY; // The bridge could not read it either.
+    }
+  }
+
+  /** Returns a copied transfer, by the number of its execution block and its index in that. */
+  Optional<Transfer> find(long number, long index) throws IOException, DecodeException {
+    Optional<CanonicalReader> file = read(transfers(number)).map(CanonicalReader::new);
+    if (file.isPresent()) {
+      CanonicalReader reader = file.get();
+      Block block = Block.read(reader);
+      while (reader.remaining() > 0) {
+        int at = reader.i32();
+        int most = reader.remaining();
+        Transfer transfer =
+            new Transfer(block, reader.bytes(most, "entry"), reader.bytes(most, "proof"));
+        if (at == index) {
+          return Optional.of(transfer);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the proof that a transfer's block is below a stored one. */
+  BlockProof prove(Transfer transfer, long until) {
+    return paths.prove(stored.get(), transfer.block().height().value(), until);
+  }
+
+  private Path transfers(long number) {
+    return directory.resolve("block-" + number);
+  }
+
+  private Path mark(long height) {
+    return directory.resolve("tree-0-" + height);
+  }
+
+  private static Optional<Bytes> read(Path file) throws IOException {
+    try {
+      return Optional.of(Bytes.wrap(Files.readAllBytes(file)));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static void write(Path file, Bytes content) throws IOException {
+    DurableFiles.rewrite(file, out -> out.write(content.toByteArray()));
+  }
+}
