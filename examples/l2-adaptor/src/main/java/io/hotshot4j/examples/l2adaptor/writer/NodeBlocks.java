@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Asks the nodes in turn, so that a faulty one costs only a round of the writer. */
-final class NodeBlocks implements Confirmations.Chain {
+public final class NodeBlocks implements Confirmations.Chain {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int MAX_ANSWER = 4 << 20;
 
@@ -22,7 +22,8 @@ final class NodeBlocks implements Confirmations.Chain {
   private final List<URI> nodes;
   private int turn;
 
-  NodeBlocks(List<URI> nodes) {
+  /** Creates a source for the API URLs of one or more nodes. */
+  public NodeBlocks(List<URI> nodes) {
     this.nodes = List.copyOf(nodes);
   }
 

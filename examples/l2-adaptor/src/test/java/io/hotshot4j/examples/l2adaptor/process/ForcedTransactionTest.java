@@ -16,9 +16,17 @@ import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
+import io.hotshot4j.examples.l2adaptor.writer.NodeBlocks;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.light.BlockProof;
+import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.testkit.FreePorts;
@@ -61,6 +69,7 @@ class ForcedTransactionTest {
   private HotshotNetwork hotshot;
   private Anvil l1;
   private String lightClient;
+  private EthereumAddress rollupContract;
   private String inbox;
   private String unused;
   private URI rollup;
@@ -73,8 +82,9 @@ class ForcedTransactionTest {
     hotshot =
         closing(new HotshotNetwork(directory, new Access(Optional.empty(), Optional.of(tokens))));
     l1 = closing(Anvil.with("--slots-in-an-epoch", "1", "--block-time", "1"));
-    lightClient =
-        address("light client", run(0, "deploy --namespace 901 --submit-token-file " + token));
+    String contracts = run(0, "deploy --namespace 901 --submit-token-file " + token);
+    lightClient = address("light client", contracts);
+    rollupContract = EthereumAddress.parse(address("rollup", contracts));
     String deployed = run(0, "deploy-inbox --light-client " + lightClient);
     assertTrue(deployed.contains("with step 4"), deployed);
     inbox = address("inbox", deployed);
@@ -135,6 +145,47 @@ class ForcedTransactionTest {
     String printed = run(0, force(inbox, transfer(WALLET, 902)) + " --l2-provider " + adaptor);
 
     assertTrue(printed.contains("executed in L2 block 1"), printed);
+  }
+
+  @Test
+  void theBatchWriterConfirmsTheFirstMessage() throws Exception {
+    JsonRpc provider = new JsonRpc(l1.address(), Duration.ofSeconds(20));
+    EthereumKey payer = Mnemonic.account(Wallet.MNEMONIC, 8);
+    InboxContract contract = new InboxContract(provider, EthereumAddress.parse(inbox));
+    Optional<EthereumAddress> address = Optional.of(contract.address());
+    new Deployer(provider, payer).transact(address, InboxContract.send(5, Bytes.ofUtf8("data")));
+    Duration second = Duration.ofSeconds(1);
+    WriterSettings writer =
+        new WriterSettings(
+            List.of(l1.address()),
+            rollupContract,
+            second,
+            Duration.ofSeconds(20),
+            1L << 30,
+            1L << 40,
+            second,
+            address);
+    try (Anvil node = Anvil.rollup(Wallet.CHAIN);
+        Adaptor adaptor =
+            Adaptors.start(
+                hotshot.genesis(),
+                hotshot.addresses(0),
+                node,
+                Optional.of(writer),
+                Optional.of(payer))) {
+      answering(adaptor.port());
+      Eventually.retryUntil("it is confirmed", () -> contract.next() > 0);
+    }
+
+    // The writer needs a path only if the state's own header has no position.
+    NodeBlocks blocks = new NodeBlocks(hotshot.addresses(0));
+    Eventually.retryUntil(
+        "a path",
+        () -> {
+          long until = get("/status/block-height").asLong();
+          return new BlockProof(blocks.path(1, until))
+              .verify(blocks.block(1).leaf(), blocks.block(until));
+        });
   }
 
   @Test
