@@ -12,6 +12,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.FinalityVerifier;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.LocalInbox;
 import io.hotshot4j.state.internal.app.Script;
 import io.hotshot4j.state.machine.StateView;
@@ -49,6 +50,7 @@ class L1BackendsTest {
                 : Backend.jdbc(backend.formatted(directory.resolve("db"))))
         .home(directory.resolve("home"))
         .genesis(GENESIS)
+        .with(Members.create())
         .crypto(Ed25519.suite(KEY))
         .transport(node -> MemoryNetwork.create().endpoint(node.id()));
   }
