@@ -163,6 +163,25 @@ class FollowL1Test {
   }
 
   @Test
+  void otherEncodingsAreLeftToTheClientOnlyUntilTheFirstBatch() {
+    l1.offer(7, 0, deposit(0, ALICE, 5));
+    voter.assertRejects("the execution client", withLeadingZero(leader.genesis.block(), 1));
+    Block first = decide(1).block();
+
+    voter.assertRejects("(X8)", withLeadingZero(first, 4));
+  }
+
+  /** Returns a block with a transaction whose chain id has a leading zero. */
+  private ProposedBlock withLeadingZero(Block parent, long view) {
+    ProposedBlock block = leader.build(view);
+    List<Transaction> all = new ArrayList<>(block.payload().transactions());
+    all.add(1, ExecutionBlock.entry(2, Bytes.ofHex("01cd820001010101800180c0010101")));
+    var draft =
+        new BlockDraft(Payload.of(all), hashOf(block), block.block().header().application());
+    return leader.proposal(parent, view, millisOf(view), draft);
+  }
+
+  @Test
   void anEntryIsNotReplayedOnADecidedOrAnUndecidedParent() {
     L1Entry entry = l1.offer(7, 0, deposit(0, ALICE, 5));
     ProposedBlock first = leader.lead(1);

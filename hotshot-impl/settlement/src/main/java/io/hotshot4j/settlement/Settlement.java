@@ -192,7 +192,7 @@ public final class Settlement implements NodeExtension {
             .orElseThrow(
                 () ->
                     new IOException(
-                        "this node has no path from block %d to the root at height %d (Settlement.Builder.paths)"
+                        "this node has no audit path from block %d to the root at height %d"
                             .formatted(height, until)));
       }
     };
