@@ -9,10 +9,12 @@ import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.harness.FakeL1;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that reads L1, and an observer that does not. */
+@Tag("slow")
 class DepositTest {
   static final String EXIT = "0x" + "e0".repeat(20);
   private static final String ALICE = "0x" + "a1".repeat(20);

@@ -72,6 +72,15 @@ class PrunedBridgeTest {
       l1.deposit(ALICE, 6);
       l1.finalizeAll();
       DepositTest.awaitGwei(chain, joined, ALICE, 11);
+
+      // The next epoch's batches need both signatures.
+      joined.stop();
+      joined.startRetaining(RETAINED, options);
+      joined.get("/readyz");
+      chain.admit(joined);
+      l1.deposit(ALICE, 7);
+      l1.finalizeAll();
+      DepositTest.awaitGwei(chain, joined, ALICE, 18);
       assertProves(chain, member, first, 1);
     }
   }

@@ -60,19 +60,21 @@ class BacklogTest {
   }
 
   @Test
-  void aFloodStopsAt16MiBAndDoesNotHoldUpTheBlocksTransactions() {
+  void aFloodStopsAt16MiBAndDoesNotHoldUpTheBlocksOrForcedTransactions() {
     for (byte i = 0; i < 16; i++) {
       byte[] raw = new byte[(1 << 20) - 200];
       raw[0] = i;
       backlog.add(hashed(Bytes.wrap(raw)));
     }
     backlog.add(hashed(B));
+    backlog.force(hashed(Bytes.ofHex("c10c")));
     backlog.prefer(List.of(hashed(A)));
 
     List<Bytes> sent = drain();
 
     assertEquals(0, sent.indexOf(A));
-    assertEquals(17, sent.size());
+    assertEquals(18, sent.size());
+    assertEquals(17, sent.indexOf(Bytes.ofHex("c10c")));
     backlog.add(hashed(B));
     assertEquals(List.of(B), drain());
   }
