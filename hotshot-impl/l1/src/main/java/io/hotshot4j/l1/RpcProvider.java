@@ -8,6 +8,7 @@ import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
@@ -71,7 +72,7 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
             : "; use a provider that is in sync and has not pruned this block";
     Json answer;
     try {
-      answer = rpc.call("eth_getBlockByNumber", tag, false);
+      answer = ask("eth_getBlockByNumber", tag, false);
     } catch (RpcErrorException e) {
       throw mentions(e, "unknown block|block not found|prun") ? advised(e, advice) : e;
     }
@@ -118,7 +119,7 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
         Map.of("to", inbox.toString(), "data", "0x" + arguments.call(function).toHex());
     Bytes result;
     try {
-      result = decode(function, rpc.call("eth_call", call, "latest"), Json::bytes);
+      result = decode(function, ask("eth_call", call, "latest"), Json::bytes);
     } catch (RpcErrorException e) {
       throw explained(function, e);
     }
@@ -136,6 +137,16 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
           reader.end();
           return value;
         });
+  }
+
+  private Json ask(String method, Object... parameters) throws IOException {
+    try {
+      return rpc.call(method, parameters);
+    } catch (RpcException e) {
+      throw e.isMalformed() || e.isTooLarge()
+          ? new MalformedAnswer(String.valueOf(e.getMessage()))
+          : e;
+    }
   }
 
   private IOException explained(String function, RpcErrorException error) {

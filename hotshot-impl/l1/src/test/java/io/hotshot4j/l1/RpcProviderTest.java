@@ -187,6 +187,14 @@ class RpcProviderTest {
   }
 
   @Test
+  void anAnswerThatIsNotJsonRpcIsMalformed() {
+    for (String answer : List.of("junk", "'other':1", "'error':{'code':'x'}")) {
+      assertInstanceOf(Provider.MalformedAnswer.class, failure(answer, "block"), answer);
+      assertInstanceOf(Provider.MalformedAnswer.class, failure(answer, "count"), answer);
+    }
+  }
+
+  @Test
   void rejectsMalformedMessages() {
     String one = "01" + message(1, 0, 3);
     for (String digits :

@@ -137,7 +137,8 @@ public final class JsonRpc {
       throw error(method, response.field("error"));
     }
     if (!response.has("result")) {
-      throw new RpcException("the response has neither a result nor an error");
+      throw new RpcException(
+          "the response has neither a result nor an error", RpcException.Kind.MALFORMED);
     }
     return response.unwrap("result");
   }
@@ -203,7 +204,9 @@ public final class JsonRpc {
     }
     return failure instanceof RpcException known
         ? known.withMessage(at(method) + known.getMessage())
-        : new RpcException(at(method) + secrets.hide(String.valueOf(failure.getMessage())));
+        : new RpcException(
+            at(method) + secrets.hide(String.valueOf(failure.getMessage())),
+            RpcException.Kind.MALFORMED);
   }
 
   private String at(String method) {

@@ -11,7 +11,8 @@ public class RpcException extends JsonException {
     UNREACHABLE,
     NOT_HTTP,
     TIMEOUT,
-    TOO_LARGE
+    TOO_LARGE,
+    MALFORMED
   }
 
   private final Kind kind;
@@ -43,6 +44,11 @@ public class RpcException extends JsonException {
   /** Returns whether the server did not answer in time. */
   public boolean isTimeout() {
     return kind == Kind.TIMEOUT;
+  }
+
+  /** Returns whether the server answered a call with something that is not JSON-RPC. */
+  public boolean isMalformed() {
+    return kind == Kind.MALFORMED;
   }
 
   /** Returns whether the response exceeded the size limit. */
