@@ -163,8 +163,8 @@ function showL1(state) {
   find('l1-missing').className = missing.length ? 'warn' : ''
   setText('l1-names', missing.length ? `member${missing.length > 1 ? 's' : ''} ${missing.join(', ')}` : '')
   setText('l1-dropped', l1.following ? whole.format(l1.dropped) : '–')
-  const inbox = position ? `Inbox ${position.inbox}.` : 'The first batch needs signatures from more than two thirds of the stake.'
-  setText('l1-inbox', inbox + (l1.following ? '' : ' This node has no --l1-inbox, and knows only what the chain has delivered.'))
+  const inbox = position ? `Inbox: ${position.inbox}` : 'The first batch needs signatures from more than two thirds of the stake.'
+  setText('l1-inbox', inbox + (l1.following ? '' : ' (this node has no --l1-inbox, and knows only what the chain has delivered)'))
 }
 
 function show(state) {
