@@ -255,10 +255,10 @@ final class EngineApi {
     }
     try {
       return new ExecutionBlock(
-          Fields.decode(Fields.fromJson(payload, beaconRoot).encoded()),
-          payload.field("transactions").byteArrays(),
-          fork.hasRequests() ? result.field("executionRequests").byteArrays() : List.of(),
-          entry);
+              Fields.decode(Fields.fromJson(payload, beaconRoot).encoded()),
+              payload.field("transactions").byteArrays(),
+              fork.hasRequests() ? result.field("executionRequests").byteArrays() : List.of())
+          .with(entry);
     } catch (DecodeException e) {
       throw new RpcException("the client has built a malformed block: " + e.getMessage());
     }

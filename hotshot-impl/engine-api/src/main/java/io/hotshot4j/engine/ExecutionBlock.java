@@ -30,11 +30,10 @@ public final class ExecutionBlock {
   private final List<Hash> blobHashes;
   private final Optional<L1Entry> l1Entry;
 
-  ExecutionBlock(
-      Fields fields, List<Bytes> transactions, List<Bytes> requests, Optional<L1Entry> l1Entry)
+  ExecutionBlock(Fields fields, List<Bytes> transactions, List<Bytes> requests)
       throws DecodeException {
     this.fields = fields;
-    this.l1Entry = l1Entry;
+    this.l1Entry = Optional.empty();
     this.transactions = List.copyOf(transactions);
     this.requests = List.copyOf(requests);
     List<Hash> blobs = new ArrayList<>();
@@ -51,6 +50,18 @@ public final class ExecutionBlock {
       }
       previous = Byte.toUnsignedInt(request.get(0));
     }
+  }
+
+  private ExecutionBlock(ExecutionBlock block, Optional<L1Entry> l1Entry) {
+    this.fields = block.fields;
+    this.transactions = block.transactions;
+    this.requests = block.requests;
+    this.blobHashes = block.blobHashes;
+    this.l1Entry = l1Entry;
+  }
+
+  ExecutionBlock with(Optional<L1Entry> entry) {
+    return new ExecutionBlock(this, entry);
   }
 
   /**
@@ -89,7 +100,7 @@ public final class ExecutionBlock {
       }
     }
     return Optional.of(
-        new ExecutionBlock(Fields.decode(first.payload()), transactions, requests, l1Entry));
+        new ExecutionBlock(Fields.decode(first.payload()), transactions, requests).with(l1Entry));
   }
 
   /** Returns the one payload that encodes this block. */

@@ -32,12 +32,11 @@ class BesuAndGethTest {
     Fields fields =
         Fields.decode(new CanonicalWriter(600).u8(1).raw(Bytes.wrap(new byte[552])).toBytes());
     List<Bytes> plain = List.of(Bytes.ofHex("02c0"), Bytes.ofHex("c0"));
-    assertEquals(
-        plain, new ExecutionBlock(fields, plain, List.of(), Optional.empty()).transactions());
+    assertEquals(plain, new ExecutionBlock(fields, plain, List.of()).transactions());
 
     assertThrows(
         DecodeException.class,
-        () -> new ExecutionBlock(fields, List.of(Bytes.ofHex(hex)), List.of(), Optional.empty()));
+        () -> new ExecutionBlock(fields, List.of(Bytes.ofHex(hex)), List.of()));
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -82,8 +81,7 @@ class ExecutionBlockProperties {
         Stream.of("00", "01", "7f", "80", "ff")
             .filter(type -> random.nextBoolean())
             .map(type -> Bytes.ofHex(type + bytes(random, random.nextInt(1, 9)).toHex()))
-            .toList(),
-        Optional.empty());
+            .toList());
   }
 
   private static long number(Random random) {

@@ -50,10 +50,7 @@ class ExecutionBlockTest {
             .replaceAll("#.*|\\s", "");
     var block =
         new ExecutionBlock(
-            FIELDS,
-            List.of(Bytes.ofHex("02c0"), Bytes.ofHex("c0")),
-            List.of(Bytes.ofHex("00aa")),
-            Optional.empty());
+            FIELDS, List.of(Bytes.ofHex("02c0"), Bytes.ofHex("c0")), List.of(Bytes.ofHex("00aa")));
 
     assertEquals(golden, block.toPayload().encoded().toHex());
     assertEquals(

@@ -27,9 +27,7 @@ public interface Pruner {
    * exactly the blocks that are then pruned, and by {@link #needsNoneBelow}. It cannot keep blocks
    * whose payloads are lost, or those below a snapshot from a peer.
    */
-  default void copyWith(Guard copier) {
-    throw new UnsupportedOperationException();
-  }
+  void copyWith(Guard copier);
 
   /** Returns the lowest height that the retention covers, of the blocks in the database. */
   long cutoff();
