@@ -137,9 +137,6 @@ public final class BridgeArguments {
             client,
             genesis.initialState(),
             decided(client, genesis, nodes));
-    if (lightClient != null) {
-      Deployment.requireLightClient(l1, lightClient, genesis.hash());
-    }
     nextBridge(l1, payer, lightClient == null ? 2 : 0);
     BigInteger fees = l1.call("eth_gasPrice").quantity().multiply(GAS).shiftLeft(1);
     out.accept(

@@ -64,6 +64,10 @@ final class DeployProgram extends Subcommand {
       return;
     }
     BigInteger funding = bridge.check(provider, payer.address(), genesis, nodes, this::tell);
+    if (bridge.lightClient().isPresent()) {
+      Deployment.requireLightClient(
+          provider, bridge.lightClient().get(), firstEpoch(genesis), nodes);
+    }
     if (bridge.isDryRun()) {
       return;
     }

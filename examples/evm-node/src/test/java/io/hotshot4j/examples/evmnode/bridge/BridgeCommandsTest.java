@@ -8,11 +8,13 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.settlement.Server;
 import io.hotshot4j.harness.GuideCommands;
+import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
@@ -93,12 +95,12 @@ class BridgeCommandsTest {
   }
 
   @Test
-  void theExitAddressOfTheComingBridgeMustHaveNoCode() {
+  void theExitAddressOfTheComingBridgeMustHaveNoCode() throws IOException {
     world.followed = Optional.empty();
     EthereumAddress payer = Mnemonic.account("test ".repeat(11) + "junk", 0).address();
     world.client.put("eth_getCode " + InboxContract.exitOf(1, payer.created(2)), "0x00");
     assertRefused("has code on the EVM chain", deploy());
-    assertPrints("will lock", deploy("--dry-run", "--light-client=" + OTHER));
+    assertPrints("will lock", useLightClient(1, committee()));
     world.client.put("eth_getCode " + InboxContract.exitOf(1, payer.created(0)), "0x00");
     assertRefused("has code on the EVM chain", deploy("--light-client=" + OTHER));
   }
@@ -106,9 +108,6 @@ class BridgeCommandsTest {
   @Test
   void aBridgeThatTheChainCouldNotUseIsNotFunded() {
     assertRefused("follows " + World.BRIDGE + " for good", deploy());
-    world.followed = Optional.empty();
-    world.l1.put(World.call("genesis()"), HASH);
-    assertRefused("belongs to the network with genesis", deploy("--light-client=" + OTHER));
     Map<String, String> variables = variables();
     variables.remove("ESPRESSO_SEQUENCER_URL");
     assertRefused(
@@ -116,6 +115,14 @@ class BridgeCommandsTest {
     variables.remove("ESPRESSO_SEQUENCER_ETH_URL");
     assertRefused("and --eth-url", Command.run(variables, List.of("deploy", "--bridge")));
     assertRefused("--dry-run requires --bridge", run("deploy", "--dry-run"));
+  }
+
+  @Test
+  void anExistingLightClientMustTrustTheCurrentMembers() throws IOException {
+    assertRefused("does not trust the current members", useLightClient(2, committee()));
+    assertRefused("does not trust the current members", useLightClient(1, Hash.parse(HASH)));
+    world.l1.put(World.call("genesis()"), HASH);
+    assertRefused("belongs to the network with genesis", useLightClient(1, committee()));
   }
 
   @Test
@@ -249,6 +256,23 @@ class BridgeCommandsTest {
           EvmNodeProgram.run(call, Map.of(), program -> program.setExecutionStrategy(parsed -> 0)),
           call::toString);
     }
+  }
+
+  private Hash committee() throws IOException {
+    try (HttpCertificates network = new HttpCertificates(genesis, List.of())) {
+      return network.committee(Membership.of(genesis));
+    }
+  }
+
+  /** Checks a deployment with an existing light client, for a chain that has not started. */
+  private Command useLightClient(long epoch, Hash committee) {
+    world.l1.put(World.call("newest()"), World.word(epoch) + "00".repeat(96));
+    world.l1.put(World.call("committee()"), committee.toString());
+    world.client.put("eth_blockNumber", "0x0");
+    Map<String, String> variables = variables();
+    variables.remove("ESPRESSO_SEQUENCER_URL");
+    return Command.run(
+        variables, List.of("deploy", "--bridge", "--dry-run", "--light-client=" + OTHER));
   }
 
   private void blockZero(Hash hash, Bytes root) {

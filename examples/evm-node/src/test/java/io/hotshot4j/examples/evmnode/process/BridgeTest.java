@@ -66,6 +66,7 @@ class BridgeTest {
       demo.show();
       assertEquals("0x0", demo.chain().member(1).call("eth_getBalance", GHOST, "latest"));
       anInterruptedWithdrawalIsPaidOnce(demo);
+      mistakesAreRefused(demo);
     } finally {
       processes.down();
       System.out.print(out);
@@ -145,6 +146,16 @@ class BridgeTest {
         "0x" + AbiWriter.selector("AlreadyPaid(bytes32)").toHex() + hash.substring(2), error);
     assertEquals(before.add(half), balanceOfAlice(demo));
     assertEquals(BigInteger.ZERO, covered(demo).unpaid());
+  }
+
+  private static void mistakesAreRefused(BridgeDemo demo) {
+    List<String> deposit = new ArrayList<>(demo.command("Alice", "deposit", "1"));
+    deposit.add("--to=" + EthereumAddress.ZERO);
+    String error = Command.run(Map.of(), deposit).err();
+    assertTrue(error.contains("nobody could spend"), error);
+    List<String> deployment = new ArrayList<>(demo.deployment());
+    deployment.add("--sequencer-url=" + demo.chain().member(1).api().base());
+    Command.run(Map.of(), deployment).assertFails(1, "follows " + demo.bridge() + " for good");
   }
 
   private static Ledger.Sums covered(BridgeDemo demo) {

@@ -61,10 +61,26 @@ public final class Deployment extends Deployer {
     return create(InboxContract.bridge(genesis, lightClient, step, window), wei);
   }
 
-  /** Throws unless an address has a light client of the network with this genesis hash. */
-  public static void requireLightClient(JsonRpc provider, EthereumAddress address, Hash genesis)
+  /**
+   * Throws unless an address has a light client that trusts this epoch's committee.
+   *
+   * @param nodes API URLs of nodes, which are asked for the committee of a later epoch
+   */
+  public static void requireLightClient(
+      JsonRpc provider, EthereumAddress address, Membership current, List<URI> nodes)
       throws IOException {
-    new LightClientContract(provider, address).requireGenesis(genesis);
+    LightClientContract lightClient = new LightClientContract(provider, address);
+    lightClient.requireGenesis(current.genesis().hash());
+    long epoch = lightClient.newest("latest").map(LightClientContract.Newest::epoch).orElse(0L);
+    try (HttpCertificates network = new HttpCertificates(current.genesis(), nodes)) {
+      if (epoch != current.epoch().value()
+          || !lightClient.committee("latest").equals(network.committee(current))) {
+        throw new IOException(
+            ("the light client %s, in epoch %d, does not trust the current members, of epoch %d; let"
+                    + " a node post states until it does, or omit --light-client to deploy a new one")
+                .formatted(address, epoch, current.epoch().value()));
+      }
+    }
   }
 
   /** Returns the step that suits an inbox on this L1. */
