@@ -163,8 +163,10 @@ public final class StateBuilder<R> {
    * StateRules second rules}. The first batch fixes the inbox for good. Every node executes
    * messages, with or without this setting.
    *
-   * <p>{@link #start} fails if blocks are too small for a batch, or if the provider shows that the
-   * inbox is a bridge or belongs to another chain. It does not need the provider to be reachable.
+   * <p>{@link #start} fails if blocks are too small for a batch, if the view timeout is below 128
+   * microseconds for each unit of a call's work limit (32 s for the default limit), or if the
+   * provider shows that the inbox is a bridge or belongs to another chain. It does not need the
+   * provider to be reachable.
    *
    * @param inbox the address of the contract, as {@code 0x} and 40 hexadecimal digits
    * @param provider a JSON-RPC endpoint of L1, which no other member should use

@@ -7,6 +7,7 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeExtension;
@@ -36,10 +37,14 @@ final class StateRuns<R> implements NodeExtension {
 
   private static final long FIRST_BLOCK_MILLIS = 250;
 
+  /** A batch gets 2 microseconds for each unit of work, in a quarter of the view timeout. */
+  private static final long TIMEOUT_NANOS_PER_UNIT = L1Batch.MAX_MESSAGES * 2_000L * 4;
+
   /** The parts of a run that has started. They refuse calls once it has ended. */
   record Started<R>(StateApplication<R> application, Frontend<R> frontend) {}
 
   private record Opened<R>(
+      StateMachine<R> machine,
       StateApplication<R> application,
       SystemScheduler scheduler,
       Duration lifetime,
@@ -125,7 +130,7 @@ final class StateRuns<R> implements NodeExtension {
     patient.onOpened();
     SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));
     waiter.scheduler = Optional.of(scheduler);
-    opened = new Opened<>(application, scheduler, lifetime, waiter);
+    opened = new Opened<>(machine, application, scheduler, lifetime, waiter);
     run.own(waiter); // Again, so that no query keeps the scheduler from closing.
     // After the engine is closed, and while the scheduler can still fail the pending calls.
     run.own(() -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop()));
@@ -138,6 +143,30 @@ final class StateRuns<R> implements NodeExtension {
           ("The genesis limits blocks to %d bytes, but the largest batch from L1 needs %d. Start"
                   + " the node without followL1, or create a network with larger blocks")
               .formatted(genesis.maxBlockBytes(), needed));
+    }
+  }
+
+  /**
+   * A leader executes a whole batch while it builds, and cannot shorten it. The network can switch
+   * only to versions that this machine has, so no later limit escapes this check.
+   */
+  private static void requireTimeForEntries(Opened<?> parts, Duration viewTimeout) {
+    long most = viewTimeout.toNanos() / TIMEOUT_NANOS_PER_UNIT;
+    int current = parts.application().regime().machineVersion();
+    for (int version = parts.machine().machineVersion(); version >= current; version--) {
+      long perCall = parts.machine().workLimits(version).perCall();
+      if (perCall > most) {
+        throw new HotShotException(
+            ("With followL1, a leader needs time for %d messages, and version %d of the machine"
+                    + " allows each %d units of work. Raise viewTimeout to at least %.0f ms, or"
+                    + " lower WorkLimits.perCall to at most %d")
+                .formatted(
+                    L1Batch.MAX_MESSAGES,
+                    version,
+                    perCall,
+                    Math.ceil((double) perCall * TIMEOUT_NANOS_PER_UNIT / 1e6),
+                    most));
+      }
     }
   }
 
@@ -164,8 +193,9 @@ final class StateRuns<R> implements NodeExtension {
 
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
-    follower().ifPresent(it -> NodeExtension.following(it).attach(run, engine));
     Opened<R> parts = Objects.requireNonNull(opened);
+    follower().ifPresent(any -> requireTimeForEntries(parts, run.options().timing().viewTimeout()));
+    follower().ifPresent(it -> NodeExtension.following(it).attach(run, engine));
     Setting<R> setting =
         new Setting<>(
             run.genesis(),

@@ -24,6 +24,11 @@ import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
+import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.machine.WorkLimits;
 import io.hotshot4j.state.receipt.MessageReceipt;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -87,7 +92,11 @@ class CreditsTest {
   }
 
   private StateBuilder<Long> builder(int member, Genesis genesis) {
-    return ReplicatedState.builder(new Credits(CONTRACT), Backend.memory())
+    return builder(member, genesis, new Credits(CONTRACT));
+  }
+
+  private StateBuilder<Long> builder(int member, Genesis genesis, StateMachine<Long> machine) {
+    return ReplicatedState.builder(machine, Backend.memory())
         .genesis(genesis)
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(member)))
         .storage(MemoryStorage.create())
@@ -142,7 +151,10 @@ class CreditsTest {
   }
 
   private String refusal(Genesis genesis) {
-    StateBuilder<Long> builder = builder(0, genesis);
+    return refusal(builder(0, genesis));
+  }
+
+  private String refusal(StateBuilder<Long> builder) {
     String inbox = FakeL1.INBOX;
     URI provider = l1.provider().url();
     Executable start =
@@ -176,5 +188,48 @@ class CreditsTest {
     l1.deploy(FIRST_RULES.hash().toString(), 1);
     nodes.add(builder(0, FIRST_RULES).followL1(FakeL1.INBOX, l1.provider().url()).start());
     assertTrue(nodes.get(0).l1Status().problem().orElseThrow().contains("approveUpgrade(1)"));
+  }
+
+  @Test
+  void theViewTimeoutMustCoverABatch() {
+    l1.deploy(GENESIS.hash().toString(), 1);
+    Duration least = Duration.ofSeconds(32);
+    String why =
+        refusal(builder(0, GENESIS).options(it -> it.withViewTimeout(least.minusMillis(1))));
+    assertTrue(why.contains("viewTimeout to at least 32000 ms"), why);
+    assertTrue(why.contains("perCall to at most 249992"), why);
+
+    builder(0, GENESIS).options(it -> it.withViewTimeout(Duration.ofSeconds(1))).start().close();
+    StateBuilder<Long> enough = builder(1, GENESIS).options(it -> it.withViewTimeout(least));
+    nodes.add(enough.followL1(FakeL1.INBOX, l1.provider().url()).start());
+  }
+
+  @Test
+  void theLimitsOfComingVersionsCountButNotThoseOfPastOnes() {
+    for (Genesis genesis : List.of(FIRST_RULES, GENESIS)) {
+      String why = refusal(builder(0, genesis, new CostlySecondVersion()));
+      assertTrue(why.contains("version 2 of the machine"), why);
+    }
+    Genesis latest = StateRules.second(FIRST_RULES, 3);
+    l1.deploy(latest.hash().toString(), 1);
+    StateBuilder<Long> past = builder(0, latest, new CostlySecondVersion());
+    nodes.add(past.followL1(FakeL1.INBOX, l1.provider().url()).start());
+  }
+
+  private record CostlySecondVersion() implements StateMachine<Long> {
+    @Override
+    public int machineVersion() {
+      return 3;
+    }
+
+    @Override
+    public WorkLimits workLimits(int version) {
+      return version == 2 ? WorkLimits.of(Long.MAX_VALUE, 1) : WorkLimits.DEFAULT;
+    }
+
+    @Override
+    public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
+      return Outcome.done(0L);
+    }
   }
 }

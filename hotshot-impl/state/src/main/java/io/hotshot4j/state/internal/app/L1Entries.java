@@ -127,7 +127,8 @@ public final class L1Entries {
       if (ownFailures >= FAILURES_TO_ALERT && problem.isEmpty()) {
         alert(
             "blocks with the next L1 messages keep failing; check that onL1Message is fast,"
-                + " deterministic and the same on all members",
+                + " deterministic and the same on all members, and that a quarter of viewTimeout"
+                + " is enough to execute 16 messages",
             null);
       }
     }

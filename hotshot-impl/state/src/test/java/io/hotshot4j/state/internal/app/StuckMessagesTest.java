@@ -80,7 +80,7 @@ class StuckMessagesTest {
     }
     node.next();
     assertEquals(3, node.get("b"));
-    mentions(node.application.l1().problem(), "keep failing");
+    mentions(node.application.l1().problem(), "keep failing", "viewTimeout");
 
     node.idleNanos += MINUTE;
     assertTrue(hasEntry(node.next()));
