@@ -41,7 +41,8 @@ final class Positions {
     }
   }
 
-  private record After(Optional<L1Position> position) {}
+  /** The reference of a state before the first batch. Later ones have the position itself. */
+  private static final Object INACTIVE = new Object();
 
   /** The latest decided header that shows the position, or the genesis. */
   private record Shown(BlockHeight height, Optional<L1Position> position) {}
@@ -160,12 +161,16 @@ final class Positions {
 
   /** Returns the position in a state. One without a reference is that of the decided block. */
   Optional<L1Position> in(StateRef state) {
-    return state.reference() instanceof After after ? after.position() : decided();
+    if (state.reference() instanceof L1Position position) {
+      return Optional.of(position);
+    }
+    return INACTIVE.equals(state.reference()) ? Optional.empty() : decided();
   }
 
-  /** Returns the state after a valid block. */
+  /** Returns the state after a valid block. {@code ChainFormat.EXECUTED} reads its reference. */
   StateRef state(Hash commitment, Optional<L1Entry> entry, Optional<L1Position> parent) {
-    return new StateRef(commitment, following.isEmpty() ? null : new After(after(entry, parent)));
+    Object reference = after(entry, parent).map(Object.class::cast).orElse(INACTIVE);
+    return new StateRef(commitment, following.isEmpty() ? null : reference);
   }
 
   private static Optional<L1Position> after(Optional<L1Entry> entry, Optional<L1Position> parent) {

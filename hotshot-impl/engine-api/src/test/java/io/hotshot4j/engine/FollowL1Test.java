@@ -309,6 +309,17 @@ class FollowL1Test {
     bare.assertRejects("(X1)", altered(leader.genesis.block(), block, Bytes.EMPTY, entry));
   }
 
+  /** {@code Members} rejects a header with a position unless the state names it in this way. */
+  @Test
+  void onlyAnApplicationThatHasCheckedThePositionNamesItInTheState() {
+    L1Entry entry = l1.offer(7, 0);
+    ProposedBlock block = leader.build(1);
+    ProposedBlock stray = altered(leader.genesis.block(), block, prefix(entry));
+
+    assertEquals(entry.batch().position(), voter.accepted(block).reference());
+    assertEquals(StateRef.of(hashOf(block)), members.start().accepted(stray));
+  }
+
   @Test
   void anEntryEndsTheIdlePeriod() {
     leader.restart(following(l1).andThen(builder -> builder.idlePeriod(Duration.ofHours(1))));

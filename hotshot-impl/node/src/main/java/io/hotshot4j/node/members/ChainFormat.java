@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
@@ -30,6 +31,8 @@ public enum ChainFormat {
    * That of the example EVM node, whose state commitment changes only with a payload. The
    * application's snapshot must be an encoded block tree, or empty. Its data in a header is empty
    * or an {@link L1Position#headerPrefix}, which comes first, and which the application validates.
+   * It shows that by accepting the block with the position as the {@code reference} of its state.
+   * Otherwise a header with a prefix is invalid.
    */
   EXECUTED;
 
@@ -86,6 +89,14 @@ public enum ChainFormat {
       throw ChangeException.invalid("the header's application data lacks the state of changes");
     }
     return all.slice(end - length, length);
+  }
+
+  /** Returns whether a header starts with an L1 position that nobody has validated. */
+  boolean hasUncheckedPosition(BlockHeader header, StateRef accepted) {
+    Bytes own = this == EXECUTED ? ownData(header) : Bytes.EMPTY;
+    return !own.isEmpty()
+        && !(accepted.reference() instanceof L1Position checked
+            && checked.headerPrefix().equals(own));
   }
 
   /** Returns whether a block may be the engine's fallback, which the application has not built. */

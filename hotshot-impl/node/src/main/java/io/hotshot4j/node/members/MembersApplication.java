@@ -75,6 +75,7 @@ class MembersApplication implements DispersedApplication {
   private volatile StoredMembers.At decided;
 
   private volatile boolean isRestored;
+  private long decidedAtStart;
 
   MembersApplication(Application inner, Host host) {
     this.inner = inner;
@@ -93,6 +94,7 @@ class MembersApplication implements DispersedApplication {
   @Override
   public final BlockHeight onStart(BlockHeight lastDecided) {
     l1.requireCapacity(epochs.latest().committee());
+    decidedAtStart = lastDecided.value();
     BlockHeight height = inner.onStart(lastDecided);
     if (height.value() == 0) {
       resume(new StoredMembers.At(0, MembersState.of(host.genesis(), host.format())), 0);
@@ -215,13 +217,20 @@ class MembersApplication implements DispersedApplication {
     } catch (ChangeException e) {
       return CompletableFuture.completedStage(Verdict.reject(String.valueOf(e.getMessage())));
     }
+    // The application may accept a decided block without looking at it.
+    boolean isDecided = block.height().value() <= Math.max(decidedAtStart, decided.height());
     return application
         .apply(innerOf(parentState))
         .thenApply(
-            verdict ->
-                verdict instanceof Verdict.Accepted accepted
-                    ? Verdict.accept(combined(accepted.state(), after))
-                    : verdict);
+            verdict -> {
+              if (!(verdict instanceof Verdict.Accepted accepted)) {
+                return verdict;
+              }
+              return !isDecided
+                      && host.format().hasUncheckedPosition(block.header(), accepted.state())
+                  ? Verdict.reject("the application has not validated the header's L1 position")
+                  : Verdict.accept(combined(accepted.state(), after));
+            });
   }
 
   private MembersState validated(

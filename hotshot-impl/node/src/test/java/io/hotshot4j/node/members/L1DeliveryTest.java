@@ -335,6 +335,7 @@ class L1DeliveryTest {
     assertThrows(IllegalStateException.class, () -> executed.members.followL1(inbox));
     Bytes prefix = inbox.batch(0).position().headerPrefix();
     executed.ownData = prefix;
+    executed.reference = inbox.batch(0).position();
     assertEquals(prefix, executed.next().header().application());
     executed.restart(1);
     executed.carry(approved(executed.membership(), 1, roster(1, 5)));
@@ -345,5 +346,36 @@ class L1DeliveryTest {
     executed.ownData = Bytes.EMPTY;
     executed.end();
     assertEquals(Optional.empty(), executed.members.l1Position());
+  }
+
+  @Test
+  void anExecutedChainRejectsAPrefixThatItsApplicationHasNotChecked() {
+    SampleNode executed = new SampleNode(node.genesis, ChainFormat.EXECUTED);
+    L1Position position = inbox.batch(0).position();
+    executed.ownData = position.headerPrefix();
+    Block block = executed.build(Optional.empty());
+    assertHas("has not validated", executed.objection(block));
+    executed.reference = new L1Position(position.inbox(), position.block(), 1);
+    assertHas("has not validated", executed.objection(block));
+    executed.reference = position;
+    executed.decide(block);
+
+    executed.reference = null; // A decided block may be replayed without being executed.
+    executed.restart(0);
+    assertHas("has not validated", executed.objection(executed.build(Optional.empty())));
+  }
+
+  @Test
+  void thePositionFitsBesideTheMostListedAddresses() {
+    L1Position position = activate();
+    Roster most = roster(0, HeaderPart.Ending.MAX_LISTED);
+    node.carry(approved(node.membership(), 1, most));
+    node.end();
+    Bytes part = node.tip().header().application();
+    assertEquals(16_177, part.length());
+    assertEquals(position.encoded(), part.slice(16_177 - L1Position.BYTES, L1Position.BYTES));
+    assertEquals(
+        Optional.of(most.ethereum().hash()), EthereumCommittee.nextHash(node.tip().header()));
+    assertFoundAgain();
   }
 }

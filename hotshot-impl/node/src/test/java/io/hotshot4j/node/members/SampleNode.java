@@ -55,6 +55,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A node's application, driven as the engine would drive it, on a chain that a test makes. */
 final class SampleNode {
@@ -68,6 +69,7 @@ final class SampleNode {
   long prunedBelow;
 
   int reads;
+  @Nullable Object reference;
   Bytes ownData = Bytes.EMPTY;
   Optional<L1Source> l1 = Optional.empty();
   List<Transaction> pending = List.of();
@@ -152,7 +154,7 @@ final class SampleNode {
     @Override
     public CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
       return CompletableFuture.completedStage(
-          Verdict.accept(StateRef.of(block.header().stateCommitment())));
+          Verdict.accept(new StateRef(block.header().stateCommitment(), reference)));
     }
 
     @Override
