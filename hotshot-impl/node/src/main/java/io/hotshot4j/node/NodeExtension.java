@@ -19,8 +19,9 @@ import java.io.IOException;
 public interface NodeExtension {
   /**
    * Returns an extension that runs a follower of L1 in each run. The application must use the same
-   * follower as its {@link io.hotshot4j.l1.L1Source}. Add it last, so that the application has
-   * reported its position when the follower checks the inbox.
+   * follower as its {@link io.hotshot4j.l1.L1Source}. It must report its position in {@code
+   * onStart}, or in {@code attach} if it is managed. Both precede the follower's check of the
+   * inbox, whatever the order of the extensions.
    */
   static NodeExtension following(L1Follower follower) {
     return new NodeExtension() {

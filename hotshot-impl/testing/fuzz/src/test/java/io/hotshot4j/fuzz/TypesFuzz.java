@@ -15,18 +15,27 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Batch;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Message;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** B-15, B-19, B-28, B-34: the canonical encodings of hotshot-api. The first byte selects one. */
+/**
+ * B-15, B-19, B-28, B-34: the canonical encodings of hotshot-api, and L1 entries. The first byte
+ * selects one.
+ */
 public final class TypesFuzz {
   private TypesFuzz() {}
 
@@ -47,6 +56,7 @@ public final class TypesFuzz {
       case 7 -> payload(body);
       case 8 -> signers(body);
       case 9 -> end(body);
+      case 10 -> canonical(body, 32, L1Entry::decode, L1Entry::encoded);
       default -> {}
     }
   }
@@ -172,6 +182,15 @@ public final class TypesFuzz {
     seeds.put("proof-closing", Samples.selected(6, Samples.written(EndSamples.END.proof()::write)));
     seeds.put("end", Samples.selected(9, EndSamples.END.encoded()));
     seeds.put("header-closing", Samples.selected(2, Samples.written(Samples.ZEROS::write)));
+    seeds.put("l1-entry", Samples.selected(10, l1Entry().encoded()));
     return seeds;
+  }
+
+  private static L1Entry l1Entry() {
+    Bytes address = Bytes.wrap(new byte[20]);
+    L1Message message = new L1Message(5, address, 7, 0, Bytes.ofUtf8("data"));
+    L1Batch batch = new L1Batch(address, new L1Block(8, Samples.hash(1), 9), 5, List.of(message));
+    Signature signature = new Signature(Bytes.wrap(new byte[64]));
+    return new L1Entry(batch, new TreeMap<>(Map.of(0, signature, 2, signature)));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.scripted.Transactions;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.harness.FakeL1;
@@ -62,6 +63,17 @@ class DepositTest {
       String refusal =
           assertThrows(RuntimeException.class, ended.toCompletableFuture()::join).toString();
       assertTrue(refusal.contains("this chain follows the inbox"), refusal);
+
+      // On an activated chain, a provider's false answer does not stop the start.
+      try (FakeL1 lying = new FakeL1()) {
+        lying.deploy(Hash.ZERO.toString(), 1);
+        String other = "--l1-provider=" + lying.provider().url();
+        member.stop();
+        member.start("--peer-observers=2", "--l1-inbox=" + FakeL1.INBOX, other);
+        Bytes later = Transactions.transfer(2);
+        member.client.send(later);
+        chain.await("a later transaction", () -> member.client.includes(later));
+      }
     }
   }
 }

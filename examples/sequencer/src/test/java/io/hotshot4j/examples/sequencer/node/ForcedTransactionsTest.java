@@ -1,11 +1,15 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.state.SequencerChain;
@@ -101,11 +105,43 @@ class ForcedTransactionsTest {
       Path imported = directory.resolve("imported");
       SequencerChain.tools(imported)
           .importChain(new ByteArrayInputStream(file.toByteArray()), "file");
-      for (Path each : List.of(state, imported)) {
+      Path restored = directory.resolve("restored");
+      SequencerChain.tools(state).backupWithKey(directory.resolve("backup"));
+      SequencerChain.tools(restored).restore(directory.resolve("backup"));
+      for (Path each : List.of(state, imported, restored)) {
+        SequencerChain.tools(each).check(repair -> fail(repair));
         try (Sequencer node = start(each, server, Optional.empty())) {
           Eventually.until(
               "the position", () -> node.gateway().l1Position().equals(Optional.of(position)));
           requireRefusal(node);
+        }
+      }
+      requireInboxCheck(directory, server);
+    }
+  }
+
+  /** The position decides, whatever the provider says, even while the database is rebuilt. */
+  private static void requireInboxCheck(Path directory, CdnServer server) {
+    try (FakeL1 lying = new FakeL1()) {
+      lying.deploy(Hash.ZERO.toString(), 1);
+      for (String inbox : List.of(FakeL1.INBOX, FakeL1.SENDER)) {
+        Path state = directory.resolve(inbox);
+        SequencerChain.tools(state).restore(directory.resolve("backup"));
+        var follower = Optional.of(L1Follower.builder(inbox, lying.provider().url()));
+        try (Sequencer node = start(state, server, follower)) {
+          var ended = node.ended().toCompletableFuture();
+          Eventually.until(
+              "a refusal or a poll",
+              () ->
+                  ended.isDone()
+                      || node.gateway().l1Follower().orElseThrow().status().problem().isPresent());
+          if (inbox.equals(FakeL1.INBOX)) {
+            assertFalse(ended.isDone());
+          } else {
+            assertTrue(ended.isDone());
+            String why = assertThrows(RuntimeException.class, ended::join).toString();
+            assertTrue(why.contains("this chain follows the inbox"), why);
+          }
         }
       }
     }
