@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.sequencer.members.HeaderPosition;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.query.ChainReader;
 import java.util.Optional;
@@ -11,16 +11,13 @@ import java.util.Optional;
 record L1Positions(ChainReader reader) {
   /** Returns the position that a header itself names. */
   static Optional<L1Position> namedBy(Block block) {
-    try {
-      return L1Position.ofHeader(block.header().application());
-    } catch (DecodeException e) {
-      return Optional.empty();
-    }
+    return HeaderPosition.of(block.header());
   }
 
   /**
-   * Returns the position after a block. After activation, only blocks that end an epoch or keep the
-   * state commitment name none, and they inherit it. So the search stops at the first other block.
+   * Returns the position after a block. After activation, only blocks that end an epoch of an EVM
+   * chain or keep the state commitment name none, and they inherit it. So the search stops at the
+   * first other block.
    *
    * @throws ApiError if that block is pruned, on a chain that follows L1
    */

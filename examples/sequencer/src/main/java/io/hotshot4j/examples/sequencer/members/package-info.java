@@ -1,4 +1,4 @@
-/** The sequencer's presentation of changes of members: its status route and its texts. */
+/** The sequencer's presentation of changes of members: its status route, texts and headers. */
 @NullMarked
 package io.hotshot4j.examples.sequencer.members;
 

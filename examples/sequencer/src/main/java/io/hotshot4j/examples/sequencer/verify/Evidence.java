@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.examples.sequencer.members.HeaderPosition;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -88,9 +89,6 @@ public record Evidence(
           "'%s.application' is longer than %d bytes"
               .formatted(fields.where(), BlockHeader.MAX_APPLICATION_BYTES));
     }
-    if (fields.has("l1_position")) {
-      requirePosition(fields.object("l1_position"), application);
-    }
     BlockHeader header =
         new BlockHeader(
             fields.hash("payload_commitment"),
@@ -100,10 +98,16 @@ public record Evidence(
             millis,
             fields.hash("block_merkle_tree_root"),
             application);
-    return fields.has("next_epoch") ? header.ending(next(fields.object("next_epoch"))) : header;
+    if (fields.has("next_epoch")) {
+      header = header.ending(next(fields.object("next_epoch")));
+    }
+    if (fields.has("l1_position")) {
+      requirePosition(fields.object("l1_position"), header);
+    }
+    return header;
   }
 
-  private static void requirePosition(Fields fields, Bytes application) throws DocumentException {
+  private static void requirePosition(Fields fields, BlockHeader header) throws DocumentException {
     L1Block block =
         new L1Block(
             fields.number("number", Long.MAX_VALUE),
@@ -112,10 +116,7 @@ public record Evidence(
     long next = fields.number("next", Long.MAX_VALUE);
     Bytes inbox = fields.encoded("inbox", bytes -> bytes);
     if (inbox.length() != EthereumAddress.LENGTH
-        || application.length() < L1Position.PREFIX_BYTES
-        || !new L1Position(inbox, block, next)
-            .headerPrefix()
-            .equals(application.slice(0, L1Position.PREFIX_BYTES))) {
+        || !HeaderPosition.of(header).equals(Optional.of(new L1Position(inbox, block, next)))) {
       throw new DocumentException(
           "'" + fields.where() + "' contradicts the header's application data");
     }

@@ -10,12 +10,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.sequencer.verify.DocumentException;
 import io.hotshot4j.examples.sequencer.verify.ProofChecker;
 import io.hotshot4j.examples.sequencer.verify.ProofDocument;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.members.SampleEndings;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.SampleChain;
 import java.lang.reflect.InvocationHandler;
@@ -25,8 +27,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Headers in JSON show the L1 position, and Espresso's also show an inherited one. */
 class L1HeadersTest {
@@ -147,6 +152,30 @@ class L1HeadersTest {
     api.decide(api.chain.next(position(16).headerPrefix()));
     assertEquals(Optional.of(position(12)), keptFrom(4).after(late.block()));
     assertThrows(ApiError.class, () -> keptFrom(5).after(late.block()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 180, 181})
+  void anEndingHeaderShowsItsOwnPosition(int members) throws Exception {
+    var next = IntStream.range(0, members).mapToObj(Ed25519::insecureKeyPair).toList();
+    api.decide(api.chain.next(position(12).headerPrefix()));
+    DecidedBlock ending =
+        api.chain.ending(next, SampleEndings.withPosition(next, Optional.of(position(12))));
+    api.decide(ending);
+    DecidedBlock fallback = api.chain.fallback();
+    api.decide(fallback);
+
+    assertEquals(Optional.of(position(12)), keptFrom(2).after(ending.block()));
+    assertEquals(Optional.of(position(12)), keptFrom(2).after(fallback.block()));
+    assertEquals(12, api.get("/v0/availability/header/2").at("/l1_position/number").longValue());
+
+    String leaf = api.get("/v0/availability/leaf/2").toString();
+    ProofChecker checker = new ProofChecker(api.chain.genesis());
+    assertTrue(checker.check(document(leaf), Optional.empty(), Optional.empty()).proven());
+    assertThrows(DocumentException.class, () -> document(leaf.replace("\"next\":5", "\"next\":6")));
+
+    api.decide(api.chain.ending(next, SampleEndings.withPosition(next, Optional.empty())));
+    assertFalse(api.get("/v0/availability/header/4").has("l1_position"));
   }
 
   private L1Positions keptFrom(long oldest) {
