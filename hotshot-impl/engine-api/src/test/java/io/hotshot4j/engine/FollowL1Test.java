@@ -13,10 +13,13 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Json;
 import io.hotshot4j.engine.scripted.Setup;
@@ -30,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -404,5 +408,24 @@ class FollowL1Test {
     Expect.assertContains("has code", leader.connection.objectionToExit(ALICE).orElseThrow());
     leader.client.stop();
     Expect.assertContains("cannot check", leader.connection.objectionToExit(ALICE).orElseThrow());
+  }
+
+  @Test
+  void theReservedSpaceIsThatOfTheBlocksOwnCommittee() {
+    l1.offer(7, 0);
+    Block block = decide(1).block();
+    Committee grown =
+        Committee.of(
+            IntStream.range(0, 50)
+                .mapToObj(i -> new Member(Ed25519.insecureKeyPair(i).publicKey(), 1))
+                .toList());
+    Positions positions =
+        new Positions(
+            Optional.of(Positions.Following.of(leader.genesis, l1, Batches.VERIFIER)),
+            new DecidedChain(height -> Optional.empty()),
+            epoch -> grown);
+    positions.onDecided(block);
+
+    assertEquals(L1Entry.maxBytes(50), positions.reservedBytes(block));
   }
 }

@@ -26,7 +26,7 @@ final class BatchReader {
   private final Provider provider;
   private final Bytes inbox;
   private final Hash genesis;
-  private final Optional<Function<Bytes, Optional<String>>> bridge;
+  private final Optional<Function<L1Bridge, Optional<String>>> bridge;
 
   /** Empty until it is read, and again after a doubt. */
   private volatile Optional<Provider.Terms> known = Optional.empty();
@@ -40,7 +40,7 @@ final class BatchReader {
       Provider provider,
       Bytes inbox,
       Hash genesis,
-      Optional<Function<Bytes, Optional<String>>> bridge) {
+      Optional<Function<L1Bridge, Optional<String>>> bridge) {
     this.provider = provider;
     this.inbox = inbox;
     this.genesis = genesis;
@@ -74,7 +74,7 @@ final class BatchReader {
                   + " this network")
               .formatted(name, terms.genesis(), genesis));
     }
-    if (terms.exit().isPresent() && bridge.isEmpty()) {
+    if (terms.bridge().isPresent() && bridge.isEmpty()) {
       throw new WrongInbox(
           ("the inbox %s is a bridge, whose deposits only an EVM chain can return; deploy an inbox"
                   + " without a bridge")
@@ -86,7 +86,7 @@ final class BatchReader {
 
   /** Returns the exit address of a bridge whose constants have been read. Any thread. */
   Optional<Bytes> exit() {
-    return known.flatMap(Provider.Terms::exit);
+    return known.flatMap(Provider.Terms::bridge).map(L1Bridge::exit);
   }
 
   /** Reads everything again next time, in case an answer was false. */
@@ -113,12 +113,20 @@ final class BatchReader {
     if (position.isPresent()) {
       requireSameChain(position.get().block());
     } else {
-      Optional<String> objection = terms.exit().flatMap(exit -> bridge.orElseThrow().apply(exit));
+      Optional<String> objection = terms.bridge().flatMap(it -> bridge.orElseThrow().apply(it));
       if (objection.isPresent()) {
         throw new IOException(objection.get());
       }
     }
     long first = position.map(L1Position::next).orElse(0L);
+    long confirmed = provider.confirmed();
+    if (confirmed > first) {
+      throw new IOException(
+          ("the inbox has proof that %d messages were delivered, but this node has seen %d; unless"
+                  + " it is catching up, the chain was started again from its genesis, and must not"
+                  + " deliver them twice")
+              .formatted(confirmed, first));
+    }
     List<L1Batch> batches = new ArrayList<>(List.of(batch(first, own)));
     List<Long> named = new ArrayList<>(new TreeSet<>(others));
     named.removeIf(number -> number < lowest || number >= own || number % terms.step() != 0);

@@ -41,7 +41,7 @@ public final class L1Follower implements L1Source {
   private final EthereumAddress inbox;
   private final URI provider;
   private final Duration pollInterval;
-  private final Optional<Function<Bytes, Optional<String>>> bridge;
+  private final Optional<Function<L1Bridge, Optional<String>>> bridge;
 
   private volatile Optional<L1Position> decided = Optional.empty();
   private volatile boolean hasDecided;
@@ -203,7 +203,7 @@ public final class L1Follower implements L1Source {
     private final EthereumAddress inbox;
     private final URI provider;
     private Duration pollInterval = Duration.ofSeconds(4);
-    private Optional<Function<Bytes, Optional<String>>> bridge = Optional.empty();
+    private Optional<Function<L1Bridge, Optional<String>>> bridge = Optional.empty();
 
     private Builder(EthereumAddress inbox, URI provider) {
       String scheme = String.valueOf(provider.getScheme()).toLowerCase(Locale.ROOT);
@@ -232,10 +232,11 @@ public final class L1Follower implements L1Source {
      * Allows the inbox to be a bridge. Only an EVM chain may do so: on any other chain, deposits
      * could not be withdrawn.
      *
-     * @param objection given the exit address, returns why the bridge must not be activated, or
-     *     empty. It is called on the follower's thread in each poll before the first batch.
+     * @param objection returns why the bridge must not be activated, or empty. It must ask both
+     *     {@code Settlement.objectionToBridge} and {@code EngineClient.objectionToExit}. It is
+     *     called on the follower's thread in each poll before the first batch.
      */
-    public Builder allowBridge(Function<Bytes, Optional<String>> objection) {
+    public Builder allowBridge(Function<L1Bridge, Optional<String>> objection) {
       this.bridge = Optional.of(objection);
       return this;
     }

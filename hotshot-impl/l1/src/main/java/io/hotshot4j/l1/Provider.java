@@ -1,6 +1,5 @@
 package io.hotshot4j.l1;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.io.IOException;
 import java.util.List;
@@ -11,9 +10,9 @@ interface Provider {
   /**
    * The constants of an inbox.
    *
-   * @param exit the exit address if the inbox is a bridge
+   * @param bridge empty for a plain inbox
    */
-  record Terms(Hash genesis, long step, Optional<Bytes> exit) {}
+  record Terms(Hash genesis, long step, Optional<L1Bridge> bridge) {}
 
   /** The provider answered, but not in the form that was asked for. */
   final class MalformedAnswer extends IOException {
@@ -36,4 +35,7 @@ interface Provider {
 
   /** Returns the number of messages that have been sent. */
   long count() throws IOException;
+
+  /** Returns the number of messages whose delivery has been proven to the inbox. */
+  long confirmed() throws IOException;
 }

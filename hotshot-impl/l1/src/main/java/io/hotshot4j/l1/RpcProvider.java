@@ -12,6 +12,7 @@ import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +48,11 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
     }
     Bytes word = call("exit()", new AbiWriter(), reader -> reader.raw(WORD));
     Bytes exit = word.slice(WORD - EthereumAddress.LENGTH, EthereumAddress.LENGTH);
-    boolean isBridge = !exit.equals(EthereumAddress.ZERO.bytes());
-    return new Terms(genesis, step, isBridge ? Optional.of(exit) : Optional.empty());
+    if (exit.equals(EthereumAddress.ZERO.bytes())) {
+      return new Terms(genesis, step, Optional.empty());
+    }
+    Duration window = Duration.ofSeconds(call("window()", new AbiWriter(), RpcProvider::number));
+    return new Terms(genesis, step, Optional.of(new L1Bridge(inbox.bytes(), exit, step, window)));
   }
 
   @Override
@@ -111,6 +115,11 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
   @Override
   public long count() throws IOException {
     return call("count()", new AbiWriter(), RpcProvider::number);
+  }
+
+  @Override
+  public long confirmed() throws IOException {
+    return call("next()", new AbiWriter(), RpcProvider::number);
   }
 
   private <T> T call(String function, AbiWriter arguments, Decoder<CanonicalReader, T> decoder)

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,10 +15,11 @@ import org.junit.jupiter.api.Test;
 
 class BatchReaderTest {
   private static final Bytes EXIT = Samples.address(0xee);
+  private static final L1Bridge BRIDGE = new L1Bridge(Samples.INBOX, EXIT, 1, Duration.ofHours(1));
 
   private final MemoryProvider provider = new MemoryProvider();
 
-  private BatchReader reader(Optional<Function<Bytes, Optional<String>>> bridge) {
+  private BatchReader reader(Optional<Function<L1Bridge, Optional<String>>> bridge) {
     return new BatchReader(provider, Samples.INBOX, Samples.GENESIS.hash(), bridge);
   }
 
@@ -33,7 +35,7 @@ class BatchReaderTest {
   @Test
   void anInboxThatTheChainCannotFollowIsRefused() {
     assertWrong("cannot be changed", Optional.of(new L1Position(EXIT, Samples.block(0), 0)));
-    provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(EXIT));
+    provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(BRIDGE));
     assertWrong("is a bridge", Optional.empty());
     provider.terms = new Provider.Terms(Hash.ZERO, 1, Optional.empty());
     assertWrong("belongs to the genesis", Optional.empty());
@@ -41,8 +43,8 @@ class BatchReaderTest {
 
   @Test
   void anObjectionToABridgePreventsOnlyItsActivation() throws IOException {
-    provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(EXIT));
-    BatchReader reader = reader(Optional.of(exit -> Optional.of(exit.toHex())));
+    provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(BRIDGE));
+    BatchReader reader = reader(Optional.of(bridge -> Optional.of(bridge.exit().toHex())));
     IOException refusal =
         assertThrows(IOException.class, () -> reader.read(Optional.empty(), List.of()));
     assertEquals(EXIT.toHex(), refusal.getMessage());
@@ -65,7 +67,7 @@ class BatchReaderTest {
 
   @Test
   void aFalseAnswerDoesNotStopANodeOfAnActivatedChain() throws IOException {
-    provider.terms = new Provider.Terms(Hash.ZERO, 1, Optional.of(EXIT));
+    provider.terms = new Provider.Terms(Hash.ZERO, 1, Optional.of(BRIDGE));
     BatchReader reader = reader(Optional.empty());
     reader.checkAtStart(Optional.of(Samples.batch(0, 0, 0).position()));
     assertThrows(BatchReader.WrongInbox.class, () -> reader.checkAtStart(Optional.empty()));
@@ -86,5 +88,18 @@ class BatchReaderTest {
     provider.reads = 1;
     assertTrue(found);
     assertEquals(2, reader.read(Optional.empty(), List.of(50L)).size());
+  }
+
+  @Test
+  void aChainThatWasStartedAgainDeliversNothingTwice() throws IOException {
+    provider.finalized = 9;
+    provider.messages = 2;
+    provider.confirmed = 2;
+    BatchReader reader = reader(Optional.empty());
+    assertThrows(IOException.class, () -> reader.read(Optional.empty(), List.of()));
+    Optional<L1Position> below = Optional.of(new L1Position(Samples.INBOX, Samples.block(5), 1));
+    assertThrows(IOException.class, () -> reader.read(below, List.of()));
+    provider.confirmed = 1;
+    assertEquals(1, reader.read(below, List.of()).get(0).first());
   }
 }

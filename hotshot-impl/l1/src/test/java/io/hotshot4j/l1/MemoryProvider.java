@@ -11,6 +11,7 @@ final class MemoryProvider implements Provider {
   Terms terms = new Terms(Samples.GENESIS.hash(), 1, Optional.empty());
   long finalized;
   long messages;
+  long confirmed;
   boolean dead;
   boolean forged;
   boolean forked;
@@ -55,5 +56,10 @@ final class MemoryProvider implements Provider {
   @Override
   public long count() {
     return messages;
+  }
+
+  @Override
+  public long confirmed() {
+    return confirmed;
   }
 }

@@ -77,14 +77,17 @@ class RpcProviderTest {
 
   @Test
   void readsTheTermsOfAnInboxAndOfABridge() throws IOException {
-    List.of(HASH, word(4), word(0), HASH, word(1), "00".repeat(12) + SENDER)
+    List.of(HASH, word(4), word(0), HASH, word(1), "00".repeat(12) + SENDER, word(60), word(3))
         .forEach(digits -> answers.add(result(digits)));
 
     Provider.Terms inbox = provider.terms();
     assertEquals(Hash.of(Bytes.ofHex(HASH).toByteArray()), inbox.genesis());
     assertEquals(4, inbox.step());
-    assertEquals(Optional.empty(), inbox.exit());
-    assertEquals(Optional.of(SENDER), provider.terms().exit().map(Bytes::toHex));
+    assertEquals(Optional.empty(), inbox.bridge());
+    L1Bridge bridge = provider.terms().bridge().orElseThrow();
+    assertEquals(SENDER, bridge.exit().toHex());
+    assertEquals(60, bridge.window().toSeconds());
+    assertEquals(3, provider.confirmed());
   }
 
   @Test

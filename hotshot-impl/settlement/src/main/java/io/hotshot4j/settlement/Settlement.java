@@ -9,14 +9,18 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.internal.l1.BridgeCheck;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
@@ -51,6 +55,7 @@ public final class Settlement implements NodeExtension {
   private final Optional<KeyPair> key;
   private final Function<Block, Optional<Hash>> roots;
   private final BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths;
+  private final boolean hasBlockTree;
   private final Map<Epoch, EthereumCommittee> committees = new ConcurrentHashMap<>();
   private volatile @Nullable Function<OwnChain, SignatureExchange> prepared;
 
@@ -62,6 +67,7 @@ public final class Settlement implements NodeExtension {
     key = builder.key;
     roots = builder.roots;
     paths = builder.paths;
+    hasBlockTree = builder.hasRoot && builder.hasPaths;
   }
 
   /** Returns a builder for the extension of one node. */
@@ -159,6 +165,30 @@ public final class Settlement implements NodeExtension {
     return exchange().requireRunning().confirm(block, root);
   }
 
+  /**
+   * Returns why this node must not activate a bridge, for {@link
+   * io.hotshot4j.l1.L1Follower.Builder#allowBridge}. The bridge's address must prove that it and
+   * its light client were created with this release's code and the true committee, and every member
+   * must have an Ethereum address. Also set {@link Members#keepAddresses}.
+   *
+   * @param trusted the first epoch whose members may have signed for the light client; empty for
+   *     the current one
+   */
+  public Optional<String> objectionToBridge(L1Bridge bridge, Optional<Epoch> trusted) {
+    if (members.isEmpty() || !hasBlockTree) {
+      return Optional.of(
+          "a bridge needs a Settlement with members, and with the root and the paths of the block"
+              + " tree");
+    }
+    Optional<ChangeStatus> now = members.get().status();
+    if (now.isEmpty()) {
+      return Optional.of("cannot check the bridge before the node has started");
+    }
+    Membership in = now.get().membership();
+    return new BridgeCheck(in.genesis().hash(), in.epoch(), now.get().due(), members.get()::roster)
+        .objectionTo(bridge, trusted.orElse(in.epoch()));
+  }
+
   /** Returns the signatures that this node has for the end of an epoch. */
   public Optional<EndSignatures> endSignatures(Epoch epoch) {
     return exchange.flatMap(it -> it.signatures(epoch));
@@ -216,6 +246,9 @@ public final class Settlement implements NodeExtension {
     private BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths =
         (height, until) -> Optional.empty();
 
+    private boolean hasRoot;
+    private boolean hasPaths;
+
     private Builder() {}
 
     /**
@@ -243,6 +276,7 @@ public final class Settlement implements NodeExtension {
      */
     public Builder root(Function<Block, Optional<Hash>> rootAt) {
       roots = Objects.requireNonNull(rootAt, "rootAt");
+      hasRoot = true;
       return this;
     }
 
@@ -255,6 +289,7 @@ public final class Settlement implements NodeExtension {
      */
     public Builder paths(BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> pathOf) {
       paths = Objects.requireNonNull(pathOf, "pathOf");
+      hasPaths = true;
       return this;
     }
 

@@ -8,15 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.Destination;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -246,5 +249,27 @@ class InboxContractTest {
 
   private static Transaction entry(long namespace, Bytes content) {
     return Transaction.of(new CanonicalWriter(64).i64(namespace).raw(content).toBytes());
+  }
+
+  @Test
+  void theProxyCreatesTheContractsAtTheirComputedAddressesOnce() throws Exception {
+    l1.client().call("evm_setAutomine", true);
+    Deployer deployer = new Deployer(l1.client(), PAYER);
+    BridgeCreation contracts =
+        new BridgeCreation(GENESIS, Epoch.FIRST, GENESIS, 1, InboxContract.WINDOW);
+
+    for (int run = 0; run < 2; run++) {
+      contracts.create(deployer);
+      contracts.fund(deployer, ETHER);
+    }
+
+    InboxContract bridge = new InboxContract(l1.client(), contracts.bridge());
+    assertEquals(Optional.of(contracts.lightClient()), bridge.lightClient());
+    assertEquals(
+        GENESIS, new LightClientContract(l1.client(), contracts.lightClient()).committee("latest"));
+    assertEquals(
+        ETHER.shiftLeft(1),
+        l1.client().call("eth_getBalance", bridge.address().toString(), "latest").quantity());
+    assertEquals(1, bridge.count());
   }
 }

@@ -29,7 +29,6 @@ import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -77,6 +77,7 @@ public final class Members implements NodeExtension {
   private final AtomicLong polledAt = new AtomicLong();
   private volatile Set<PublicKey> upgraded = Set.of();
   private volatile Optional<L1Source> l1 = Optional.empty();
+  private volatile BooleanSupplier keepsAddresses = () -> false;
   private volatile @Nullable Applied applied;
   private volatile @Nullable PublicKey self;
   private volatile @Nullable HotShotNode engine;
@@ -114,6 +115,24 @@ public final class Members implements NodeExtension {
     l1 = Optional.of(source);
   }
 
+  /**
+   * Makes this node neither propose, take nor vote for a change with a member that has no Ethereum
+   * address, while the condition holds and all current members have one. A chain with a bridge
+   * needs that: such a member cannot sign the end of its epoch, without which the funds stay
+   * locked.
+   */
+  public void keepAddresses(BooleanSupplier condition) {
+    keepsAddresses = Objects.requireNonNull(condition, "condition");
+  }
+
+  private void requireAddresses(Roster current, Roster next) {
+    if (!next.hasAllAddresses() && current.hasAllAddresses() && keepsAddresses.getAsBoolean()) {
+      throw ChangeException.invalid(
+          "every member of a chain that follows L1 needs an Ethereum address: use entries from"
+              + " 'keygen --member'");
+    }
+  }
+
   /** Returns the L1 position of a {@link ChainFormat#BLOCK_TREE} chain after the applied blocks. */
   public Optional<L1Position> l1Position() {
     return Optional.ofNullable(applied).flatMap(now -> now.state().position());
@@ -131,7 +150,8 @@ public final class Members implements NodeExtension {
     }
     StoredMembers stored = new StoredMembers(format, storage, copies);
     var host =
-        new MembersApplication.Host(genesis, format, stored, this::onApplied, this::partAfter, l1);
+        new MembersApplication.Host(
+            genesis, format, stored, this::onApplied, this::partAfter, l1, this::requireAddresses);
     if (inner instanceof StreamingSnapshotApplication streaming) {
       return new StreamingMembersApplication(streaming, host);
     }
@@ -246,6 +266,7 @@ public final class Members implements NodeExtension {
     Membership in = now.membership();
     Proposal proposal = new Proposal(in.genesis(), now.roster());
     edit.accept(proposal);
+    requireAddresses(now.roster(), proposal.roster());
     long number = proposal.number(now.lastNumber(), now.held().map(Change::number).orElse(0L));
     return new Change(
         in.domain(),
@@ -322,6 +343,7 @@ public final class Members implements NodeExtension {
         }
         change.verifyApprovals();
         MembersState.requirePossible(state.membership(), state.roster(), change.next());
+        requireAddresses(state.roster(), change.next());
         state.roster().verifyNew(change.next().seats());
         held.set(change);
         LOG.info("took change {}, which names {}", change.number(), change.next().committee());
@@ -434,6 +456,7 @@ public final class Members implements NodeExtension {
         && change.epoch().equals(parent.membership().epoch())
         && isUnderstood(parent)) {
       try {
+        requireAddresses(parent.roster(), change.next());
         return parent.carrying(change, stamp.proposer().index(), stamp.timestampMillis());
       } catch (ChangeException e) {
         // An undecided block has this change or a later one, or it has just expired.
@@ -451,22 +474,9 @@ public final class Members implements NodeExtension {
   }
 
   private ChangeStatus statusOf(Applied now, Optional<String> stale) {
-    record Status(
-        Optional<String> staleReason,
-        Membership membership,
-        Roster roster,
-        Instant time,
-        long lastNumber,
-        Optional<Hash> lastChange,
-        Optional<Change> held,
-        List<PublicKey> notUpgraded,
-        boolean isUnderstood,
-        Optional<Roster> due,
-        Optional<Long> dueNumber)
-        implements ChangeStatus {}
     MembersState state = now.state();
     Set<PublicKey> known = upgraded;
-    return new Status(
+    return new CurrentChanges(
         stale,
         state.membership(),
         state.roster(),

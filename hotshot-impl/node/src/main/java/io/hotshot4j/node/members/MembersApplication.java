@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,6 +55,7 @@ class MembersApplication implements DispersedApplication {
    * What the application needs from its node.
    *
    * @param nextPart gives the application's part of a header that does not end the epoch
+   * @param requireSupported throws unless this node votes for a change from one roster to another
    */
   record Host(
       Genesis genesis,
@@ -61,7 +63,8 @@ class MembersApplication implements DispersedApplication {
       StoredMembers stored,
       Consumer<Applied> onApplied,
       BiFunction<MembersState, BlockStamp, Bytes> nextPart,
-      Optional<L1Source> l1) {}
+      Optional<L1Source> l1,
+      BiConsumer<Roster, Roster> requireSupported) {}
 
   /** The state after an undecided block. */
   private record State(@Nullable Object inner, MembersState members) {}
@@ -181,6 +184,7 @@ class MembersApplication implements DispersedApplication {
         proposed.block(),
         proposed.payload(),
         proposed.parentState(),
+        false,
         parent -> inner.validate(new ProposedBlock(proposed.block(), proposed.payload(), parent)));
   }
 
@@ -190,6 +194,7 @@ class MembersApplication implements DispersedApplication {
         proposed.block(),
         proposed.payload(),
         proposed.parentState(),
+        true,
         parent ->
             inner.validateForVote(
                 new ProposedBlock(proposed.block(), proposed.payload(), parent), vote));
@@ -197,7 +202,8 @@ class MembersApplication implements DispersedApplication {
 
   @Override
   public final CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
-    return validate(block, null, parentState, parent -> dispersed().validateHeader(block, parent));
+    return validate(
+        block, null, parentState, false, parent -> dispersed().validateHeader(block, parent));
   }
 
   /** The members come first, because the application's stage may end on another thread. */
@@ -205,6 +211,7 @@ class MembersApplication implements DispersedApplication {
       Block block,
       @Nullable Payload payload,
       StateRef parentState,
+      boolean isForVote,
       Function<StateRef, CompletionStage<Verdict>> application) {
     MembersState parent = membersOf(parentState);
     MembersState after;
@@ -219,6 +226,14 @@ class MembersApplication implements DispersedApplication {
     }
     // The application may accept a decided block without looking at it.
     boolean isDecided = block.height().value() <= Math.max(decidedAtStart, decided.height());
+    if (isForVote && after.due().isPresent() && !after.due().equals(parent.due())) {
+      try {
+        host.requireSupported().accept(parent.roster(), after.due().get().roster());
+      } catch (ChangeException e) {
+        // No verdict: the block is valid if others certify it.
+        return CompletableFuture.failedStage(e);
+      }
+    }
     return application
         .apply(innerOf(parentState))
         .thenApply(

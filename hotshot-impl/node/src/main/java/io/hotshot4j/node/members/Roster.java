@@ -100,6 +100,11 @@ public final class Roster {
     return seats.stream().map(seat -> seat.address().orElse(EthereumAddress.ZERO.bytes())).toList();
   }
 
+  /** Returns whether every member has an address. */
+  public boolean hasAllAddresses() {
+    return seats.stream().allMatch(seat -> seat.address().isPresent());
+  }
+
   /** Returns whether any member has an address. */
   public boolean hasAddresses() {
     return seats.stream().anyMatch(seat -> seat.address().isPresent());

@@ -5,10 +5,13 @@ import static io.hotshot4j.node.members.SampleMembers.genesis;
 import static io.hotshot4j.node.members.SampleMembers.roster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -24,8 +27,10 @@ import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -377,5 +382,34 @@ class L1DeliveryTest {
     assertEquals(
         Optional.of(most.ethereum().hash()), EthereumCommittee.nextHash(node.tip().header()));
     assertFoundAgain();
+  }
+
+  @Test
+  void aNodeThatKeepsAddressesSupportsNoChangeThatLacksOne() {
+    record Vote(long failedViews, boolean isOver) implements VoteContext {}
+    Change change = approved(node.membership(), 1, roster(248, 252));
+    node.members.submit(change);
+    ProposedBlock block =
+        new ProposedBlock(node.build(Optional.empty()), node.payload, node.state());
+    Supplier<Boolean> abstains =
+        () ->
+            node.application
+                .validateForVote(block, new Vote(0, false))
+                .toCompletableFuture()
+                .isCompletedExceptionally();
+    assertEquals(false, abstains.get());
+
+    node.members.keepAddresses(() -> true);
+
+    assertEquals(true, abstains.get());
+    assertEquals("", node.objection(block.block()));
+    assertNotEquals(block.block(), node.build(Optional.empty()));
+    node.restart(0);
+    node.members.keepAddresses(() -> true);
+    assertThrows(ChangeException.class, () -> node.members.submit(change));
+    assertThrows(
+        ChangeException.class,
+        () -> node.members.propose(Duration.ofHours(1), it -> it.add(SampleMembers.seat(250))));
+    node.carry(approved(node.membership(), 1, roster(1, 5)));
   }
 }

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 
 /**
  * A JSON-RPC provider of a {@link FakeL1}. It answers {@code eth_getBlockByNumber} and {@code
- * eth_call} of the inbox's {@code genesis}, {@code step}, {@code count}, {@code exit} and {@code
- * read}. It shares no code with the follower, so that it checks the follower's encoding.
- * Thread-safe.
+ * eth_call} of the inbox's {@code genesis}, {@code step}, {@code count}, {@code next}, {@code
+ * window}, {@code exit} and {@code read}. It shares no code with the follower, so that it checks
+ * the follower's encoding. Thread-safe.
  */
 public final class FakeL1Provider {
   /** The API key in every provider's URL, which must never be printed. */
@@ -128,9 +128,10 @@ public final class FakeL1Provider {
         yield number > head ? "\"result\":null" : block(at.blocks().get((int) number), now);
       }
       case "eth_call" -> {
-        boolean isInbox = find(request, "\"to\"\\s*:\\s*\"(\\w+)\"").equalsIgnoreCase(FakeL1.INBOX);
+        String to = find(request, "\"to\"\\s*:\\s*\"(\\w+)\"");
         String data = find(request, "\"(?:data|input)\"\\s*:\\s*\"0x(\\w*)\"");
-        Optional<FakeL1.Inbox> inbox = at.inbox().filter(it -> isInbox && it.block() <= head);
+        Optional<FakeL1.Inbox> inbox =
+            at.inbox().filter(it -> to.equalsIgnoreCase(it.address()) && it.block() <= head);
         yield inbox.map(it -> call(it, at.messages(), head, data, now)).orElse(result(""));
       }
       default -> error(-32601, "the method does not exist");
@@ -151,6 +152,8 @@ public final class FakeL1Provider {
       case "a7f0b3de" -> result(inbox.genesis());
       case "e25fe175" -> result(word(inbox.step()));
       case "06661abd" -> result(word(messages.stream().filter(it -> it.block() <= head).count()));
+      case "4c8fe526" -> result(word(0));
+      case "461645bf" -> result(word(12 * 3600));
       case "e9fad8ee" -> result("0".repeat(24) + inbox.exit());
       case "9a22228d" -> {
         long first = Long.parseLong(data.substring(8, 8 + WORD_DIGITS), 16);

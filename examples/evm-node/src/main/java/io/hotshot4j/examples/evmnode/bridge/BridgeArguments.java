@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
@@ -9,9 +9,9 @@ import io.hotshot4j.examples.evmnode.settlement.Nodes;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
 import io.hotshot4j.examples.l2adaptor.writer.BridgeContract;
+import io.hotshot4j.examples.l2adaptor.writer.BridgeDeployment;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -52,15 +52,6 @@ public final class BridgeArguments {
       converter = Values.Http.class,
       description = "JSON-RPC URL of an execution client that you trust. Required with --bridge.")
   private @Nullable URI ethUrl;
-
-  @Option(
-      names = "--light-client",
-      paramLabel = "ADDRESS",
-      converter = Values.Address.class,
-      description =
-          "With --bridge: use this light client, which you have deployed earlier. [default: deploy"
-              + " one]")
-  private @Nullable EthereumAddress lightClient;
 
   @Option(
       names = "--step",
@@ -116,19 +107,27 @@ public final class BridgeArguments {
     return dryRun;
   }
 
-  /** Returns the light client that the bridge is to use, if it exists already. */
-  public Optional<EthereumAddress> lightClient() {
-    return Optional.ofNullable(lightClient).filter(given -> wanted);
-  }
+  /**
+   * The contracts to create, and the wei that the bridge still lacks.
+   *
+   * @param contracts the bridge and its light client, which may exist already
+   * @param funding the wei to pay into the bridge
+   */
+  public record Plan(BridgeDeployment contracts, BigInteger funding) {}
 
   /**
    * Checks, before anything is sent, that the bridge would be safe and that the payer can fund it.
    *
+   * @param current gives the current epoch
    * @param out receives what will be spent
-   * @return the bridge's funding in wei
    */
-  public BigInteger check(
-      JsonRpc l1, EthereumAddress payer, Genesis genesis, List<URI> nodes, Consumer<String> out)
+  public Plan check(
+      JsonRpc l1,
+      EthereumAddress payer,
+      Genesis genesis,
+      List<URI> nodes,
+      Supplier<Membership> current,
+      Consumer<String> out)
       throws IOException, InterruptedException {
     JsonRpc client = client();
     Supply supply =
@@ -137,43 +136,31 @@ public final class BridgeArguments {
             client,
             genesis.initialState(),
             decided(client, genesis, nodes));
-    nextBridge(l1, payer, lightClient == null ? 2 : 0);
+    long blocks = step == null ? Deployment.defaultStep(l1) : step;
+    BridgeDeployment contracts = new BridgeDeployment(l1, current.get(), nodes, blocks, window);
+    EthereumAddress bridge = contracts.bridge();
+    Checks.requireNoCode(client, new BridgeContract(l1, bridge).comingExit());
+    BigInteger missing = supply.funding().subtract(Checks.balance(l1, bridge)).max(BigInteger.ZERO);
     BigInteger fees = l1.call("eth_gasPrice").quantity().multiply(GAS).shiftLeft(1);
     out.accept(
-        ("The bridge will lock %s from %s: the %s of block 0, less %s at address zero, plus 1 gwei"
-                + " for its first message. Allow up to %s for fees.")
+        ("The bridge %s will lock %s: the %s of block 0, less %s at address zero, plus 1 gwei for"
+                + " its first message. It lacks %s, which %s pays. Allow up to %s for fees.")
             .formatted(
+                bridge,
                 Ether.format(supply.funding()),
-                payer,
                 Ether.format(supply.allocated()),
                 Ether.format(supply.destroyed()),
+                Ether.format(missing),
+                payer,
                 Ether.format(fees)));
     BigInteger balance = Checks.balance(l1, payer);
-    if (balance.compareTo(supply.funding().add(fees)) < 0) {
+    if (balance.compareTo(missing.add(fees)) < 0) {
       throw new IOException(
           ("%s has only %s on L1, so the bridge would not cover the chain's coins. Fund the account,"
                   + " or send coins to address zero on the EVM chain, which destroys them")
               .formatted(payer, Ether.format(balance)));
     }
-    return supply.funding();
-  }
-
-  /** Deploys the bridge with the funding that {@link #check} has returned. */
-  public EthereumAddress deploy(
-      JsonRpc l1,
-      EthereumKey payer,
-      Hash genesis,
-      EthereumAddress verifier,
-      BigInteger funding,
-      Consumer<String> out)
-      throws IOException, InterruptedException {
-    // Again, because other transactions of the account change the bridge's address.
-    out.accept(
-        ("Deploying the bridge at %s. If this is interrupted, look for it there before you deploy"
-                + " again: the funds of an unused bridge are lost.")
-            .formatted(nextBridge(l1, payer.address(), 0)));
-    long blocks = step == null ? Deployment.defaultStep(l1) : step;
-    return new Deployment(l1, payer).bridge(genesis, verifier, blocks, window, funding);
+    return new Plan(contracts, missing);
   }
 
   private JsonRpc client() {
@@ -208,17 +195,5 @@ public final class BridgeArguments {
       Thread.sleep(CLIENT_LAG.toMillis());
       return Checks.require(client, tip).number();
     }
-  }
-
-  /**
-   * Returns the address of the bridge that the payer deploys after so many other transactions, if
-   * its exit address has no code.
-   */
-  private EthereumAddress nextBridge(JsonRpc l1, EthereumAddress payer, int earlier)
-      throws IOException {
-    long nonce = l1.call("eth_getTransactionCount", payer.toString(), "latest").counter();
-    EthereumAddress bridge = payer.created(nonce + earlier);
-    Checks.requireNoCode(client(), new BridgeContract(l1, bridge).comingExit());
-    return bridge;
   }
 }

@@ -43,7 +43,7 @@ final class Checks {
     if (client.call("eth_getCode", exit.toString(), "latest").bytes().length() > 0) {
       throw new ProgramException(
           ("the exit address %s has code on the EVM chain, so this bridge is unsafe; deploy one"
-                  + " from another account")
+                  + " with another --window")
               .formatted(exit));
     }
   }

@@ -15,7 +15,6 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,24 +62,21 @@ final class DeployProgram extends Subcommand {
       deployLightClient(new Deployment(provider, payer), genesis);
       return;
     }
-    BigInteger funding = bridge.check(provider, payer.address(), genesis, nodes, this::tell);
-    if (bridge.lightClient().isPresent()) {
-      Deployment.requireLightClient(
-          provider, bridge.lightClient().get(), firstEpoch(genesis), nodes);
-    }
+    BridgeArguments.Plan plan =
+        bridge.check(
+            provider, payer.address(), genesis, nodes, () -> firstEpoch(genesis), this::tell);
     if (bridge.isDryRun()) {
       return;
     }
-    EthereumAddress lightClient =
-        bridge.lightClient().isPresent()
-            ? bridge.lightClient().get()
-            : deployLightClient(new Deployment(provider, payer), genesis);
-    say(
-        "bridge "
-            + bridge.deploy(provider, payer, genesis.hash(), lightClient, funding, this::tell));
+    tell("Deploying 3 contracts. If this is interrupted, repeat it: it pays only what is missing.");
+    Deployment deployment = new Deployment(provider, payer);
+    EthereumAddress lightClient = plan.contracts().deploy(deployment, plan.funding());
+    say("light client " + lightClient);
+    say("execution blocks " + deployment.executionBlocks(lightClient));
+    say("bridge " + plan.contracts().bridge());
   }
 
-  private EthereumAddress deployLightClient(Deployment deployment, Genesis genesis)
+  private void deployLightClient(Deployment deployment, Genesis genesis)
       throws IOException, InterruptedException {
     Membership first = firstEpoch(genesis);
     tell(
@@ -89,7 +85,6 @@ final class DeployProgram extends Subcommand {
     EthereumAddress lightClient = deployment.lightClient(first, nodes);
     say("light client " + lightClient);
     say("execution blocks " + deployment.executionBlocks(lightClient));
-    return lightClient;
   }
 
   private Membership firstEpoch(Genesis genesis) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.evmnode.cli;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
 import io.hotshot4j.engine.ForkSchedule;
@@ -93,6 +94,22 @@ final class ExecutionArguments {
               + " once all members approve. Upgrade all observers first.")
   private boolean approvesFeeAddresses;
 
+  @Option(
+      names = "--bridge-epoch",
+      paramLabel = "EPOCH",
+      converter = ToEpoch.class,
+      description =
+          "Activate a bridge that was deployed in this epoch or later. The members of those epochs"
+              + " could take its funds. [default: the current epoch]")
+  private @Nullable Epoch bridgeEpoch;
+
+  private static final class ToEpoch implements ITypeConverter<Epoch> {
+    @Override
+    public Epoch convert(String value) {
+      return new Epoch(Converters.number(value, 1, Long.MAX_VALUE));
+    }
+  }
+
   /**
    * Returns the settings.
    *
@@ -112,7 +129,8 @@ final class ExecutionArguments {
         Optional.ofNullable(buildTime),
         idlePeriod == null ? blockPeriod : idlePeriod,
         Optional.ofNullable(feeAddress),
-        approvesFeeAddresses);
+        approvesFeeAddresses,
+        Optional.ofNullable(bridgeEpoch));
   }
 
   /** Creates a client that also relays transactions. */

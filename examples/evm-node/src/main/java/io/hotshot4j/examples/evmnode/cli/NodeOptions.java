@@ -22,7 +22,8 @@ final class NodeOptions {
               "--build-time",
               "--idle-period",
               "--fee-address",
-              "--approve-fee-addresses")
+              "--approve-fee-addresses",
+              "--bridge-epoch")
           .collect(Collectors.toUnmodifiableMap(option -> option, NodeOptions::variable));
 
   private static final String PACED = "--block-period and --idle-period pace an EVM chain";

@@ -20,6 +20,7 @@ import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.Pruner;
+import io.hotshot4j.settlement.Settlement;
 import io.javalin.config.RoutesConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -39,6 +40,7 @@ public final class EngineExecution implements Execution {
   private volatile MeterRegistry meters = new CompositeMeterRegistry();
   private volatile L1Source source = L1Source.NONE;
   private volatile boolean readsL1;
+  private volatile Optional<Settlement> signer = Optional.empty();
   private volatile Optional<Exits> exits = Optional.empty();
 
   /**
@@ -55,8 +57,18 @@ public final class EngineExecution implements Execution {
 
   @Override
   public void configure(L1Follower.Builder follower) {
-    follower.allowBridge(client::objectionToExit);
+    follower.allowBridge(
+        bridge ->
+            signer
+                .orElseThrow()
+                .objectionToBridge(bridge, settings.bridgeEpoch())
+                .or(() -> client.objectionToExit(bridge.exit())));
     readsL1 = true;
+  }
+
+  @Override
+  public void settleWith(Settlement given) {
+    signer = Optional.of(given);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.evmnode.node;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.engine.ForkSchedule;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param idlePeriod the time between blocks while there are no transactions
  * @param feeAddress receives this member's fees; empty for the address of its key
  * @param approvesFeeAddresses whether this member approves the switch to fee addresses
+ * @param bridgeEpoch the first epoch that a new bridge may trust; empty for the current one
  */
 public record ExecutionSettings(
     ForkSchedule forks,
@@ -20,4 +22,5 @@ public record ExecutionSettings(
     Optional<Duration> buildTime,
     Duration idlePeriod,
     Optional<String> feeAddress,
-    boolean approvesFeeAddresses) {}
+    boolean approvesFeeAddresses,
+    Optional<Epoch> bridgeEpoch) {}

@@ -8,17 +8,15 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.settlement.Server;
 import io.hotshot4j.harness.GuideCommands;
-import io.hotshot4j.settlement.internal.l1.HttpCertificates;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
-import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -48,6 +46,7 @@ class BridgeCommandsTest {
   @TempDir private Path directory;
   private Genesis genesis;
   private World world;
+  private EthereumAddress coming;
 
   @BeforeEach
   void start() throws Exception {
@@ -60,6 +59,10 @@ class BridgeCommandsTest {
     world = new World(genesis);
     blockZero(genesis.initialState(), Allocation.read(directory.resolve("coins.json")).stateRoot());
     world.client.put("eth_getBalance " + ZERO, World.ether("2"));
+    coming = LocalChain.bridgeOf(genesis);
+    world.l1.put("eth_getBalance " + coming, "0x0");
+    world.l1.put("eth_getCode", "0x");
+    world.l1.put("eth_getCode " + BridgeCreation.PROXY, "0x00");
   }
 
   @AfterEach
@@ -95,14 +98,23 @@ class BridgeCommandsTest {
   }
 
   @Test
-  void theExitAddressOfTheComingBridgeMustHaveNoCode() throws IOException {
+  void theExitAddressOfTheComingBridgeMustHaveNoCode() {
     world.followed = Optional.empty();
-    EthereumAddress payer = Mnemonic.account("test ".repeat(11) + "junk", 0).address();
-    world.client.put("eth_getCode " + InboxContract.exitOf(1, payer.created(2)), "0x00");
+    world.client.put("eth_getCode " + InboxContract.exitOf(1, coming), "0x00");
     assertRefused("has code on the EVM chain", deploy());
-    assertPrints("will lock", useLightClient(1, committee()));
-    world.client.put("eth_getCode " + InboxContract.exitOf(1, payer.created(0)), "0x00");
-    assertRefused("has code on the EVM chain", deploy("--light-client=" + OTHER));
+    assertPrints("will lock", deploy("--dry-run", "--window=13h"));
+  }
+
+  @Test
+  void aBridgeThatExistsGetsOnlyWhatItLacksUnlessItIsOpen() {
+    world.followed = Optional.empty();
+    world.l1.put("eth_getCode " + coming, "0x00");
+    assertRefused("never use a genesis twice", deploy());
+    world.l1.put(World.call("next()"), World.word(0));
+    world.l1.put("eth_getBalance " + coming, World.ether("3"));
+    assertPrints("It lacks 2.000000001 ether", deploy("--dry-run"));
+    world.l1.put("eth_getCode " + BridgeCreation.PROXY, "0x");
+    assertRefused("lacks the deterministic deployment proxy", deploy());
   }
 
   @Test
@@ -115,14 +127,6 @@ class BridgeCommandsTest {
     variables.remove("ESPRESSO_SEQUENCER_ETH_URL");
     assertRefused("and --eth-url", Command.run(variables, List.of("deploy", "--bridge")));
     assertRefused("--dry-run requires --bridge", run("deploy", "--dry-run"));
-  }
-
-  @Test
-  void anExistingLightClientMustTrustTheCurrentMembers() throws IOException {
-    assertRefused("does not trust the current members", useLightClient(2, committee()));
-    assertRefused("does not trust the current members", useLightClient(1, Hash.parse(HASH)));
-    world.l1.put(World.call("genesis()"), HASH);
-    assertRefused("belongs to the network with genesis", useLightClient(1, committee()));
   }
 
   @Test
@@ -258,23 +262,6 @@ class BridgeCommandsTest {
     }
   }
 
-  private Hash committee() throws IOException {
-    try (HttpCertificates network = new HttpCertificates(genesis, List.of())) {
-      return network.committee(Membership.of(genesis));
-    }
-  }
-
-  /** Checks a deployment with an existing light client, for a chain that has not started. */
-  private Command useLightClient(long epoch, Hash committee) {
-    world.l1.put(World.call("newest()"), World.word(epoch) + "00".repeat(96));
-    world.l1.put(World.call("committee()"), committee.toString());
-    world.client.put("eth_blockNumber", "0x0");
-    Map<String, String> variables = variables();
-    variables.remove("ESPRESSO_SEQUENCER_URL");
-    return Command.run(
-        variables, List.of("deploy", "--bridge", "--dry-run", "--light-client=" + OTHER));
-  }
-
   private void blockZero(Hash hash, Bytes root) {
     world.client.put(
         "eth_getBlockByNumber \"0x0\"",
@@ -295,7 +282,8 @@ class BridgeCommandsTest {
 
   private Command deploy(String... options) {
     return run(
-        Stream.concat(Stream.of("deploy", "--bridge"), Stream.of(options)).toArray(String[]::new));
+        Stream.concat(Stream.of("deploy", "--bridge", "--step=1"), Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private Command run(String... arguments) {

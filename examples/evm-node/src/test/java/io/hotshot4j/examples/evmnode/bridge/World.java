@@ -48,7 +48,7 @@ final class World implements AutoCloseable {
 
   final Server l1Server = Server.provider(request -> answer(l1, request));
   final Server clientServer = Server.provider(request -> answer(client, request));
-  final Server node = Server.node(this::route);
+  final Server node = Server.node((path, isJson) -> isJson ? route(path) : binaryRoute(path));
 
   private final Genesis genesis;
 
@@ -103,6 +103,15 @@ final class World implements AutoCloseable {
       return Map.of("error", Map.of("code", 3, "message", "execution reverted", "data", data));
     }
     return Collections.singletonMap("result", result);
+  }
+
+  private byte[] binaryRoute(String path) {
+    if (path.equals("/v0/config/genesis")) {
+      return genesis.encoded().toByteArray();
+    }
+    return path.startsWith("/v0/node/epoch-ends/")
+        ? new CanonicalWriter(16).i64(1).i32(0).toBytes().toByteArray()
+        : route(path);
   }
 
   private byte[] route(String path) {

@@ -20,11 +20,11 @@ class DepositTest {
   static final String EXIT = "0x" + "e0".repeat(20);
   private static final String ALICE = "0x" + "a1".repeat(20);
 
-  static String[] following(FakeL1 l1) {
+  static String[] following(FakeL1 l1, String bridge) {
     return new String[] {
       "--peer-observers=2",
       "--first-start",
-      "--l1-inbox=" + FakeL1.INBOX,
+      "--l1-inbox=" + bridge,
       "--l1-provider=" + l1.provider().url()
     };
   }
@@ -39,7 +39,8 @@ class DepositTest {
   void depositsAreMintedAndForcedTransactionsExecuted(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1);
         FakeL1 l1 = new FakeL1()) {
-      l1.deployBridge(chain.genesis().hash().toString(), 1, EXIT);
+      String bridge = LocalChain.bridgeOf(chain.genesis()).toString();
+      l1.deployBridge(bridge, chain.genesis().hash().toString(), 1, EXIT);
       Bytes forced = Transactions.transfer(1);
       l1.send(2, new byte[] {3});
       l1.send(2, forced.toByteArray());
@@ -48,7 +49,7 @@ class DepositTest {
       }
       l1.finalizeAll();
       Node member = chain.node(0);
-      member.start(following(l1));
+      member.start(following(l1, bridge));
       awaitGwei(chain, member, ALICE, 100);
       chain.await("the forced transaction", () -> member.client.includes(forced));
 
@@ -74,6 +75,20 @@ class DepositTest {
         member.client.send(later);
         chain.await("a later transaction", () -> member.client.includes(later));
       }
+    }
+  }
+
+  @Test
+  void aBridgeThatWasCreatedOtherwiseIsNotActivated(@TempDir Path directory) throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1);
+        FakeL1 l1 = new FakeL1()) {
+      l1.deployBridge(FakeL1.INBOX, chain.genesis().hash().toString(), 1, EXIT);
+      Node member = chain.node(0);
+      member.start(following(l1, FakeL1.INBOX));
+      member.get("/readyz");
+      chain.await(
+          "the refusal",
+          () -> member.ask("/v0/status/l1").toString().contains("was not created with"));
     }
   }
 }

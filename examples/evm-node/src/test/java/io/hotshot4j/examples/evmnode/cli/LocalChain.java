@@ -2,7 +2,10 @@ package io.hotshot4j.examples.evmnode.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
@@ -14,6 +17,10 @@ import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Committees;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.testkit.FreePorts;
@@ -213,5 +220,12 @@ public final class LocalChain implements AutoCloseable {
           });
       return Objects.requireNonNull(body.get());
     }
+  }
+
+  /** Returns the address of a chain's bridge with step 1 and the default window. */
+  public static EthereumAddress bridgeOf(Genesis genesis) throws IOException {
+    Hash committee = Committees.hashOf(Membership.of(genesis));
+    return new BridgeCreation(genesis.hash(), Epoch.FIRST, committee, 1, InboxContract.WINDOW)
+        .bridge();
   }
 }

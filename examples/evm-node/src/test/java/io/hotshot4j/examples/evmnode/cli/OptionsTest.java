@@ -94,6 +94,7 @@ class OptionsTest {
     "BLOCK_PERIOD, --block-period=2s",
     "BUILD_TIME, --build-time=1ms",
     "FEE_ADDRESS, --fee-address=0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed",
+    "BRIDGE_EPOCH, --bridge-epoch=2",
     "APPROVE_FEE_ADDRESSES, --approve-fee-addresses=true",
     "IDLE_PERIOD, --idle-period=2s",
     "ENGINE_TIMEOUT, --engine-timeout=2s"

@@ -41,11 +41,12 @@ class PrunedBridgeTest {
   void transfersStayProvableAndANewNodeLearnsThePosition(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1);
         FakeL1 l1 = new FakeL1()) {
-      l1.deployBridge(chain.genesis().hash().toString(), 1, EXIT);
+      String bridge = LocalChain.bridgeOf(chain.genesis()).toString();
+      l1.deployBridge(bridge, chain.genesis().hash().toString(), 1, EXIT);
       String[] options = {
         "--block-period=20ms",
         "--peer-observers=2",
-        "--l1-inbox=" + FakeL1.INBOX,
+        "--l1-inbox=" + bridge,
         "--l1-provider=" + l1.provider().url()
       };
       Node member = chain.node(0);

@@ -14,7 +14,7 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** An HTTP server on loopback whose URL contains an API key, like a hosted provider's. */
 public final class Server implements AutoCloseable {
@@ -61,13 +61,16 @@ public final class Server implements AutoCloseable {
         });
   }
 
-  /** Returns a node that answers each route with these bytes. */
-  public static Server node(Function<String, byte[]> routes) throws IOException {
+  /** Returns a node that answers with the bytes for a route, and for whether JSON is wanted. */
+  public static Server node(BiFunction<String, Boolean, byte[]> routes) throws IOException {
     return new Server(
         exchange ->
             new Http.Response(
                 200,
-                routes.apply(exchange.getRequestURI().getPath().substring(1 + API_KEY.length()))));
+                routes.apply(
+                    exchange.getRequestURI().getPath().substring(1 + API_KEY.length()),
+                    !String.valueOf(exchange.getRequestHeaders().getFirst("Accept"))
+                        .contains("octet-stream"))));
   }
 
   /** Returns a node that gives an honest node's answers to other routes than those requested. */

@@ -5,8 +5,6 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -14,9 +12,7 @@ import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 
 /** Deploys the contracts of a rollup or an EVM chain on L1. */
@@ -52,35 +48,6 @@ public final class Deployment extends Deployer {
   public EthereumAddress executionBlocks(EthereumAddress lightClient)
       throws IOException, InterruptedException {
     return create(Contracts.executionBlocks(), new AbiWriter().address(lightClient));
-  }
-
-  /** Deploys the bridge of an EVM chain, and pays so many wei into it. */
-  public EthereumAddress bridge(
-      Hash genesis, EthereumAddress lightClient, long step, Duration window, BigInteger wei)
-      throws IOException, InterruptedException {
-    return create(InboxContract.bridge(genesis, lightClient, step, window), wei);
-  }
-
-  /**
-   * Throws unless an address has a light client that trusts this epoch's committee.
-   *
-   * @param nodes API URLs of nodes, which are asked for the committee of a later epoch
-   */
-  public static void requireLightClient(
-      JsonRpc provider, EthereumAddress address, Membership current, List<URI> nodes)
-      throws IOException {
-    LightClientContract lightClient = new LightClientContract(provider, address);
-    lightClient.requireGenesis(current.genesis().hash());
-    long epoch = lightClient.newest("latest").map(LightClientContract.Newest::epoch).orElse(0L);
-    try (HttpCertificates network = new HttpCertificates(current.genesis(), nodes)) {
-      if (epoch != current.epoch().value()
-          || !lightClient.committee("latest").equals(network.committee(current))) {
-        throw new IOException(
-            ("the light client %s, in epoch %d, does not trust the current members, of epoch %d; let"
-                    + " a node post states until it does, or omit --light-client to deploy a new one")
-                .formatted(address, epoch, current.epoch().value()));
-      }
-    }
   }
 
   /** Returns the step that suits an inbox on this L1. */

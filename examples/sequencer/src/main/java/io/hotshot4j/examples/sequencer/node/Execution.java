@@ -27,6 +27,9 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   /** Adjusts the follower of a node that has {@code --l1-inbox}, before it is built. */
   default void configure(L1Follower.Builder follower) {}
 
+  /** Provides the node's settlement, before the first run. */
+  default void settleWith(Settlement settlement) {}
+
   /**
    * Provides the source that each run's application must use. Called once, before the first run,
    * also on a node without a follower, which learns the decided position through it. The node

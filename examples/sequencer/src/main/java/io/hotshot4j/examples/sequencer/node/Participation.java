@@ -92,6 +92,10 @@ final class Participation implements NodeExtension {
     ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
     this.members = Members.create(format, this::copyOfBlock);
     gateway.l1Follower().filter(any -> execution.isEmpty()).ifPresent(members::followL1);
+    members.keepAddresses(
+        () ->
+            execution.isPresent()
+                && (gateway.l1Follower().isPresent() || gateway.l1().position().isPresent()));
     this.settlement =
         Settlement.builder().members(members).root(this::rootBelow).paths(this::path).build();
     boolean hasRelay = settings.network().cdn().isPresent() || nats.isPresent();
@@ -105,6 +109,7 @@ final class Participation implements NodeExtension {
     identity.genesis().ifPresent(node::genesis);
     gateway.submissions().guardWith(gate);
     gateway.changesWith(members);
+    execution.ifPresent(it -> it.settleWith(settlement));
     gateway.settlesWith(settlement, this::trustsTree);
     gateway.l1Follower().map(NodeExtension::following).ifPresent(node::with);
     return node.key(identity.key())

@@ -65,12 +65,31 @@ public final class RawTransactions {
     fields.number(256, "the value");
     fields.bytes("the data");
     if (type != LEGACY) {
-      fields.list("the access list");
+      requireAccessList(fields.list("the access list"));
     }
     for (int i = 0; i < 3; i++) {
       fields.number(256, "a field of the signature");
     }
     fields.end("the signature");
+  }
+
+  /** The bridge hashes these bytes as they are, so another encoding would change the signer. */
+  private static void requireAccessList(RlpReader list) throws DecodeException {
+    while (list.hasMore()) {
+      RlpReader entry = list.list("an entry of the access list");
+      requireLength(entry, 20, "an address of the access list");
+      for (RlpReader keys = entry.list("the storage keys"); keys.hasMore(); ) {
+        requireLength(keys, Hash.LENGTH, "a storage key");
+      }
+      entry.end("the storage keys");
+    }
+  }
+
+  private static void requireLength(RlpReader reader, int length, String what)
+      throws DecodeException {
+    if (reader.bytes(what).length() != length) {
+      throw new DecodeException(what + " must have " + length + " bytes");
+    }
   }
 
   /** Returns the versioned hashes of a transaction's blobs; most transactions have none. */

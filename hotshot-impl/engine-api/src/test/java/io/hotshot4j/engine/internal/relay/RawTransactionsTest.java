@@ -128,4 +128,33 @@ class RawTransactionsTest {
     malformed.forEach(
         each -> assertThrows(DecodeException.class, () -> RawTransactions.blobHashes(each)));
   }
+
+  /** A stands for an address and K for a storage key, each without its length. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "f81694Ac0", // The long form of an entry's length.
+        "d7b814Ac0", // Of the address's.
+        "d794Af800", // Of the keys'.
+        "f83894Ae2b820K", // Of a key's.
+        "d794Ac101", // A short key.
+        "c201c0", // A short address.
+        "d794Ac080", // A further field.
+        "80" // A string as an entry.
+      })
+  void theInsideOfAnAccessListMustBeCanonical(String entry) throws DecodeException {
+    RawTransactions.requireCanonical(withAccessList("f794Ae1a0K"));
+    assertThrows(
+        DecodeException.class, () -> RawTransactions.requireCanonical(withAccessList(entry)));
+  }
+
+  private static Bytes withAccessList(String entry) {
+    String list = list(entry.replace("A", "aa".repeat(20)).replace("K", "bb".repeat(32)));
+    return Bytes.ofHex("01" + list("01010101800180" + list + "010101"));
+  }
+
+  private static String list(String hex) {
+    int length = hex.length() / 2;
+    return (length < 56 ? "%02x".formatted(0xc0 + length) : "f8%02x".formatted(length)) + hex;
+  }
 }

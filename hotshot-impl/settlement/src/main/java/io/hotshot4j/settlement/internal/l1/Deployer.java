@@ -66,6 +66,10 @@ public class Deployer {
     return new EthereumAddress(receipt.field("contractAddress").bytes(EthereumAddress.LENGTH));
   }
 
+  JsonRpc provider() {
+    return provider;
+  }
+
   static Bytes creation(Bytes code, AbiWriter arguments) {
     return new CanonicalWriter(code.length() + 128).raw(code).raw(arguments.toBytes()).toBytes();
   }

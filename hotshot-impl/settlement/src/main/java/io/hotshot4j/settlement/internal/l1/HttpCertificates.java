@@ -70,9 +70,12 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
    * @throws IllegalArgumentException if too few of its members have Ethereum addresses
    */
   public Hash committee(Membership membership) throws IOException {
-    Hash hash = Committees.hashOf(membership);
-    return Committees.hashOf(
-        committee(new Signers(membership.epoch().value(), hash)), membership.epoch());
+    return Committees.hashOf(members(membership), membership.epoch());
+  }
+
+  /** Returns an epoch's committee as contracts know it. */
+  public EthereumCommittee members(Membership membership) throws IOException {
+    return committee(new Signers(membership.epoch().value(), Committees.hashOf(membership)));
   }
 
   /** Nodes of release 2 do not serve committees, and they know only the first. */

@@ -1,0 +1,90 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The creation of a bridge and its light client. Both are made with CREATE2 (EIP-1014), so their
+ * addresses prove their code and arguments. Anyone may create them, with the same result.
+ *
+ * @param epoch the light client's first epoch
+ * @param committee the hash of that epoch's committee
+ */
+public record BridgeCreation(
+    Hash genesis, Epoch epoch, Hash committee, long step, Duration window) {
+  /** The keyless deployment proxy. Its input is a salt and the creation code. */
+  public static final EthereumAddress PROXY =
+      EthereumAddress.parse("0x4e59b44847b379578588920ca78fbf26c0b4956c");
+
+  private static final Hash SALT = Hash.ZERO;
+  private static final int PUSH20 = 0x73;
+  private static final int SELFDESTRUCT = 0xff;
+
+  /** Returns the light client's address. */
+  public EthereumAddress lightClient() throws IOException {
+    return addressOf(lightClientCode());
+  }
+
+  /** Returns the bridge's address. */
+  public EthereumAddress bridge() throws IOException {
+    return addressOf(bridgeCode());
+  }
+
+  /** Returns whether there is a contract at an address. */
+  public static boolean exists(JsonRpc l1, EthereumAddress address) throws IOException {
+    return !l1.call("eth_getCode", address.toString(), "latest").bytes().isEmpty();
+  }
+
+  /** Creates those of the contracts that do not exist yet, without funds. */
+  public void create(Deployer deployer) throws IOException, InterruptedException {
+    create(deployer, lightClientCode());
+    create(deployer, bridgeCode());
+  }
+
+  /**
+   * Adds ether to the existing bridge, which mints nothing. The bridge refuses plain transfers, so
+   * the ether comes from a contract that destroys itself while it is created.
+   */
+  public void fund(Deployer deployer, BigInteger wei) throws IOException, InterruptedException {
+    CanonicalWriter code = new CanonicalWriter(32).u8(PUSH20).raw(bridge().bytes());
+    deployer.create(code.u8(SELFDESTRUCT).toBytes(), wei);
+  }
+
+  private Bytes lightClientCode() throws IOException {
+    return Deployer.creation(
+        Deployer.lightClientCode(),
+        new AbiWriter().word(genesis).number(epoch.value()).word(committee));
+  }
+
+  private Bytes bridgeCode() throws IOException {
+    return InboxContract.bridge(genesis, lightClient(), step, window);
+  }
+
+  private static void create(Deployer deployer, Bytes code)
+      throws IOException, InterruptedException {
+    if (!exists(deployer.provider(), addressOf(code))) {
+      CanonicalWriter input = new CanonicalWriter(Hash.LENGTH + code.length());
+      deployer.transact(Optional.of(PROXY), input.hash(SALT).raw(code).toBytes());
+    }
+    if (!exists(deployer.provider(), addressOf(code))) {
+      throw new IOException(
+          "the proxy %s has not created %s; check the provider".formatted(PROXY, addressOf(code)));
+    }
+  }
+
+  private static EthereumAddress addressOf(Bytes code) {
+    CanonicalWriter preimage = new CanonicalWriter(128).u8(0xff).raw(PROXY.bytes());
+    Hash hash = Keccak.hash(preimage.hash(SALT).hash(Keccak.hash(code)).toBytes());
+    return Contract.addressAt(Bytes.wrap(hash.toByteArray()), 0);
+  }
+}

@@ -1,0 +1,100 @@
+package io.hotshot4j.settlement;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.internal.l1.BridgeCheck;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Committees;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BridgeActivationTest {
+  private static final Epoch SECOND = new Epoch(2);
+  private static final Roster FORMER = new Roster(List.of(seat(1)));
+  private static final Roster CURRENT = new Roster(List.of(seat(1), seat(2)));
+  private static final Roster PARTIAL =
+      new Roster(List.of(seat(1), Seat.of(new Member(seat(3).key(), 1))));
+
+  private static Seat seat(int seed) {
+    return Seat.of(Ed25519.insecureKeyPair(seed));
+  }
+
+  private static L1Bridge bridge(Epoch epoch, Roster roster) throws IOException {
+    BridgeCreation creation =
+        new BridgeCreation(Hash.ZERO, epoch, Committees.of(roster).hash(), 1, InboxContract.WINDOW);
+    return new L1Bridge(
+        creation.bridge().bytes(), EthereumAddress.ZERO.bytes(), 1, InboxContract.WINDOW);
+  }
+
+  private static BridgeCheck check(Roster current, Optional<Roster> due) {
+    return new BridgeCheck(
+        Hash.ZERO, SECOND, due, epoch -> Optional.of(epoch.equals(SECOND) ? current : FORMER));
+  }
+
+  private static void assertRefused(String reason, Optional<String> objection) {
+    assertTrue(objection.orElse("").contains(reason), objection::toString);
+  }
+
+  @Test
+  void theAddressMustProveTheTrueCommitteeAndTheSettings() throws IOException {
+    BridgeCheck check = check(CURRENT, Optional.empty());
+    L1Bridge right = bridge(SECOND, CURRENT);
+    assertEquals(Optional.empty(), check.objectionTo(right, SECOND));
+    for (L1Bridge wrong :
+        List.of(
+            bridge(SECOND, FORMER),
+            bridge(Epoch.FIRST, CURRENT),
+            new L1Bridge(right.address(), right.exit(), 2, right.window()))) {
+      assertRefused("was not created with", check.objectionTo(wrong, Epoch.FIRST));
+    }
+  }
+
+  @Test
+  void aBridgeOfAFormerEpochNeedsTheOperatorsConsent() throws IOException {
+    BridgeCheck check = check(CURRENT, Optional.empty());
+    assertRefused("--bridge-epoch 1", check.objectionTo(bridge(Epoch.FIRST, FORMER), SECOND));
+    assertEquals(Optional.empty(), check.objectionTo(bridge(Epoch.FIRST, FORMER), Epoch.FIRST));
+  }
+
+  @Test
+  void everyCurrentAndComingMemberNeedsAnAddress() throws IOException {
+    assertRefused(
+        "no Ethereum address",
+        check(PARTIAL, Optional.empty()).objectionTo(bridge(SECOND, PARTIAL), SECOND));
+    assertRefused(
+        "no Ethereum address",
+        check(CURRENT, Optional.of(PARTIAL)).objectionTo(bridge(SECOND, CURRENT), SECOND));
+  }
+
+  @Test
+  void aNodeNeedsItsMembersAndTheBlockTree() throws IOException {
+    for (int lacking = 0; lacking < 4; lacking++) {
+      Settlement.Builder builder = Settlement.builder();
+      if (lacking != 0) {
+        builder.members(Members.create());
+      }
+      if (lacking != 1) {
+        builder.root(block -> Optional.empty());
+      }
+      if (lacking != 2) {
+        builder.paths((height, until) -> Optional.empty());
+      }
+      assertRefused(
+          lacking < 3 ? "a bridge needs" : "before the node has started",
+          builder.build().objectionToBridge(bridge(SECOND, CURRENT), Optional.empty()));
+    }
+  }
+}
