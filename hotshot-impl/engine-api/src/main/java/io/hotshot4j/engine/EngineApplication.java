@@ -25,6 +25,7 @@ import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.internal.relay.Relay;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.l1.PositionWriter;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ClientThreads;
@@ -52,14 +53,13 @@ import org.jspecify.annotations.Nullable;
  * the node, this application and the client, in that order.
  *
  * <p>While the client is unavailable the member does not vote, and it resumes by itself. The node
- * stops if the client belongs to another chain or rejects a decided block.
- *
- * <p>The node must keep all blocks, unless {@linkplain Builder#snapshots snapshots} are enabled.
- *
- * <p>The application's part of headers is neither used nor checked, apart from the {@linkplain
- * Builder#followL1 L1 position}, so an application that wraps this one may use it.
+ * stops if the client belongs to another chain or rejects a decided block. It must keep all blocks,
+ * unless {@linkplain Builder#snapshots snapshots} are enabled. The application's part of headers is
+ * neither used nor checked, apart from the {@linkplain Builder#followL1 L1 position}, so an
+ * application that wraps this one may use it.
  */
-public sealed class EngineApplication implements ManagedApplication permits PrunableApplication {
+public sealed class EngineApplication implements ManagedApplication, PositionWriter
+    permits PrunableApplication {
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
   private final InstantSource clock;
@@ -436,6 +436,11 @@ public sealed class EngineApplication implements ManagedApplication permits Prun
         .build(context, stamp)
         .whenComplete(
             (draft, failure) -> Optional.ofNullable(failure).ifPresent(stalls::onBuildFailed));
+  }
+
+  @Override
+  public boolean writesPosition() {
+    return positions.isFollowing();
   }
 
   @Override

@@ -77,6 +77,10 @@ final class Positions {
     }
   }
 
+  boolean isFollowing() {
+    return following.isPresent();
+  }
+
   private static boolean shows(Block block) {
     return block.header().payloadLength() > 0 && block.header().end().isEmpty();
   }

@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -7,6 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.PositionWriter;
 import java.nio.ByteBuffer;
 
 /**
@@ -49,6 +51,17 @@ public enum ChainFormat {
       throw new IllegalStateException("headers of the format " + this + " have no other data");
     }
     return members;
+  }
+
+  /** Throws if an application needs the start of headers, which this format does not give it. */
+  void requireSupport(Application inner) {
+    if (this != EXECUTED && inner instanceof PositionWriter writer && writer.writesPosition()) {
+      throw new IllegalStateException(
+          ("headers of the format %s cannot start with the L1 position: use"
+                  + " Members.create(ChainFormat.EXECUTED, ...) from the network's first start, or"
+                  + " do not call followL1")
+              .formatted(this));
+    }
   }
 
   static Bytes concat(Bytes first, Bytes second) {

@@ -84,6 +84,7 @@ class MembersApplication implements DispersedApplication {
     this.inner = inner;
     this.host = host;
     this.l1 = new L1Delivery(host.genesis(), host.l1());
+    host.format().requireSupport(inner);
     this.epochs = new Epochs(host.genesis(), Ed25519.quorumScheme());
     this.decided = new StoredMembers.At(0, MembersState.of(host.genesis(), host.format()));
   }

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.evmnode.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.StartMode;
@@ -8,6 +9,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.ForkSchedule;
@@ -16,6 +18,7 @@ import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Setup;
 import io.hotshot4j.engine.scripted.Transactions;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Members;
@@ -64,6 +67,30 @@ class EmbeddedPruningTest {
         old.send(transfer);
         Eventually.until("it follows", () -> fresh.includes(transfer));
       }
+    }
+  }
+
+  @Test
+  void followingL1IsRefusedIfTheMembersDataComesFirstInHeaders(@TempDir Path directory)
+      throws Exception {
+    NodeHome home = NodeHome.of(directory);
+    Genesis genesis =
+        Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())))
+            .withInitialState(old.genesisHash());
+    try (EngineClient client = connect(old)) {
+      Node.Builder node =
+          Node.builder(home)
+              .genesis(genesis)
+              .transport(run -> network.endpoint(run.id()))
+              .application(
+                  run ->
+                      EngineApplication.builder(
+                              client, genesis, ForkSchedule.cancun().withPrague(0))
+                          .followL1(L1Source.NONE, Ed25519.verifier())
+                          .build())
+              .with(Members.create());
+      Exception refusal = assertThrows(RuntimeException.class, () -> node.start().close());
+      assertTrue(refusal.toString().contains("ChainFormat.EXECUTED"), refusal::toString);
     }
   }
 

@@ -1,0 +1,10 @@
+package io.hotshot4j.l1;
+
+/**
+ * An application that may start headers with the {@link L1Position#headerPrefix}. It lets a wrapper
+ * that puts its own data first refuse the application before the chain starts.
+ */
+public interface PositionWriter {
+  /** Returns whether the position must come first in headers. */
+  boolean writesPosition();
+}
