@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.engine.scripted.Setup;
+import io.hotshot4j.l1.L1Entry;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -46,6 +47,11 @@ class GasLimitWarningTest {
     assertEquals(65_367_244, limit(largest, Fork.CANCUN));
     assertEquals(149_171_404, limit(largest, Fork.PRAGUE));
     assertEquals(149_171_404, limit(largest, Fork.OSAKA));
+
+    // The figures of the help and the guides also hold beside an L1 entry of 100 members.
+    var warning = new GasLimitWarning(largest, ForkSchedule.cancun());
+    assertEquals(148, warning.highestSafeLimit(Fork.PRAGUE, L1Entry.maxBytes(100)) / 1_000_000);
+    assertEquals(65, warning.highestSafeLimit(Fork.CANCUN, L1Entry.maxBytes(100)) / 1_000_000);
   }
 
   /** Each cleared slot costs 1,900 gas as a key and 2,900 to write, and refunds as much. */

@@ -77,7 +77,7 @@ final class GenesisProgram extends Program {
       converter = BlockSize.class,
       description =
           "The largest block that the network carries, from 1M to 16M. It cannot be changed later."
-              + " The default holds 149 million gas, or 65 million before Prague."
+              + " The default holds 148 million gas, or 65 million before Prague."
               + " Release 3 needs 4M or less. [default: 16M]")
   private int maxBlockBytes;
 
