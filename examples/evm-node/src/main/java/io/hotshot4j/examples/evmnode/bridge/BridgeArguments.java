@@ -77,6 +77,13 @@ public final class BridgeArguments {
       description = "With --bridge: check everything and print the cost, but send nothing.")
   private boolean dryRun;
 
+  @Option(
+      names = "--new-chain",
+      description =
+          "With --bridge, instead of --sequencer-url: no node of this chain has ever run. If one"
+              + " has, and the chain follows another inbox, the bridge's funds are lost.")
+  private boolean isNewChain;
+
   private static final class Step implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {
@@ -153,6 +160,8 @@ public final class BridgeArguments {
                 Ether.format(missing),
                 payer,
                 Ether.format(fees)));
+    out.accept(
+        "Keep at least one node without --retain: a withdrawal that no node can prove is lost.");
     BigInteger balance = Checks.balance(l1, payer);
     if (balance.compareTo(missing.add(fees)) < 0) {
       throw new IOException(
@@ -168,9 +177,15 @@ public final class BridgeArguments {
   }
 
   /** Returns the number of a decided block of a chain that can still activate a bridge. */
-  private static long decided(JsonRpc client, Genesis genesis, List<URI> urls)
+  private long decided(JsonRpc client, Genesis genesis, List<URI> urls)
       throws IOException, InterruptedException {
     if (urls.isEmpty()) {
+      // A client that was wiped or is syncing also has only block 0.
+      if (!isNewChain) {
+        throw new IOException(
+            "--bridge requires --sequencer-url, to check that the chain follows no other inbox, or"
+                + " --new-chain if no node of it has ever run");
+      }
       if (client.call("eth_blockNumber").counter() > 0) {
         throw new IOException(
             "the chain has started, so --bridge requires --sequencer-url, to check that it follows"

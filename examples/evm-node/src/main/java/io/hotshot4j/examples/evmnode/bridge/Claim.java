@@ -14,14 +14,22 @@ import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Builds the call that has the bridge pay a transfer to its exit address. */
 final class Claim {
   private final Link link;
   private final JsonRpc client;
   private final Hash hash;
+  private final Consumer<Place> onPlace;
+  private Optional<Place> seen = Optional.empty();
 
-  Claim(Link link, JsonRpc client, Hash hash) {
+  /** The number of an execution block, and the index of a transaction in it. */
+  record Place(long number, long index) {}
+
+  /** Creates a claim that reports each new place that the transfer's receipt names. */
+  Claim(Link link, JsonRpc client, Hash hash, Consumer<Place> onPlace) {
+    this.onPlace = onPlace;
     this.link = link;
     this.client = client;
     this.hash = hash;
@@ -32,20 +40,26 @@ final class Claim {
     if (client.call("eth_getTransactionByHash", hash.toString()).isNull()) {
       throw new IOException(
           "the client does not know this transaction: it was not executed, or is older than the"
-              + " client's index. Check the hash and --eth-url");
+              + " client's index. Check the hash and --eth-url, or add --block and --index");
     }
   }
 
   /**
    * Returns a call that the bridge accepts now, or empty if it has paid already.
    *
+   * @param given where the transfer is, if the client is not to be asked
    * @throws IOException if there is none yet
    * @throws ProgramException if waiting would not help
    */
-  Optional<Bytes> call() throws IOException {
+  Optional<Bytes> call(Optional<Place> given) throws IOException {
     if (link.bridge().isPaid(hash)) {
       return Optional.empty();
     }
+    Place place = given.isPresent() ? given.get() : find();
+    return Optional.of(link.nodes().ask(node -> call(node, place.number(), place.index())));
+  }
+
+  private Place find() throws IOException {
     Json receipt = client.call("eth_getTransactionReceipt", hash.toString());
     if (receipt.isNull()) {
       throw new IOException("the transfer is not in a block yet");
@@ -56,9 +70,14 @@ final class Claim {
           "the transaction is not a transfer to the exit address %s, so the bridge cannot pay it"
               .formatted(link.exit()));
     }
-    long number = receipt.field("blockNumber").counter();
-    long index = receipt.field("transactionIndex").counter();
-    return Optional.of(link.nodes().ask(node -> call(node, number, index)));
+    Place place =
+        new Place(
+            receipt.field("blockNumber").counter(), receipt.field("transactionIndex").counter());
+    if (!seen.equals(Optional.of(place))) {
+      seen = Optional.of(place);
+      onPlace.accept(place);
+    }
+    return place;
   }
 
   private Bytes call(NodeApi node, long number, long index) throws IOException, DecodeException {
@@ -75,7 +94,8 @@ final class Claim {
     if (bytes.length() < Long.BYTES
         || !Keccak.hash(bytes.slice(Long.BYTES, bytes.length() - Long.BYTES)).equals(hash)) {
       throw new IOException(
-          "the node's block %d lacks the transfer; check --eth-url".formatted(number));
+          "the node's block %d lacks the transfer at index %d; check --eth-url, or --block and --index"
+              .formatted(number, index));
     }
     Bytes call = transfer.settled().withdraw(transfer.entry(), transfer.proof());
     try {

@@ -2,6 +2,8 @@ package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
@@ -14,7 +16,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,19 +45,64 @@ public final class WithdrawProgram extends BridgeCommand {
       description = "JSON-RPC URL of one of the chain's execution clients. Required.")
   private URI ethUrl = URI.create("");
 
+  @Option(
+      names = "--block",
+      paramLabel = "NUMBER",
+      converter = Count.class,
+      description =
+          "With HASH and --index: the transfer's execution block, for a transfer that the client no"
+              + " longer finds by its hash.")
+  private @Nullable Long block;
+
+  @Option(
+      names = "--index",
+      paramLabel = "NUMBER",
+      converter = Count.class,
+      description = "The transfer's index in --block, from 0.")
+  private @Nullable Long index;
+
+  private static final class Count implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      return Converters.number(value, 0, Long.MAX_VALUE - 1);
+    }
+  }
+
+  private Optional<Claim.Place> place() {
+    if (block == null && index == null) {
+      return Optional.empty();
+    }
+    if (block == null || index == null || what.hash().isEmpty()) {
+      throw new ProgramException("--block and --index need each other and a hash");
+    }
+    return Optional.of(new Claim.Place(block, index));
+  }
+
+  private static String command(Hash hash, Optional<Claim.Place> place) {
+    return "evm-node withdraw "
+        + hash
+        + place.map(at -> " --block " + at.number() + " --index " + at.index()).orElse("");
+  }
+
   @Override
   protected void run() throws IOException, InterruptedException {
+    Optional<Claim.Place> place = place();
     EthereumKey key = key();
     Progress progress = progress();
     Link link = link();
     JsonRpc client = new JsonRpc(ethUrl, L1Arguments.TIMEOUT);
     Hash hash = what.hash().isPresent() ? what.hash().get() : send(link, client, key, progress);
-    Claim claim = new Claim(link, client, hash);
-    if (what.hash().isPresent() && !link.bridge().isPaid(hash)) {
+    Claim claim =
+        new Claim(
+            link,
+            client,
+            hash,
+            at -> tell("Keep this for a late claim: " + command(hash, Optional.of(at))));
+    if (what.hash().isPresent() && place.isEmpty() && !link.bridge().isPaid(hash)) {
       claim.requireKnown();
     }
-    String next = "To claim the transfer, run: evm-node withdraw " + hash;
-    Optional<Bytes> call = progress.await("settlement", next, claim::call);
+    String next = "To claim the transfer, run: " + command(hash, place);
+    Optional<Bytes> call = progress.await("settlement", next, () -> claim.call(place));
     if (call.isEmpty()) {
       say("already paid");
       return;

@@ -139,6 +139,7 @@ public final class BridgeDemo {
     return List.of(
         "deploy",
         "--bridge",
+        "--new-chain",
         "--l1-provider=" + l1Url,
         "--sequencer-mnemonic=" + MNEMONIC,
         "--genesis=" + space.file("genesis.json"),

@@ -130,6 +130,19 @@ class BridgeCommandsTest {
   }
 
   @Test
+  void anEmptyClientDoesNotProveThatTheChainIsNew() {
+    Map<String, String> variables = variables();
+    variables.remove("ESPRESSO_SEQUENCER_URL");
+    List<String> command = new ArrayList<>(List.of("deploy", "--bridge", "--step=1", "--dry-run"));
+    world.client.put("eth_blockNumber", "0x0");
+    assertRefused("or --new-chain", Command.run(variables, command));
+    command.add("--new-chain");
+    assertPrints("without --retain", Command.run(variables, command));
+    world.client.put("eth_blockNumber", "0x1");
+    assertRefused("the chain has started", Command.run(variables, command));
+  }
+
+  @Test
   void aWithdrawalPrintsItsHashAndHowToClaimIt() throws DecodeException {
     Command result = run("withdraw", "1.5");
     SignedTransaction sent = SignedTransaction.decode(Bytes.ofHex(world.sent.get(0)));
@@ -196,7 +209,17 @@ class BridgeCommandsTest {
     world.l1.put(World.call("newest()"), "0x%064x%064x%064x%064x".formatted(1, 7, 0, 0));
     world.l1.put("eth_call", new World.Revert("PaymentFailed(address,uint256)"));
     assertRefused("lacks the transfer", run("withdraw", HASH));
-    assertRefused("The transfer stays unpaid", run("withdraw", "" + Keccak.hash(World.PRUNED)));
+    String hash = Keccak.hash(World.PRUNED).toString();
+    assertRefused("The transfer stays unpaid", run("withdraw", hash));
+    assertRefused(hash + " --block 2 --index 1", run("withdraw", hash));
+
+    // The client's index of transactions has moved on.
+    world.client.keySet().removeIf(method -> method.matches("eth_getTransaction(ByHash|Receipt)"));
+    assertRefused("add --block and --index", run("withdraw", hash));
+    assertRefused("The transfer stays unpaid", run("withdraw", hash, "--block=2", "--index=1"));
+    assertRefused("lacks the transfer", run("withdraw", HASH, "--block=2", "--index=1"));
+    assertRefused("need each other and a hash", run("withdraw", hash, "--block=2"));
+    assertRefused("need each other and a hash", run("withdraw", "1", "--block=2", "--index=1"));
   }
 
   @Test
