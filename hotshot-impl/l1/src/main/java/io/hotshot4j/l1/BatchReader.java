@@ -31,6 +31,9 @@ final class BatchReader {
   /** Empty until it is read, and again after a doubt. */
   private volatile Optional<Provider.Terms> known = Optional.empty();
 
+  /** What two answers in a row have said, so that one false answer is not kept. */
+  private volatile Optional<Provider.Terms> repeated = Optional.empty();
+
   /** The batches of the blocks that other members name, by number. */
   private final NavigableMap<Long, L1Batch> lower = new TreeMap<>();
 
@@ -61,13 +64,16 @@ final class BatchReader {
   Provider.Terms terms(Optional<L1Position> position) throws IOException {
     String name = Fields.shown(inbox);
     if (position.isPresent() && !position.get().inbox().equals(inbox)) {
+      repeated = Optional.empty();
       throw new WrongInbox(
           "this chain follows the inbox %s, which cannot be changed; configure it instead of %s"
               .formatted(Fields.shown(position.get().inbox()), name));
     }
     // Before the first batch, a reorganization may still replace the contract.
     Provider.Terms terms =
-        known.isPresent() && position.isPresent() ? known.get() : provider.terms();
+        known.isPresent() && known.equals(repeated) && position.isPresent()
+            ? known.get()
+            : provider.terms();
     if (!terms.genesis().equals(genesis)) {
       throw new WrongInbox(
           ("the inbox %s belongs to the genesis %s, but this network's is %s; deploy an inbox for"
@@ -80,13 +86,16 @@ final class BatchReader {
                   + " without a bridge")
               .formatted(name));
     }
+    if (known.equals(Optional.of(terms))) {
+      repeated = known;
+    }
     known = Optional.of(terms);
     return terms;
   }
 
-  /** Returns the exit address of a bridge whose constants have been read. Any thread. */
+  /** Returns the exit address, or no bytes for a plain inbox, once that is known. Any thread. */
   Optional<Bytes> exit() {
-    return known.flatMap(Provider.Terms::bridge).map(L1Bridge::exit);
+    return repeated.map(terms -> terms.bridge().map(L1Bridge::exit).orElse(Bytes.EMPTY));
   }
 
   /** Reads everything again next time, in case an answer was false. */

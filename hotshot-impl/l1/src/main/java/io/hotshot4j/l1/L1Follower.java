@@ -134,7 +134,10 @@ public final class L1Follower implements L1Source {
     hasDecided = true;
   }
 
-  /** Returns the exit address, if the provider has named the inbox a bridge. Does not block. */
+  /**
+   * Returns the exit address, or no bytes if the inbox is not a bridge. It is empty until the
+   * provider has given the same answer twice in a row. Does not block.
+   */
   public Optional<Bytes> exit() {
     return reading.flatMap(BatchReader::exit);
   }

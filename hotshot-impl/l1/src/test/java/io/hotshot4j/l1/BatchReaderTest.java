@@ -53,6 +53,21 @@ class BatchReaderTest {
   }
 
   @Test
+  void oneFalseAnswerAboutTheExitIsNotKept() throws IOException {
+    BatchReader reader = reader(Optional.of(any -> Optional.empty()));
+    Optional<L1Position> position = Optional.of(Samples.batch(0, 0, 0).position());
+    Provider.Terms plain = provider.terms;
+    provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(BRIDGE));
+    reader.terms(position);
+    assertEquals(Optional.empty(), reader.exit());
+    provider.terms = plain;
+    reader.terms(position);
+    assertEquals(Optional.empty(), reader.exit());
+    reader.terms(position);
+    assertEquals(Optional.of(Bytes.EMPTY), reader.exit());
+  }
+
+  @Test
   void onlyBlocksFromThePositionToTheFinalizedOneAreRead() throws IOException {
     provider.finalized = 9;
     BatchReader reader = reader(Optional.empty());

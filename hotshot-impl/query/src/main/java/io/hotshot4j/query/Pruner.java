@@ -25,7 +25,9 @@ public interface Pruner {
   /**
    * Sets a second guard, which can copy what it needs: it is asked right before each step, about
    * exactly the blocks that are then pruned, and by {@link #needsNoneBelow}. It cannot keep blocks
-   * whose payloads are lost, or those below a snapshot from a peer.
+   * whose payloads are lost, or those below a snapshot from a peer. A database that begins at a
+   * snapshot first gets all blocks of the log, and the copier is then asked about the oldest
+   * height, from which it can tell that it has missed some.
    */
   void copyWith(Guard copier);
 

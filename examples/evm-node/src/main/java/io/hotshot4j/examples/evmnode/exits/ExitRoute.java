@@ -53,7 +53,7 @@ public record ExitRoute(Optional<Exits> exits, ChainReader chain) {
     try {
       path = exits.orElseThrow().prove(transfer, until);
     } catch (QueryException e) {
-      // It was pruning meanwhile, or has skipped blocks for a snapshot since the transfer.
+      // It was pruning or restoring blocks meanwhile.
       throw ApiError.unavailable("no_proof", e.getMessage() + "; try again, or ask another node");
     }
     Json.write(

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.engine.ExecutionBlock;
-import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.NamespaceTree;
@@ -17,6 +17,8 @@ import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.ethereum.RlpReader;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.WaitLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -47,12 +49,19 @@ public final class Exits implements Pruner.Guard {
   private final KeptPaths paths;
   private final Supplier<ChainReader> stored;
   private final Supplier<Optional<Bytes>> named;
-  private boolean isFailing;
+  private final WaitLog waits =
+      new WaitLog(
+          System::nanoTime,
+          cause -> LOG.info("pruning waits: {}", cause),
+          cause ->
+              LOG.warn(
+                  "pruning waits, because the proofs of withdrawals cannot be copied: {}", cause));
 
   /**
    * Creates the store. Its directory exists only once a chain that follows L1 is pruned.
    *
-   * @param named gives the exit address according to L1, for a node that has never had message 0
+   * @param named gives the exit address according to L1, or no bytes for a plain inbox, to a node
+   *     that has never had message 0
    */
   public Exits(Path home, Supplier<ChainReader> stored, Supplier<Optional<Bytes>> named) {
     this.directory = home.resolve("exits");
@@ -65,57 +74,79 @@ public final class Exits implements Pruner.Guard {
   public boolean allows(long until, long latest) {
     try {
       copy(stored.get(), until);
-      isFailing = false;
+      waits.end();
+      return true;
     } catch (IOException | DecodeException | QueryException e) {
-      if (!isFailing) {
-        LOG.warn(
-            "pruning waits, because the proofs of withdrawals cannot be copied: {}", e.toString());
-      }
-      isFailing = true;
+      waits.warn(Problems.text(e));
+      return false;
     }
-    return !isFailing;
   }
 
   /** Reads no block twice, because a node with a full disk prunes its payloads first. */
   private void copy(ChainReader chain, long until) throws IOException, DecodeException {
-    Path progress = directory.resolve("copied");
-    Optional<Bytes> copied = read(progress);
-    Optional<Bytes> exit = read(directory.resolve("address"));
-    long from =
-        Math.max(chain.oldest(), copied.isEmpty() ? 0 : new CanonicalReader(copied.get()).i64());
+    long oldest = chain.oldest();
+    long copied = number("copied");
+    if (copied > 0 && copied < oldest) {
+      write("skipped", oldest);
+      write("copied", oldest);
+      LOG.warn(
+          "this node cannot prove withdrawals below block {} any more, because it has skipped"
+              + " blocks; they must be claimed through another node",
+          oldest);
+    }
+    long from = Math.max(oldest, copied);
     for (long height = from; height < until; height++) {
       Optional<ArchivedBlock> block = chain.blockAt(height);
-      if (block.isPresent() && exit.isEmpty()) {
-        exit = learnExit(block.get());
-      }
-      if (block.isPresent() && exit.isPresent()) {
-        copy(block.get(), exit.get());
+      if (block.isPresent() && followsL1(block.get())) {
+        Bytes exit = exit(block.get());
+        if (!exit.isEmpty()) {
+          copy(block.get(), exit);
+        }
         if (height >= chain.provableFrom()) {
           paths.add(chain, height, at -> Files.exists(mark(at)));
         }
       }
     }
     if (from < until && Files.isDirectory(directory)) {
-      write(progress, new CanonicalWriter(Long.BYTES).i64(until).toBytes());
+      write("copied", until);
     }
   }
 
-  private Optional<Bytes> learnExit(ArchivedBlock block) throws IOException, DecodeException {
-    if (L1Position.ofHeader(block.block().header().application()).isEmpty()) {
-      return Optional.empty();
+  /** Not every header shows the position, so the directory records that one did. */
+  private boolean followsL1(ArchivedBlock block) throws IOException, DecodeException {
+    if (!Files.isDirectory(directory)
+        && L1Position.ofHeader(block.block().header().application()).isPresent()) {
+      DurableFiles.createDirectories(directory);
     }
-    DurableFiles.createDirectories(directory);
-    Optional<Bytes> exit =
+    return Files.isDirectory(directory);
+  }
+
+  /**
+   * Returns the exit address, or no bytes if the inbox is not a bridge. Only what message 0 says is
+   * stored, because a provider's answer may be false.
+   */
+  private Bytes exit(ArchivedBlock block) throws IOException, DecodeException {
+    Path file = directory.resolve("address");
+    Optional<Bytes> exit = read(file);
+    if (exit.isPresent()) {
+      return exit.get();
+    }
+    exit =
         execution(block).flatMap(ExecutionBlock::l1Entry).stream()
             .flatMap(entry -> entry.batch().messages().stream())
-            .filter(message -> message.index() == 0 && message.gwei() > 0)
-            .map(L1Message::data)
-            .findAny()
-            .or(named);
+            .filter(message -> message.index() == 0)
+            .map(message -> message.gwei() > 0 ? message.data() : Bytes.EMPTY)
+            .findAny();
     if (exit.isPresent()) {
-      write(directory.resolve("address"), exit.get());
+      write(file, exit.get());
     }
-    return exit;
+    return exit.or(named)
+        .orElseThrow(
+            () ->
+                new IOException(
+                    ("the exit address is unknown; start the node with --l1-inbox and a working"
+                            + " --l1-provider, or copy %s from a node that has it")
+                        .formatted(file)));
   }
 
   private static Optional<ExecutionBlock> execution(ArchivedBlock block) throws DecodeException {
@@ -179,9 +210,34 @@ public final class Exits implements Pruner.Guard {
     return Optional.empty();
   }
 
-  /** Returns the proof that a transfer's block is below a stored one. */
-  BlockProof prove(Transfer transfer, long until) {
-    return paths.prove(stored.get(), transfer.block().height().value(), until);
+  /**
+   * Returns the proof that a transfer's block is below a stored one.
+   *
+   * @throws ApiError if this node will never have one
+   */
+  BlockProof prove(Transfer transfer, long until) throws IOException, DecodeException {
+    long height = transfer.block().height().value();
+    try {
+      return paths.prove(stored.get(), height, until);
+    } catch (QueryException e) {
+      if (e.isTransient() || height >= number("skipped")) {
+        throw e;
+      }
+      throw ApiError.of(
+          410,
+          "proof_lost",
+          "this node has skipped blocks since the transfer and cannot prove it; ask another node");
+    }
+  }
+
+  /** Returns the height in a file, or 0 if there is none. */
+  private long number(String name) throws IOException, DecodeException {
+    Optional<Bytes> content = read(directory.resolve(name));
+    return content.isEmpty() ? 0 : new CanonicalReader(content.get()).i64();
+  }
+
+  private void write(String name, long height) throws IOException {
+    write(directory.resolve(name), new CanonicalWriter(Long.BYTES).i64(height).toBytes());
   }
 
   private Path transfers(long number) {

@@ -40,6 +40,13 @@ final class BackupProgram extends StateProgram {
     Path to = Objects.requireNonNull(file);
     ChainTools tools = tools(from);
     say("saved " + timed(() -> withKey ? tools.backupWithKey(to) : tools.backup(to)) + " to " + to);
+    Path exits = from.resolve("exits");
+    if (Files.isDirectory(exits)) {
+      say(
+          ("the backup does not include the proofs of withdrawals: copy %s now, and put it into"
+                  + " the restored directory before the node starts")
+              .formatted(exits));
+    }
     if (!withKey) {
       Path key = NodeHome.of(from).keyFile();
       say(

@@ -216,7 +216,10 @@ class StateProgramsTest {
     Path key = state.resolve("key.pem");
     KeyFiles.write(key, Ed25519.insecureKeyPair(2), Optional.empty());
     Path without = temporary.resolve("without");
-    assertTrue(good("backup", state, without).contains("the backup does not include the key"));
+    Files.createDirectory(Path.of(state.toString(), "exits"));
+    String notes = good("backup", state, without);
+    assertTrue(notes.contains("the backup does not include the key"), notes);
+    assertTrue(notes.contains("does not include the proofs of withdrawals"), notes);
     assertTrue(
         Bytes.wrap(Files.readAllBytes(without)).toHex().indexOf(Bytes.ofUtf8("PRIVATE").toHex())
             < 0);

@@ -114,6 +114,7 @@ public final class Backfill {
         LOG.info("restored blocks {} to {} to the query database", state.oldest(), before - 1);
       }
       settled = state.treeFrom() > state.oldest() ? link(state) : state.treeFrom();
+      database.housekeeping().onRestored();
     }
     database.coverage().restored(openings);
     return settled == NONE ? 0 : state.oldest();
@@ -134,7 +135,8 @@ public final class Backfill {
 
   private State fill(State first) {
     State state = first;
-    while (state.isOpen() && state.oldest() > 1 && isCovered(state.oldest(), state)) {
+    boolean takesAll = database.housekeeping().hasCopier();
+    while (state.isOpen() && state.oldest() > 1 && (takesAll || isCovered(state.oldest(), state))) {
       List<DecidedBlock> blocks = below(state.oldest());
       if (blocks.isEmpty()) {
         if (isCovered(state.oldest() - 1, state)) {

@@ -78,6 +78,13 @@ public final class Coverage implements SqlChainReader.Gate {
     restored = seen;
   }
 
+  /** Whether a backfill has yet to add blocks below the oldest one, or their tree. */
+  boolean isRestoring() {
+    return backfills
+        && restored != openings.get()
+        && database.housekeeping().read(Backfill::isOpen);
+  }
+
   /** Returns why the database gives no answers. */
   Optional<String> outage() {
     Optional<String> damage = database.damage();
@@ -125,7 +132,7 @@ public final class Coverage implements SqlChainReader.Gate {
     if (database.oldest() == 1) {
       return Optional.empty();
     }
-    if (backfills && restored != openings.get() && database.housekeeping().read(Backfill::isOpen)) {
+    if (isRestoring()) {
       return Optional.of(
           "the blocks below %s are being restored to the query database"
               .formatted(database.oldest()));

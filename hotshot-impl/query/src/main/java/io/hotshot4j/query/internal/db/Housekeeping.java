@@ -32,6 +32,7 @@ public final class Housekeeping implements Pruner {
   private volatile Retention retention = Retention.ALL;
   private volatile Guard guard = (until, latest) -> true;
   private volatile Guard copier = (until, latest) -> true;
+  private volatile boolean hasCopier;
 
   /** The blocks below this height are pruned whatever the retention is, except the latest one. */
   private volatile long lostUntil;
@@ -57,6 +58,19 @@ public final class Housekeeping implements Pruner {
   @Override
   public void copyWith(Guard asked) {
     copier = (until, latest) -> database.writer.unwatched(() -> asked.allows(until, latest));
+    hasCopier = true;
+  }
+
+  /** Whether the log may have blocks past the retention that the copier has yet to see. */
+  boolean hasCopier() {
+    return hasCopier;
+  }
+
+  /** Shows the copier where the blocks start, after no more can be restored. */
+  void onRestored() {
+    if (hasCopier) {
+      onWriter(() -> copier.allows(database.oldest(), database.height()));
+    }
   }
 
   Guard guard() {
@@ -141,7 +155,8 @@ public final class Housekeeping implements Pruner {
       return false;
     }
     long until = Math.min(from, oldest + PRUNED_AT_ONCE);
-    if (!copier.allows(until, height) && oldest >= lostUntil) {
+    boolean isEarly = hasCopier && database.coverage().isRestoring();
+    if ((isEarly || !copier.allows(until, height)) && oldest >= lostUntil) {
       return false;
     }
     database.change(

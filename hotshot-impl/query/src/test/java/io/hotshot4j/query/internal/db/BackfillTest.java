@@ -90,6 +90,28 @@ class BackfillTest {
   }
 
   @Test
+  void aCopierSeesTheBlocksOfTheLogThatArePastTheRetention() {
+    try (QueryDatabase database = begun(kind.fresh())) {
+      Housekeeping pruner = database.housekeeping();
+      List<Long> asked = new ArrayList<>();
+      pruner.copyWith((until, latest) -> asked.add(until));
+      pruner.retain(Retention.ofBlocks(20));
+      LongFunction<Optional<DecidedBlock>> log =
+          height -> {
+            pruner.prune(); // New blocks cause this at any time.
+            return logFrom(1).apply(height);
+          };
+
+      new Backfill(database, log, Optional::empty).run(LAST);
+
+      assertServes(database, 1, 0);
+      assertEquals(List.of(1L), asked);
+      pruner.prune();
+      assertEquals(List.of(1L, 65L), asked);
+    }
+  }
+
+  @Test
   void allBlocksOfTheLogAreServedAndProven() {
     for (long first : new long[] {1, 43, 128, SNAPSHOT}) {
       try (QueryDatabase database = begun(kind.fresh())) {
