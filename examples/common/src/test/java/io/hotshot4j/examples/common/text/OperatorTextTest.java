@@ -58,6 +58,7 @@ class OperatorTextTest {
           "objectionToPending for",
           "unreadyReason failed",
           "Settlement.Builder.key",
+          "cannot start with the L1 position",
           "CdnServerOptions.withGenesis",
           "connection limits need",
           "must be 0 or more");
