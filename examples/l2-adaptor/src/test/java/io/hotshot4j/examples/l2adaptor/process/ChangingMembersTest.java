@@ -159,7 +159,8 @@ class ChangingMembersTest {
                 Duration.ofSeconds(20),
                 1L << 30,
                 1L << 40,
-                Duration.ZERO)),
+                Duration.ZERO,
+                Optional.empty())),
         Optional.of(PAYER));
   }
 
