@@ -121,11 +121,8 @@ final class BatchReader {
     }
     if (position.isPresent()) {
       requireSameChain(position.get().block());
-    } else {
-      Optional<String> objection = terms.bridge().flatMap(it -> bridge.orElseThrow().apply(it));
-      if (objection.isPresent()) {
-        throw new IOException(objection.get());
-      }
+    } else if (terms.bridge().isPresent()) {
+      requireAllowed(terms.bridge().get());
     }
     long first = position.map(L1Position::next).orElse(0L);
     long confirmed = provider.confirmed();
@@ -141,7 +138,26 @@ final class BatchReader {
     named.removeIf(number -> number < lowest || number >= own || number % terms.step() != 0);
     readLower(first, named);
     batches.addAll(lower.descendingMap().values());
+    if (batches.stream().flatMap(it -> it.messages().stream()).anyMatch(it -> it.gwei() > 0)) {
+      if (terms.bridge().isEmpty()) {
+        throw new IOException(
+            ("the provider reports a deposit, but %s is not a bridge; either the provider is wrong,"
+                    + " or the contract is not a genuine inbox")
+                .formatted(Fields.shown(inbox)));
+      }
+      // Another contract may have passed for a plain inbox until the chain followed it.
+      if (position.isPresent()) {
+        requireAllowed(terms.bridge().get().activated());
+      }
+    }
     return batches;
+  }
+
+  private void requireAllowed(L1Bridge found) throws IOException {
+    Optional<String> objection = bridge.orElseThrow().apply(found);
+    if (objection.isPresent()) {
+      throw new IOException(objection.get());
+    }
   }
 
   /**

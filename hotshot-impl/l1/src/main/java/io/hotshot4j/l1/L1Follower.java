@@ -235,9 +235,10 @@ public final class L1Follower implements L1Source {
      * Allows the inbox to be a bridge. Only an EVM chain may do so: on any other chain, deposits
      * could not be withdrawn.
      *
-     * @param objection returns why the bridge must not be activated, or empty. It must ask both
+     * @param objection returns why the bridge must not be followed, or empty. It must ask both
      *     {@code Settlement.objectionToBridge} and {@code EngineClient.objectionToExit}. It is
-     *     called on the follower's thread in each poll before the first batch.
+     *     called on the follower's thread in each poll before the first batch, and in each that
+     *     finds a deposit.
      */
     public Builder allowBridge(Function<L1Bridge, Optional<String>> objection) {
       this.bridge = Optional.of(objection);

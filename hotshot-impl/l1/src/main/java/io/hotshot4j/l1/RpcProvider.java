@@ -46,13 +46,14 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
     if (step == 0) {
       throw malformed("step()", "the step is 0");
     }
-    Bytes word = call("exit()", new AbiWriter(), reader -> reader.raw(WORD));
-    Bytes exit = word.slice(WORD - EthereumAddress.LENGTH, EthereumAddress.LENGTH);
+    Bytes exit = call("exit()", new AbiWriter(), RpcProvider::address);
     if (exit.equals(EthereumAddress.ZERO.bytes())) {
       return new Terms(genesis, step, Optional.empty());
     }
     Duration window = Duration.ofSeconds(call("window()", new AbiWriter(), RpcProvider::number));
-    return new Terms(genesis, step, Optional.of(new L1Bridge(inbox.bytes(), exit, step, window)));
+    Bytes lightClient = call("lightClient()", new AbiWriter(), RpcProvider::address);
+    L1Bridge bridge = new L1Bridge(inbox.bytes(), exit, lightClient, step, window, false);
+    return new Terms(genesis, step, Optional.of(bridge));
   }
 
   @Override
@@ -181,6 +182,10 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
 
   private static IOException advised(RpcErrorException error, String advice) {
     return new IOException(error.getMessage() + advice, error);
+  }
+
+  private static Bytes address(CanonicalReader reader) throws DecodeException {
+    return reader.raw(WORD).slice(WORD - EthereumAddress.LENGTH, EthereumAddress.LENGTH);
   }
 
   private static long number(CanonicalReader reader) throws DecodeException {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class BatchReaderTest {
   private static final Bytes EXIT = Samples.address(0xee);
-  private static final L1Bridge BRIDGE = new L1Bridge(Samples.INBOX, EXIT, 1, Duration.ofHours(1));
+  private static final L1Bridge BRIDGE = Samples.BRIDGE;
 
   private final MemoryProvider provider = new MemoryProvider();
 
@@ -42,14 +41,35 @@ class BatchReaderTest {
   }
 
   @Test
-  void anObjectionToABridgePreventsOnlyItsActivation() throws IOException {
+  void anObjectionToABridgePreventsItsActivationAndItsDeposits() throws IOException {
     provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(BRIDGE));
     BatchReader reader = reader(Optional.of(bridge -> Optional.of(bridge.exit().toHex())));
     IOException refusal =
         assertThrows(IOException.class, () -> reader.read(Optional.empty(), List.of()));
     assertEquals(EXIT.toHex(), refusal.getMessage());
     L1Batch first = Samples.batch(0, 0, 0);
-    assertEquals(List.of(first), reader.read(Optional.of(first.position()), List.of()));
+    Optional<L1Position> position = Optional.of(first.position());
+    assertEquals(List.of(first), reader.read(position, List.of()));
+    provider.finalized = 2;
+    provider.messages = 2;
+    refusal = assertThrows(IOException.class, () -> reader.read(position, List.of()));
+    assertEquals(EXIT.toHex(), refusal.getMessage());
+    BatchReader active =
+        reader(Optional.of(it -> Optional.of("new").filter(any -> !it.isActive())));
+    assertThrows(IOException.class, () -> active.read(Optional.empty(), List.of()));
+    assertEquals(List.of(Samples.batch(2, 0, 2)), active.read(position, List.of()));
+  }
+
+  @Test
+  void aDepositOfAPlainInboxIsRefused() {
+    provider.finalized = 2;
+    provider.messages = 2;
+    BatchReader reader = reader(Optional.of(any -> Optional.empty()));
+    for (Optional<L1Position> position :
+        List.of(Optional.<L1Position>empty(), Optional.of(Samples.batch(0, 0, 0).position()))) {
+      IOException refusal = assertThrows(IOException.class, () -> reader.read(position, List.of()));
+      assertTrue(String.valueOf(refusal.getMessage()).contains("is not a bridge"));
+    }
   }
 
   @Test
@@ -110,7 +130,8 @@ class BatchReaderTest {
     provider.finalized = 9;
     provider.messages = 2;
     provider.confirmed = 2;
-    BatchReader reader = reader(Optional.empty());
+    provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(BRIDGE));
+    BatchReader reader = reader(Optional.of(any -> Optional.empty()));
     assertThrows(IOException.class, () -> reader.read(Optional.empty(), List.of()));
     Optional<L1Position> below = Optional.of(new L1Position(Samples.INBOX, Samples.block(5), 1));
     assertThrows(IOException.class, () -> reader.read(below, List.of()));

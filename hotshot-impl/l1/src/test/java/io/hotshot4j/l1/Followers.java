@@ -43,12 +43,17 @@ final class Followers {
     for (int i = 0; i < honest; i++) {
       int self = i;
       providers.add(new MemoryProvider());
+      providers.get(i).terms =
+          new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(Samples.BRIDGE));
       mailboxes.add(new Mailbox());
       Signer signer = Ed25519.signer(Samples.KEYS.get(i));
       members.add(
           new Signing(
               new BatchReader(
-                  providers.get(i), Samples.INBOX, Samples.GENESIS.hash(), Optional.empty()),
+                  providers.get(i),
+                  Samples.INBOX,
+                  Samples.GENESIS.hash(),
+                  Optional.of(any -> Optional.empty())),
               mailboxes.get(i),
               Samples.GENESIS.domain(),
               new CryptoSuite(signer, Ed25519.verifier(), Ed25519.quorumScheme()),

@@ -77,7 +77,16 @@ class RpcProviderTest {
 
   @Test
   void readsTheTermsOfAnInboxAndOfABridge() throws IOException {
-    List.of(HASH, word(4), word(0), HASH, word(1), "00".repeat(12) + SENDER, word(60), word(3))
+    List.of(
+            HASH,
+            word(4),
+            word(0),
+            HASH,
+            word(1),
+            "00".repeat(12) + SENDER,
+            word(60),
+            word(9),
+            word(3))
         .forEach(digits -> answers.add(result(digits)));
 
     Provider.Terms inbox = provider.terms();
@@ -87,6 +96,7 @@ class RpcProviderTest {
     L1Bridge bridge = provider.terms().bridge().orElseThrow();
     assertEquals(SENDER, bridge.exit().toHex());
     assertEquals(60, bridge.window().toSeconds());
+    assertEquals("00".repeat(19) + "09", bridge.lightClient().toHex());
     assertEquals(3, provider.confirmed());
   }
 

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +22,9 @@ final class Samples {
   static final List<KeyPair> KEYS =
       IntStream.range(0, 8).mapToObj(Ed25519::insecureKeyPair).toList();
   static final Genesis GENESIS = Genesis.of(committee(1, 1, 1, 1));
+
+  static final L1Bridge BRIDGE =
+      new L1Bridge(INBOX, address(0xee), address(0x1c), 1, Duration.ofHours(1), false);
 
   private Samples() {}
 

@@ -65,7 +65,7 @@ class SigningTest {
   void onlyMultiplesOfTheStepAreSigned() throws InterruptedException {
     Followers net = new Followers(FOUR, 3, 4);
     net.providers.forEach(
-        each -> each.terms = new Provider.Terms(each.terms.genesis(), 4, Optional.empty()));
+        each -> each.terms = new Provider.Terms(each.terms.genesis(), 4, each.terms.bridge()));
     net.set(2, 11);
     for (int poll = 0; poll < 4; poll++) {
       IntStream.range(0, 3).forEach(to -> net.send(3, to, Followers.claim(3, 7, Hash.ZERO)));

@@ -166,10 +166,11 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Returns why this node must not activate a bridge, for {@link
+   * Returns why this node must not follow a bridge, for {@link
    * io.hotshot4j.l1.L1Follower.Builder#allowBridge}. The bridge's address must prove that it and
    * its light client were created with this release's code and the true committee, and every member
-   * must have an Ethereum address. Also set {@link Members#keepAddresses}.
+   * must have an Ethereum address. Also set {@link Members#keepAddresses}. Once the bridge is
+   * active, only its own code is checked.
    *
    * @param trusted the first epoch whose members may have signed for the light client; empty for
    *     the current one

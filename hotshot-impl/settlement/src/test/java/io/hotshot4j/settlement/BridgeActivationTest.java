@@ -3,6 +3,7 @@ package io.hotshot4j.settlement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
@@ -19,6 +20,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class BridgeActivationTest {
@@ -36,7 +38,12 @@ class BridgeActivationTest {
     BridgeCreation creation =
         new BridgeCreation(Hash.ZERO, epoch, Committees.of(roster).hash(), 1, InboxContract.WINDOW);
     return new L1Bridge(
-        creation.bridge().bytes(), EthereumAddress.ZERO.bytes(), 1, InboxContract.WINDOW);
+        creation.bridge().bytes(),
+        EthereumAddress.ZERO.bytes(),
+        creation.lightClient().bytes(),
+        1,
+        InboxContract.WINDOW,
+        false);
   }
 
   private static BridgeCheck check(Roster current, Optional<Roster> due) {
@@ -57,7 +64,8 @@ class BridgeActivationTest {
         List.of(
             bridge(SECOND, FORMER),
             bridge(Epoch.FIRST, CURRENT),
-            new L1Bridge(right.address(), right.exit(), 2, right.window()))) {
+            new L1Bridge(
+                right.address(), right.exit(), right.lightClient(), 2, right.window(), false))) {
       assertRefused("was not created with", check.objectionTo(wrong, Epoch.FIRST));
     }
   }
@@ -67,6 +75,37 @@ class BridgeActivationTest {
     BridgeCheck check = check(CURRENT, Optional.empty());
     assertRefused("--bridge-epoch 1", check.objectionTo(bridge(Epoch.FIRST, FORMER), SECOND));
     assertEquals(Optional.empty(), check.objectionTo(bridge(Epoch.FIRST, FORMER), Epoch.FIRST));
+  }
+
+  @Test
+  void anActiveBridgeNeedsOnlyItsCodeWhateverTheEpoch() throws IOException {
+    BridgeCheck check =
+        new BridgeCheck(Hash.ZERO, new Epoch(99), Optional.empty(), any -> Optional.empty());
+    L1Bridge old = bridge(Epoch.FIRST, FORMER);
+    Function<Bytes, Optional<String>> at =
+        address ->
+            check.objectionTo(
+                new L1Bridge(address, old.exit(), old.lightClient(), 1, old.window(), true),
+                check.current());
+
+    assertEquals(Optional.empty(), at.apply(old.address()));
+    assertRefused("was not created with", at.apply(old.lightClient()));
+  }
+
+  @Test
+  void everyEpochSinceTheDeploymentNeedsAllAddresses() throws IOException {
+    Epoch third = new Epoch(3);
+    BridgeCheck check =
+        new BridgeCheck(
+            Hash.ZERO,
+            third,
+            Optional.empty(),
+            it -> Optional.of(it.equals(SECOND) ? PARTIAL : CURRENT));
+
+    for (Epoch trusted : List.of(Epoch.FIRST, third)) {
+      assertRefused("past epoch 2", check.objectionTo(bridge(Epoch.FIRST, CURRENT), trusted));
+    }
+    assertEquals(Optional.empty(), check.objectionTo(bridge(third, CURRENT), Epoch.FIRST));
   }
 
   @Test

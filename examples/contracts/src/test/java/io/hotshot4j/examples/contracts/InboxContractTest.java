@@ -3,6 +3,7 @@ package io.hotshot4j.examples.contracts;
 import static io.hotshot4j.examples.contracts.SettledChain.GENESIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
@@ -260,8 +261,10 @@ class InboxContractTest {
 
     for (int run = 0; run < 2; run++) {
       contracts.create(deployer);
-      contracts.fund(deployer, ETHER);
+      contracts.fund(deployer, ETHER.multiply(BigInteger.valueOf(run)), ETHER);
     }
+    // Another run had read the same balance.
+    assertThrows(IOException.class, () -> contracts.fund(deployer, ETHER, ETHER));
 
     InboxContract bridge = new InboxContract(l1.client(), contracts.bridge());
     assertEquals(Optional.of(contracts.lightClient()), bridge.lightClient());

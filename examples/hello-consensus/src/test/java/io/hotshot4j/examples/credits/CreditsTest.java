@@ -178,7 +178,8 @@ class CreditsTest {
 
   @Test
   void aBridgeIsRefused() {
-    l1.deployBridge(FakeL1.INBOX, GENESIS.hash().toString(), 1, "0x" + "ee".repeat(20));
+    l1.deployBridge(
+        FakeL1.INBOX, FakeL1.SENDER, GENESIS.hash().toString(), 1, "0x" + "ee".repeat(20));
     String why = refusal(GENESIS);
     assertTrue(why.toLowerCase(Locale.ROOT).contains("bridge"), why);
   }

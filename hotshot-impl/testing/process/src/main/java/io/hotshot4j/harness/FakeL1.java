@@ -38,7 +38,8 @@ public final class FakeL1 implements AutoCloseable {
 
   record Message(long block, String sender, long namespace, long gwei, String data) {}
 
-  record Inbox(String address, long block, String genesis, long step, String exit) {}
+  record Inbox(
+      String address, long block, String genesis, long step, String exit, String lightClient) {}
 
   /** The chain at one moment. Messages and the inbox may be in the block after the last. */
   record Chain(List<Block> blocks, long finalized, Optional<Inbox> inbox, List<Message> messages) {}
@@ -57,7 +58,7 @@ public final class FakeL1 implements AutoCloseable {
 
   /** Deploys a plain inbox, and finalizes it. */
   public synchronized void deploy(String genesis, long step) {
-    create(INBOX, genesis, step, "00".repeat(ADDRESS_BYTES));
+    create(INBOX, genesis, step, "00".repeat(ADDRESS_BYTES), "00".repeat(ADDRESS_BYTES));
     finalizeAll();
   }
 
@@ -65,13 +66,14 @@ public final class FakeL1 implements AutoCloseable {
    * Deploys a bridge with a window of 12 hours, whose message 0 deposits 1 gwei at the exit
    * address, and finalizes it.
    */
-  public synchronized void deployBridge(String address, String genesis, long step, String exit) {
-    create(address, genesis, step, digits(exit, ADDRESS_BYTES));
+  public synchronized void deployBridge(
+      String address, String lightClient, String genesis, long step, String exit) {
+    create(address, genesis, step, digits(exit, ADDRESS_BYTES), digits(lightClient, ADDRESS_BYTES));
     deposit(exit, 1);
     finalizeAll();
   }
 
-  private void create(String address, String genesis, long step, String exit) {
+  private void create(String address, String genesis, long step, String exit, String lightClient) {
     if (inbox.isPresent() || step < 1) {
       throw new IllegalArgumentException("deploy one inbox, with a step of at least 1");
     }
@@ -82,7 +84,8 @@ public final class FakeL1 implements AutoCloseable {
                 blocks.size(),
                 digits(genesis, 32),
                 step,
-                exit));
+                exit,
+                lightClient));
   }
 
   /** Puts a message from {@link #SENDER} into the next block, and returns its index. */

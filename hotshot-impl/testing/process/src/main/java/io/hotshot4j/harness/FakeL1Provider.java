@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 /**
  * A JSON-RPC provider of a {@link FakeL1}. It answers {@code eth_getBlockByNumber} and {@code
  * eth_call} of the inbox's {@code genesis}, {@code step}, {@code count}, {@code next}, {@code
- * window}, {@code exit} and {@code read}. It shares no code with the follower, so that it checks
- * the follower's encoding. Thread-safe.
+ * window}, {@code exit}, {@code lightClient} and {@code read}. It shares no code with the follower,
+ * so that it checks the follower's encoding. Thread-safe.
  */
 public final class FakeL1Provider {
   /** The API key in every provider's URL, which must never be printed. */
@@ -37,7 +37,7 @@ public final class FakeL1Provider {
     SILENT,
     /** Answers with an error that quotes the URL's secret. */
     REFUSING,
-    /** Reports an invented deposit before the true messages. */
+    /** Reports an invented message before the true messages. */
     FORGING_MESSAGES,
     /** Reports a false hash for each block. */
     FORGING_HASHES,
@@ -155,6 +155,7 @@ public final class FakeL1Provider {
       case "4c8fe526" -> result(word(0));
       case "461645bf" -> result(word(12 * 3600));
       case "e9fad8ee" -> result("0".repeat(24) + inbox.exit());
+      case "b5700e68" -> result("0".repeat(24) + inbox.lightClient());
       case "9a22228d" -> {
         long first = Long.parseLong(data.substring(8, 8 + WORD_DIGITS), 16);
         long until = Long.parseLong(data.substring(8 + WORD_DIGITS), 16);
@@ -170,7 +171,7 @@ public final class FakeL1Provider {
     List<FakeL1.Message> reported = new ArrayList<>(batch);
     if (now == Behavior.FORGING_MESSAGES) {
       String thief = "ba".repeat(20);
-      reported.add(0, new FakeL1.Message(0, thief, 0, 1_000_000_000, thief));
+      reported.add(0, new FakeL1.Message(0, thief, 0, 0, thief));
     }
     int count = Math.min(BATCH, reported.size());
     StringBuilder content = new StringBuilder("%02x".formatted(count));

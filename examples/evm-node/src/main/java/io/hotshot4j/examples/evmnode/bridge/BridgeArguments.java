@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +85,23 @@ public final class BridgeArguments {
               + " has, and the chain follows another inbox, the bridge's funds are lost.")
   private boolean isNewChain;
 
+  @Option(
+      names = "--bridge-epoch",
+      paramLabel = "EPOCH",
+      converter = ToEpoch.class,
+      description =
+          "With --bridge: use the bridge whose light client starts in this epoch. Required if that"
+              + " of an earlier epoch has funds. [default: the current epoch]")
+  private @Nullable Epoch epoch;
+
+  /** Converts the number of an epoch. */
+  public static final class ToEpoch implements ITypeConverter<Epoch> {
+    @Override
+    public Epoch convert(String value) {
+      return new Epoch(Converters.number(value, 1, Long.MAX_VALUE));
+    }
+  }
+
   private static final class Step implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {
@@ -118,14 +136,15 @@ public final class BridgeArguments {
    * The contracts to create, and the wei that the bridge still lacks.
    *
    * @param contracts the bridge and its light client, which may exist already
+   * @param balance the wei that the bridge has
    * @param funding the wei to pay into the bridge
    */
-  public record Plan(BridgeDeployment contracts, BigInteger funding) {}
+  public record Plan(BridgeDeployment contracts, BigInteger balance, BigInteger funding) {}
 
   /**
    * Checks, before anything is sent, that the bridge would be safe and that the payer can fund it.
    *
-   * @param current gives the current epoch
+   * @param chain is asked only after the cheaper checks
    * @param out receives what will be spent
    */
   public Plan check(
@@ -133,7 +152,7 @@ public final class BridgeArguments {
       EthereumAddress payer,
       Genesis genesis,
       List<URI> nodes,
-      Supplier<Membership> current,
+      Supplier<BridgeDeployment.Chain> chain,
       Consumer<String> out)
       throws IOException, InterruptedException {
     JsonRpc client = client();
@@ -144,10 +163,12 @@ public final class BridgeArguments {
             genesis.initialState(),
             decided(client, genesis, nodes));
     long blocks = step == null ? Deployment.defaultStep(l1) : step;
-    BridgeDeployment contracts = new BridgeDeployment(l1, current.get(), nodes, blocks, window);
+    BridgeDeployment contracts =
+        new BridgeDeployment(l1, chain.get(), Optional.ofNullable(epoch), blocks, window);
     EthereumAddress bridge = contracts.bridge();
     Checks.requireNoCode(client, new BridgeContract(l1, bridge).comingExit());
-    BigInteger missing = supply.funding().subtract(Checks.balance(l1, bridge)).max(BigInteger.ZERO);
+    BigInteger funded = Checks.balance(l1, bridge);
+    BigInteger missing = supply.funding().subtract(funded).max(BigInteger.ZERO);
     BigInteger fees = l1.call("eth_gasPrice").quantity().multiply(GAS).shiftLeft(1);
     out.accept(
         ("The bridge %s will lock %s: the %s of block 0, less %s at address zero, plus 1 gwei for"
@@ -169,7 +190,7 @@ public final class BridgeArguments {
                   + " or send coins to address zero on the EVM chain, which destroys them")
               .formatted(payer, Ether.format(balance)));
     }
-    return new Plan(contracts, missing);
+    return new Plan(contracts, funded, missing);
   }
 
   private JsonRpc client() {

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.evmnode.cli;
 
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
@@ -8,6 +10,7 @@ import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
+import io.hotshot4j.examples.l2adaptor.writer.BridgeDeployment;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
@@ -19,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,14 +67,14 @@ final class DeployProgram extends Subcommand {
       return;
     }
     BridgeArguments.Plan plan =
-        bridge.check(
-            provider, payer.address(), genesis, nodes, () -> firstEpoch(genesis), this::tell);
+        bridge.check(provider, payer.address(), genesis, nodes, () -> chain(genesis), this::tell);
     if (bridge.isDryRun()) {
       return;
     }
     tell("Deploying 3 contracts. If this is interrupted, repeat it: it pays only what is missing.");
     Deployment deployment = new Deployment(provider, payer);
-    EthereumAddress lightClient = plan.contracts().deploy(deployment, plan.funding());
+    EthereumAddress lightClient =
+        plan.contracts().deploy(deployment, plan.balance(), plan.funding());
     say("light client " + lightClient);
     say("execution blocks " + deployment.executionBlocks(lightClient));
     say("bridge " + plan.contracts().bridge());
@@ -85,6 +89,26 @@ final class DeployProgram extends Subcommand {
     EthereumAddress lightClient = deployment.lightClient(first, nodes);
     say("light client " + lightClient);
     say("execution blocks " + deployment.executionBlocks(lightClient));
+  }
+
+  private BridgeDeployment.Chain chain(Genesis genesis) {
+    if (nodes.isEmpty()) {
+      return new BridgeDeployment.Chain(nodes, List.of(Membership.of(genesis)), () -> 0);
+    }
+    try (HotShotClient hotshot = HotShotClient.of(genesis, nodes)) {
+      EpochHistory history = hotshot.epochs();
+      List<Membership> epochs =
+          LongStream.rangeClosed(1, history.latest().epoch().value())
+              .mapToObj(epoch -> history.membership(new Epoch(epoch)).orElseThrow())
+              .toList();
+      return new BridgeDeployment.Chain(nodes, epochs, () -> height(genesis));
+    }
+  }
+
+  private long height(Genesis genesis) {
+    try (HotShotClient hotshot = HotShotClient.of(genesis, nodes)) {
+      return hotshot.height();
+    }
   }
 
   private Membership firstEpoch(Genesis genesis) {

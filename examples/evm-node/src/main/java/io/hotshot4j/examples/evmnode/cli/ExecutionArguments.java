@@ -7,6 +7,7 @@ import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
@@ -97,18 +98,11 @@ final class ExecutionArguments {
   @Option(
       names = "--bridge-epoch",
       paramLabel = "EPOCH",
-      converter = ToEpoch.class,
+      converter = BridgeArguments.ToEpoch.class,
       description =
           "Activate a bridge that was deployed in this epoch or later. The members of those epochs"
               + " could take its funds. [default: the current epoch]")
   private @Nullable Epoch bridgeEpoch;
-
-  private static final class ToEpoch implements ITypeConverter<Epoch> {
-    @Override
-    public Epoch convert(String value) {
-      return new Epoch(Converters.number(value, 1, Long.MAX_VALUE));
-    }
-  }
 
   /**
    * Returns the settings.

@@ -2,27 +2,33 @@ package io.hotshot4j.examples.evmnode.bridge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.settlement.Server;
+import io.hotshot4j.examples.l2adaptor.writer.BridgeDeployment;
 import io.hotshot4j.harness.GuideCommands;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +65,7 @@ class BridgeCommandsTest {
     world = new World(genesis);
     blockZero(genesis.initialState(), Allocation.read(directory.resolve("coins.json")).stateRoot());
     world.client.put("eth_getBalance " + ZERO, World.ether("2"));
-    coming = LocalChain.bridgeOf(genesis);
+    coming = LocalChain.bridgeOf(genesis).bridge();
     world.l1.put("eth_getBalance " + coming, "0x0");
     world.l1.put("eth_getCode", "0x");
     world.l1.put("eth_getCode " + BridgeCreation.PROXY, "0x00");
@@ -115,6 +121,48 @@ class BridgeCommandsTest {
     assertPrints("It lacks 2.000000001 ether", deploy("--dry-run"));
     world.l1.put("eth_getCode " + BridgeCreation.PROXY, "0x");
     assertRefused("lacks the deterministic deployment proxy", deploy());
+  }
+
+  @Test
+  void aLightClientThatIsAheadOfTheChainIsNotUsedAgain() throws Exception {
+    Map<String, String> variables = variables();
+    variables.remove("ESPRESSO_SEQUENCER_URL");
+    List<String> command =
+        List.of("deploy", "--bridge", "--step=1", "--window=13h", "--new-chain", "--dry-run");
+    world.client.put("eth_blockNumber", "0x0");
+    world.l1.put("eth_getCode " + LocalChain.bridgeOf(genesis).lightClient(), "0x00");
+    String newest = "0x%064x%064x" + "00".repeat(64);
+    world.l1.put(World.call("newest()"), newest.formatted(1, 0));
+    assertPrints("will lock", Command.run(variables, command));
+    world.l1.put(World.call("newest()"), newest.formatted(1, 1));
+    assertRefused("is ahead of the chain", Command.run(variables, command));
+    world.l1.put(World.call("newest()"), newest.formatted(2, 0));
+    assertRefused("is ahead of the chain", Command.run(variables, command));
+  }
+
+  @Test
+  void aFundedBridgeOfAnEarlierEpochIsNotReplacedUnasked() throws Exception {
+    world.followed = Optional.empty();
+    assertRefused("but the chain is in epoch 1", deploy("--bridge-epoch=2"));
+    BridgeDeployment.Chain chain =
+        new BridgeDeployment.Chain(List.of(world.node.url()), world.twoEpochs(), () -> 7);
+    JsonRpc l1 = new JsonRpc(world.l1Server.url(), Duration.ofSeconds(30));
+    Duration window = InboxContract.WINDOW;
+    EthereumAddress second = new BridgeDeployment(l1, chain, Optional.empty(), 1, window).bridge();
+
+    world.l1.put("eth_getBalance " + coming, World.ether("5"));
+
+    String refusal =
+        assertThrows(
+                IOException.class,
+                () -> new BridgeDeployment(l1, chain, Optional.empty(), 1, window))
+            .toString();
+    assertTrue(refusal.contains("--bridge-epoch 1 to use it, or --bridge-epoch 2"), refusal);
+    assertEquals(
+        coming, new BridgeDeployment(l1, chain, Optional.of(Epoch.FIRST), 1, window).bridge());
+    assertEquals(
+        second, new BridgeDeployment(l1, chain, Optional.of(new Epoch(2)), 1, window).bridge());
+    assertNotEquals(coming, second);
   }
 
   @Test

@@ -10,11 +10,14 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.evmnode.settlement.Server;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
@@ -105,6 +108,18 @@ final class World implements AutoCloseable {
     return Collections.singletonMap("result", result);
   }
 
+  /** Returns the first epoch, and a second one with the same members. */
+  List<Membership> twoEpochs() {
+    Membership first = Membership.of(genesis);
+    Bytes part = new CanonicalWriter(64).u8(2).hash(Committees.hashOf(first)).toBytes();
+    BlockHeader header =
+        new BlockHeader(Hash.ZERO, 0, 0, Hash.ZERO, 1, Hash.ZERO, part)
+            .ending(NextEpoch.of(1, genesis.committee()));
+    Leaf leaf =
+        new Leaf(new View(7), Epoch.FIRST, new BlockHeight(7), Hash.ZERO, header.commitment());
+    return List.of(first, first.next(new Block(leaf, header)));
+  }
+
   private byte[] binaryRoute(String path) {
     if (path.equals("/v0/config/genesis")) {
       return genesis.encoded().toByteArray();
@@ -123,6 +138,11 @@ final class World implements AutoCloseable {
       String block = Bytes.wrap(route("/v0/availability/leaf/2")).toHex();
       return Bytes.ofUtf8(kept.formatted(block, 2, PRUNED.toHex()).replace('\'', '"'))
           .toByteArray();
+    }
+    if (path.equals("/v0/state-signature/epoch/2")) {
+      String seat = "{\"committee\": [{\"address\": \"%s\", \"stake\": %d}]}";
+      var only = Committees.of(Roster.of(genesis)).stakes().entrySet().iterator().next();
+      return Bytes.ofUtf8(seat.formatted(only.getKey(), only.getValue())).toByteArray();
     }
     if (path.equals("/v0/evm/block/2")) {
       return Bytes.ofUtf8("{}").toByteArray();

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.evmnode.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,8 +40,9 @@ class DepositTest {
   void depositsAreMintedAndForcedTransactionsExecuted(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1);
         FakeL1 l1 = new FakeL1()) {
-      String bridge = LocalChain.bridgeOf(chain.genesis()).toString();
-      l1.deployBridge(bridge, chain.genesis().hash().toString(), 1, EXIT);
+      String bridge = LocalChain.bridgeOf(chain.genesis()).bridge().toString();
+      String lightClient = LocalChain.bridgeOf(chain.genesis()).lightClient().toString();
+      l1.deployBridge(bridge, lightClient, chain.genesis().hash().toString(), 1, EXIT);
       Bytes forced = Transactions.transfer(1);
       l1.send(2, new byte[] {3});
       l1.send(2, forced.toByteArray());
@@ -67,10 +69,10 @@ class DepositTest {
 
       // On an activated chain, a provider's false answer does not stop the start.
       try (FakeL1 lying = new FakeL1()) {
-        lying.deploy(Hash.ZERO.toString(), 1);
+        lying.deployBridge(bridge, lightClient, Hash.ZERO.toString(), 1, EXIT);
         String other = "--l1-provider=" + lying.provider().url();
         member.stop();
-        member.start("--peer-observers=2", "--l1-inbox=" + FakeL1.INBOX, other);
+        member.start("--peer-observers=2", "--l1-inbox=" + bridge, other);
         Bytes later = Transactions.transfer(2);
         member.client.send(later);
         chain.await("a later transaction", () -> member.client.includes(later));
@@ -79,10 +81,40 @@ class DepositTest {
   }
 
   @Test
+  void aContractThatPassedForAPlainInboxMintsNothing(@TempDir Path directory) throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1);
+        FakeL1 l1 = new FakeL1();
+        FakeL1 changed = new FakeL1()) {
+      l1.deploy(chain.genesis().hash().toString(), 1);
+      l1.send(2, Transactions.transfer(1).toByteArray());
+      l1.finalizeAll();
+      Node member = chain.node(0);
+      member.start(following(l1, FakeL1.INBOX));
+      chain.await("the activation", () -> member.client.includes(Transactions.transfer(1)));
+      l1.deposit(ALICE, 5);
+      l1.finalizeAll();
+      chain.await(
+          "the refusal", () -> member.ask("/v0/status/l1").toString().contains("is not a bridge"));
+
+      // The same blocks, but the contract now names an exit address.
+      changed.deployBridge(FakeL1.INBOX, ALICE, chain.genesis().hash().toString(), 1, EXIT);
+      changed.finalizeAll();
+      changed.deposit(ALICE, 5);
+      changed.finalizeAll();
+      member.stop();
+      member.start("--l1-inbox=" + FakeL1.INBOX, "--l1-provider=" + changed.provider().url());
+      chain.await(
+          "the second refusal",
+          () -> member.ask("/v0/status/l1").toString().contains("was not created with"));
+      assertEquals(BigInteger.ZERO, member.client.balance(Bytes.ofHex(ALICE)));
+    }
+  }
+
+  @Test
   void aBridgeThatWasCreatedOtherwiseIsNotActivated(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1);
         FakeL1 l1 = new FakeL1()) {
-      l1.deployBridge(FakeL1.INBOX, chain.genesis().hash().toString(), 1, EXIT);
+      l1.deployBridge(FakeL1.INBOX, ALICE, chain.genesis().hash().toString(), 1, EXIT);
       Node member = chain.node(0);
       member.start(following(l1, FakeL1.INBOX));
       member.get("/readyz");

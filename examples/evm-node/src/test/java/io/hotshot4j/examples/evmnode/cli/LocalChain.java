@@ -20,7 +20,6 @@ import io.hotshot4j.query.Retention;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
-import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.testkit.FreePorts;
@@ -222,10 +221,9 @@ public final class LocalChain implements AutoCloseable {
     }
   }
 
-  /** Returns the address of a chain's bridge with step 1 and the default window. */
-  public static EthereumAddress bridgeOf(Genesis genesis) throws IOException {
+  /** Returns a chain's bridge with step 1 and the default window. */
+  public static BridgeCreation bridgeOf(Genesis genesis) throws IOException {
     Hash committee = Committees.hashOf(Membership.of(genesis));
-    return new BridgeCreation(genesis.hash(), Epoch.FIRST, committee, 1, InboxContract.WINDOW)
-        .bridge();
+    return new BridgeCreation(genesis.hash(), Epoch.FIRST, committee, 1, InboxContract.WINDOW);
   }
 }

@@ -41,8 +41,9 @@ class PrunedBridgeTest {
   void transfersStayProvableAndANewNodeLearnsThePosition(@TempDir Path directory) throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1);
         FakeL1 l1 = new FakeL1()) {
-      String bridge = LocalChain.bridgeOf(chain.genesis()).toString();
-      l1.deployBridge(bridge, chain.genesis().hash().toString(), 1, EXIT);
+      String bridge = LocalChain.bridgeOf(chain.genesis()).bridge().toString();
+      String lightClient = LocalChain.bridgeOf(chain.genesis()).lightClient().toString();
+      l1.deployBridge(bridge, lightClient, chain.genesis().hash().toString(), 1, EXIT);
       String[] options = {
         "--block-period=20ms",
         "--peer-observers=2",

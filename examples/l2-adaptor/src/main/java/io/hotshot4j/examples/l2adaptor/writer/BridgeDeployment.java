@@ -1,38 +1,62 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.settlement.internal.l1.BridgeCheck;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** A bridge and its light client as members accept them. They may exist already. */
 public final class BridgeDeployment {
   private final BridgeCreation contracts;
 
   /**
-   * Checks that the contracts can be created, and that a chain could still activate them.
+   * The chain as its nodes report it.
    *
    * @param nodes API URLs of nodes, which are asked for the committee of a later epoch
+   * @param epochs all from the first to the current one
+   * @param height gives the height of the latest block
    */
-  public BridgeDeployment(JsonRpc l1, Membership first, List<URI> nodes, long step, Duration window)
+  public record Chain(List<URI> nodes, List<Membership> epochs, LongSupplier height) {}
+
+  /**
+   * Checks that the contracts can be created, and that a chain could still activate them.
+   *
+   * @param chosen the light client's first epoch; empty for the current one
+   */
+  public BridgeDeployment(
+      JsonRpc l1, Chain chain, Optional<Epoch> chosen, long step, Duration window)
       throws IOException {
-    try (HttpCertificates network = new HttpCertificates(first.genesis(), nodes)) {
-      EthereumCommittee committee = network.members(first);
-      if (committee.stakes().containsKey(EthereumAddress.ZERO)) {
-        throw new IOException(BridgeCheck.NO_ADDRESS);
-      }
-      contracts =
-          new BridgeCreation(first.genesis().hash(), first.epoch(), committee.hash(), step, window);
+    List<Membership> epochs = chain.epochs();
+    long first = chosen.map(Epoch::value).orElse((long) epochs.size());
+    if (first > epochs.size()) {
+      throw new IOException(
+          "--bridge-epoch is %d, but the chain is in epoch %d".formatted(first, epochs.size()));
     }
+    if (chosen.isEmpty()) {
+      requireUnfunded(l1, epochs, step, window);
+    }
+    List<Membership> trusted = epochs.subList((int) first - 1, epochs.size());
+    try (HttpCertificates network = new HttpCertificates(epochs.get(0).genesis(), chain.nodes())) {
+      for (Membership each : trusted) {
+        if (network.members(each).stakes().containsKey(EthereumAddress.ZERO)) {
+          throw new IOException(BridgeCheck.NO_ADDRESS);
+        }
+      }
+    }
+    contracts = creation(trusted.get(0), step, window);
     if (!BridgeCreation.exists(l1, BridgeCreation.PROXY)) {
       throw new IOException(
           ("L1 lacks the deterministic deployment proxy at %s, without which members cannot verify"
@@ -45,6 +69,43 @@ public final class BridgeDeployment {
           "a chain with this genesis has already opened the bridge %s; never use a genesis twice"
               .formatted(bridge));
     }
+    EthereumAddress lightClient = contracts.lightClient();
+    if (BridgeCreation.exists(l1, lightClient)) {
+      Optional<LightClientContract.Newest> newest =
+          new LightClientContract(l1, lightClient).newest("latest");
+      if (newest
+          .filter(it -> it.epoch() > epochs.size() || it.height() > chain.height().getAsLong())
+          .isPresent()) {
+        throw new IOException(
+            ("the light client %s is ahead of the chain; unless the nodes are catching up, another"
+                    + " chain has used this genesis, so write a new one")
+                .formatted(lightClient));
+      }
+    }
+  }
+
+  /** A bridge's address depends on the epoch, so a repeated command could fund a second one. */
+  private static void requireUnfunded(
+      JsonRpc l1, List<Membership> epochs, long step, Duration window) throws IOException {
+    for (Membership earlier : epochs.subList(0, epochs.size() - 1)) {
+      EthereumAddress bridge;
+      try {
+        bridge = creation(earlier, step, window).bridge();
+      } catch (IllegalArgumentException e) {
+        continue; // That epoch lacked the addresses for a bridge.
+      }
+      if (l1.call("eth_getBalance", bridge.toString(), "latest").quantity().signum() > 0) {
+        throw new IOException(
+            ("the bridge %s of epoch %s has funds; pass --bridge-epoch %2$s to use it, or"
+                    + " --bridge-epoch %3$d to give them up and fund a new bridge")
+                .formatted(bridge, earlier.epoch(), epochs.size()));
+      }
+    }
+  }
+
+  private static BridgeCreation creation(Membership first, long step, Duration window) {
+    return new BridgeCreation(
+        first.genesis().hash(), first.epoch(), Committees.hashOf(first), step, window);
   }
 
   /** Returns the bridge's address. */
@@ -52,12 +113,14 @@ public final class BridgeDeployment {
     return contracts.bridge();
   }
 
-  /** Creates what is missing, pays so many wei into the bridge, and returns the light client. */
-  public EthereumAddress deploy(Deployment deployment, BigInteger wei)
+  /**
+   * Creates what is missing, adds wei to the balance that was read, and returns the light client.
+   */
+  public EthereumAddress deploy(Deployment deployment, BigInteger balance, BigInteger wei)
       throws IOException, InterruptedException {
     contracts.create(deployment);
     if (wei.signum() > 0) {
-      contracts.fund(deployment, wei);
+      contracts.fund(deployment, balance, wei);
     }
     return contracts.lightClient();
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Decides whether a member may activate a bridge.
+ * Decides whether a member may activate a bridge, or sign its deposits.
  *
  * @param due the members that an approved change names
  * @param rosters the members of the current epoch and of earlier ones
@@ -27,44 +27,64 @@ public record BridgeCheck(
 
   /** Returns why not, given the first epoch whose members the operator trusts. */
   public Optional<String> objectionTo(L1Bridge bridge, Epoch trusted) {
-    if (rosters.apply(current).filter(Roster::hasAllAddresses).isEmpty()
-        || !due.map(Roster::hasAllAddresses).orElse(true)) {
+    try {
+      if (bridge.isActive()) {
+        // That code always names an exit address, so the rest was checked at the activation.
+        return BridgeCreation.isGenuine(genesis, bridge) ? Optional.empty() : forged(bridge);
+      }
+      return objectionToActivating(bridge, trusted);
+    } catch (IOException e) {
+      return Optional.of("cannot check the bridge: " + e.getMessage());
+    }
+  }
+
+  private Optional<String> objectionToActivating(L1Bridge bridge, Epoch trusted)
+      throws IOException {
+    if (!hasAddresses(current) || !due.map(Roster::hasAllAddresses).orElse(true)) {
       return Optional.of(NO_ADDRESS);
     }
     EthereumAddress address = new EthereumAddress(bridge.address());
     long lowest = Math.max(1, trusted.value() - SEARCHED_EPOCHS);
-    try {
-      for (long e = current.value(); e >= lowest; e--) {
-        if (startsIn(new Epoch(e), bridge)) {
-          return e >= trusted.value()
-              ? Optional.empty()
-              : Optional.of(
-                  ("the light client of the bridge %s trusts the members from epoch %d on, but the"
-                          + " chain is in epoch %s; if you trust those members too, start the node"
-                          + " with --bridge-epoch %d")
-                      .formatted(address, e, current, e));
+    long lacking = 0;
+    for (long e = current.value(); e >= lowest; e--) {
+      if (!hasAddresses(new Epoch(e))) {
+        lacking = e;
+      } else if (startsIn(new Epoch(e), bridge)) {
+        if (lacking > 0) {
+          return Optional.of(
+              ("the light client of the bridge %s may never get past epoch %d, in which a member has"
+                      + " no known Ethereum address; deploy a new bridge")
+                  .formatted(address, lacking));
         }
+        return e >= trusted.value()
+            ? Optional.empty()
+            : Optional.of(
+                ("the light client of the bridge %s trusts the members from epoch %d on, but the"
+                        + " chain is in epoch %s; if you trust those members too, start the node"
+                        + " with --bridge-epoch %d")
+                    .formatted(address, e, current, e));
       }
-    } catch (IOException e) {
-      return Optional.of("cannot check the bridge: " + e.getMessage());
     }
+    return forged(bridge);
+  }
+
+  private static Optional<String> forged(L1Bridge bridge) {
     return Optional.of(
         ("the bridge %s or its light client was not created with this release's code and this"
                 + " chain's members, so its deployer may be able to take the funds; use a bridge from"
                 + " 'evm-node deploy --bridge'")
-            .formatted(address));
+            .formatted(new EthereumAddress(bridge.address())));
+  }
+
+  private boolean hasAddresses(Epoch epoch) {
+    return rosters.apply(epoch).filter(Roster::hasAllAddresses).isPresent();
   }
 
   private boolean startsIn(Epoch epoch, L1Bridge bridge) throws IOException {
-    Optional<Hash> committee =
-        rosters
-            .apply(epoch)
-            .filter(Roster::hasAllAddresses)
-            .map(known -> Committees.of(known).hash());
-    return committee.isPresent()
-        && new BridgeCreation(genesis, epoch, committee.get(), bridge.step(), bridge.window())
-            .bridge()
-            .bytes()
-            .equals(bridge.address());
+    Hash committee = Committees.of(rosters.apply(epoch).orElseThrow()).hash();
+    return new BridgeCreation(genesis, epoch, committee, bridge.step(), bridge.window())
+        .bridge()
+        .bytes()
+        .equals(bridge.address());
   }
 }

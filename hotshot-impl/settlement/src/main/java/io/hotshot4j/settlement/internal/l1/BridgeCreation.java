@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
@@ -27,8 +28,12 @@ public record BridgeCreation(
       EthereumAddress.parse("0x4e59b44847b379578588920ca78fbf26c0b4956c");
 
   private static final Hash SALT = Hash.ZERO;
-  private static final int PUSH20 = 0x73;
-  private static final int SELFDESTRUCT = 0xff;
+
+  /**
+   * PUSH20 bridge, DUP1, BALANCE, PUSH32 balance, EQ, PUSH1 64, JUMPI, PUSH1 0, DUP1, REVERT,
+   * JUMPDEST, SELFDESTRUCT.
+   */
+  private static final String FUNDING = "73%s80317f%064x14604057600080fd5bff";
 
   /** Returns the light client's address. */
   public EthereumAddress lightClient() throws IOException {
@@ -38,6 +43,13 @@ public record BridgeCreation(
   /** Returns the bridge's address. */
   public EthereumAddress bridge() throws IOException {
     return addressOf(bridgeCode());
+  }
+
+  /** Returns whether a bridge's address proves its code and its constants. */
+  static boolean isGenuine(Hash genesis, L1Bridge bridge) throws IOException {
+    EthereumAddress lightClient = new EthereumAddress(bridge.lightClient());
+    Bytes code = InboxContract.bridge(genesis, lightClient, bridge.step(), bridge.window());
+    return addressOf(code).bytes().equals(bridge.address());
   }
 
   /** Returns whether there is a contract at an address. */
@@ -54,10 +66,19 @@ public record BridgeCreation(
   /**
    * Adds ether to the existing bridge, which mints nothing. The bridge refuses plain transfers, so
    * the ether comes from a contract that destroys itself while it is created.
+   *
+   * @param balance what the bridge had; nothing is paid if that has changed
    */
-  public void fund(Deployer deployer, BigInteger wei) throws IOException, InterruptedException {
-    CanonicalWriter code = new CanonicalWriter(32).u8(PUSH20).raw(bridge().bytes());
-    deployer.create(code.u8(SELFDESTRUCT).toBytes(), wei);
+  public void fund(Deployer deployer, BigInteger balance, BigInteger wei)
+      throws IOException, InterruptedException {
+    try {
+      deployer.create(Bytes.ofHex(FUNDING.formatted(bridge().bytes().toHex(), balance)), wei);
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot fund the bridge, whose balance may have changed; repeat the command: "
+              + e.getMessage(),
+          e);
+    }
   }
 
   private Bytes lightClientCode() throws IOException {
