@@ -74,7 +74,8 @@ groups:
           summary: "the chain's L1 block is {{ $value | humanizeDuration }} old"
           description: "L1 is not finalizing, or too few members can read it. Blocks continue, but messages from L1 wait."
       - alert: HotShotL1MessagesWait
-        expr: max(hotshot_l1_undelivered) > 0 and max(hotshot_l1_delivered) <= max(hotshot_l1_delivered offset 2m)
+        # A failed scrape must not restart the wait.
+        expr: max(last_over_time(hotshot_l1_undelivered[2m])) > 0 and max(last_over_time(hotshot_l1_delivered[2m])) <= max(last_over_time(hotshot_l1_delivered[2m] offset 2m))
         for: 30m
         labels: {severity: critical}
         annotations:
@@ -88,7 +89,7 @@ groups:
           summary: "{{ $labels.instance }} cannot follow L1"
           description: "GET /v0/status/l1 on that node reports the reason."
       - alert: HotShotL1SignerMissing
-        expr: max(hotshot_l1_missing_signers) > 0
+        expr: max(last_over_time(hotshot_l1_missing_signers[2m])) > 0
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -3,6 +3,7 @@ package io.hotshot4j.harness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -50,6 +51,7 @@ public final class FakeL1 implements AutoCloseable {
   private Optional<Inbox> inbox = Optional.empty();
   private long finalized;
   private long reorganizations;
+  private Duration age = Duration.ZERO;
 
   /** Creates a chain with block 0, which is final, and no inbox yet. */
   public FakeL1() {
@@ -114,13 +116,18 @@ public final class FakeL1 implements AutoCloseable {
     return messages.size() - 1L;
   }
 
+  /** Makes the blocks that are mined from now on look that old. */
+  public synchronized void backdate(Duration by) {
+    age = by;
+  }
+
   /** Mines a block with the current time, and returns its number. */
   public synchronized long mine() {
     long number = blocks.size();
     ByteBuffer hash = ByteBuffer.allocate(32).put((byte) 0xb1);
     hash.putLong(16, reorganizations).putLong(24, number);
     String name = "0x" + HexFormat.of().formatHex(hash.array());
-    blocks.add(new Block(number, name, Instant.now().getEpochSecond()));
+    blocks.add(new Block(number, name, Instant.now().minus(age).getEpochSecond()));
     return number;
   }
 

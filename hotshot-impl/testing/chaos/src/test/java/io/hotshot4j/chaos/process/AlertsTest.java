@@ -8,12 +8,15 @@ import io.hotshot4j.chaos.process.Prometheus.Alert;
 import io.hotshot4j.chaos.proxy.ChaosProxy;
 import io.hotshot4j.chaos.proxy.Conditions;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.FakeL1;
+import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.ScenarioException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,8 @@ class AlertsTest {
   private final int observerPort = ProcessNetwork.freePort();
   private final int metricsPort = ProcessNetwork.freePort();
   private final List<AutoCloseable> open = new ArrayList<>();
+  private final FakeL1 l1 = new FakeL1();
+  private final List<FakeL1Provider> providers = new ArrayList<>();
   private Path directory = Path.of(".");
   private ProcessNetwork network;
   private Program observer;
@@ -80,8 +85,14 @@ class AlertsTest {
     disk = new SmallDisk(directory.resolve("small"));
     observer = observer("observer", network.cdnPort(), directory.resolve("small"));
     open.add(observer);
+    open.add(l1);
+    for (int node : network.members()) {
+      providers.add(l1.provider());
+      configure(node);
+    }
     network.start(WITH_VERSION_3);
     observer.start(); // Not sooner: the first four that connect are the members.
+    l1.deploy(network.api(1).required("/v0/members/status").path("genesis").asText(), 1);
     NodeApi api = new NodeApi(MEMBERS + 1, observerPort);
     Eventually.until("the observer is ready", api::isReady);
     Thread load = new Thread(this::submit, "alerts-load");
@@ -97,6 +108,13 @@ class AlertsTest {
         new Prometheus(
             directory, PACE, Map.of("sequencer", nodes, "cdn-server", List.of(metricsPort)));
     open.add(prometheus);
+  }
+
+  private void configure(int node, String... more) {
+    List<String> options = new ArrayList<>(List.of(more));
+    options.add("--l1-inbox=" + FakeL1.INBOX);
+    options.add("--l1-provider=" + providers.get(node - 1).url());
+    network.configure(node, options);
   }
 
   @AfterAll
@@ -137,6 +155,7 @@ class AlertsTest {
         "all answer Prometheus, and no rule has anything to tell",
         () ->
             prometheus.value("sum(up{job!='prometheus'})") == MEMBERS + 2
+                && prometheus.value("sum(hotshot_l1_active) or vector(0)") == MEMBERS + 1
                 && prometheus.alerts().isEmpty());
     double first = prometheus.evaluations();
     while (prometheus.evaluations() < first + LOOKS) {
@@ -149,6 +168,18 @@ class AlertsTest {
 
   @Test
   @Order(2)
+  void l1StopsFinalizing() {
+    l1.backdate(Duration.ofHours(1));
+    l1.finalizeAll();
+    l1.send(1, "never finalized".getBytes(StandardCharsets.UTF_8));
+    l1.mine();
+    await("HotShotL1Stale", alert -> true);
+    // The alerts for this and for the message take long, so the next faults are made meanwhile.
+    providers.get(0).behave(FakeL1Provider.Behavior.MALFORMED);
+  }
+
+  @Test
+  @Order(3)
   void aMemberIsKilled() {
     network.sequencer(4).kill();
     await("HotShotProcessDown", isAbout("instance", "127.0.0.1:" + network.api(4).port()));
@@ -157,7 +188,7 @@ class AlertsTest {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void theQuorumIsLost() {
     network.sequencer(3).kill();
     await("HotShotNothingDecided", alert -> true);
@@ -167,7 +198,7 @@ class AlertsTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void itsKeySignsWhatContradictsItself() throws Exception {
     try (Impostor impostor = new Impostor(network.state(4).resolve("key.pem"), network.cdnPort())) {
       await("HotShotLeaderFails", isAbout("leader", impostor.member()));
@@ -184,14 +215,14 @@ class AlertsTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void aDiskFills() {
     await("HotShotDiskFills", isAbout("instance", "127.0.0.1:" + observerPort));
   }
 
   /** It has the whole chain to get, at about 20 blocks per second. */
   @Test
-  @Order(6)
+  @Order(7)
   void aNodeCannotKeepUp() throws Exception {
     observer.kill();
     // It would catch up with a shorter chain before the rule's duration has passed.
@@ -204,15 +235,24 @@ class AlertsTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void aChangeWaitsForAMember() {
     line.conditions(Conditions.NONE);
     await("HotShotChangePending", alert -> true);
   }
 
+  @Test
+  @Order(9)
+  void aProviderIsBrokenAndAMessageWaits() {
+    await("HotShotL1FollowerFails", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
+    await("HotShotL1AnswersDropped", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
+    await("HotShotL1SignerMissing", alert -> true);
+    await("HotShotL1MessagesWait", alert -> true);
+  }
+
   /** The observer runs without the version that exists only in tests. */
   @Test
-  @Order(8)
+  @Order(10)
   void theNetworkMovesToAVersionThatANodeLacks() {
     network.sequencer(1).kill();
     network.sequencer(2).kill();
@@ -221,12 +261,12 @@ class AlertsTest {
   }
 
   private void restartWithNextVersion(int node) {
-    network.configure(node, List.of("--protocol-version=3"));
+    configure(node, "--protocol-version=3");
     network.sequencer(node).start(WITH_VERSION_3);
   }
 
   @Test
-  @Order(9)
+  @Order(11)
   void eachRuleHasHadItsFault() {
     assertEquals(prometheus.names(), fired);
   }
