@@ -25,6 +25,7 @@
     <module>micrometer</module>
     <module>node</module>
     <module>query</module>
+    <module>rollup</module>
     <module>runtime</module>
     <module>settlement</module>
     <module>spring</module>

@@ -38,6 +38,10 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-micrometer</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-rollup</artifactId>
+    </dependency>
     <!-- end:micrometer -->
     <!-- snippet:pkcs11 -->
     <dependency>

@@ -92,6 +92,11 @@
       </dependency>
       <dependency>
         <groupId>io.hotshot4j</groupId>
+        <artifactId>hotshot-rollup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotshot4j</groupId>
         <artifactId>hotshot-l1</artifactId>
         <version>${project.version}</version>
       </dependency>

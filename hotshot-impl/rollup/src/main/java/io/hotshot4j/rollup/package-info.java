@@ -1,0 +1,5 @@
+/** A state machine that settles on Ethereum and has a bridge for ether. */
+@NullMarked
+package io.hotshot4j.rollup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,10 @@
+/** A state machine as a rollup on Ethereum. */
+module io.hotshot4j.rollup {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.settlement;
+  requires transitive io.hotshot4j.state;
+  requires transitive io.hotshot4j.transport.tcp;
+  requires io.hotshot4j.support;
+  requires java.net.http;
+  requires org.slf4j;
+}
