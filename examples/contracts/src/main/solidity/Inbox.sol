@@ -3,103 +3,18 @@ pragma solidity 0.8.37;
 
 import {HotShotProofs} from "./HotShotProofs.sol";
 import {LightClient} from "./LightClient.sol";
+import {MessageQueue} from "./MessageQueue.sol";
 import {SettledBlock, SettledBlocks} from "./SettledBlock.sol";
 
-/// A queue of messages for one HotShot network, whose members read it and deliver the messages in order. It has no
-/// owner, and never changes or removes a message. See doc/spec/bridge.md.
-contract Inbox {
-    /// `step` and `window` must be 1 to 2^63 - 1.
-    error InvalidSetting(uint64 given);
-    /// The light client follows the network with another genesis.
-    error WrongGenesis(bytes32 given, bytes32 ofLightClient);
-    /// A message has 1 to 4,096 bytes.
-    error InvalidDataLength(uint256 given);
-    /// The provider does not have this block yet.
-    error BlockNotReached(uint64 until, uint256 head);
-    /// The inbox did not exist in this block.
-    error BeforeDeployment(uint64 until, uint64 deployedIn);
-    /// This needs a light client, and the address given for it is zero.
-    error NoLightClient();
-    /// The header has no L1 position.
-    error NoPosition();
-    /// The network follows another inbox.
-    error OtherInbox(address followed);
-    /// The header claims more messages than have been sent.
-    error NeverSent(uint64 next, uint64 count);
-
-    /// A message has been added.
-    event Sent(uint64 indexed index, address indexed sender, uint64 namespace, uint64 amountGwei);
-    /// The network has delivered all messages below `next`, at or below this HotShot height.
-    event Confirmed(uint64 next, uint64 height);
-
-    struct Message {
-        address sender;
-        uint48 blockNumber;
-        uint48 time;
-        uint64 namespace;
-        uint64 amountGwei;
-        bytes data;
-    }
-
-    uint256 private constant MAX_DATA = 4096;
-    uint256 private constant MAX_READ = 16;
-
+/// The queue of a network whose headers have an L1 position. See doc/spec/bridge.md.
+contract Inbox is MessageQueue {
     // u8 3 | inbox (20) | L1 number i64 | L1 hash | L1 time i64 | next i64
     uint256 private constant POSITION = 77;
     uint8 private constant POSITION_KIND = 3;
 
-    /// Hash of the network's genesis.
-    bytes32 public immutable genesis;
-    /// The network's light client, or zero if nothing is ever confirmed.
-    LightClient public immutable lightClient;
-    /// Members read up to L1 blocks whose numbers are multiples of this.
-    uint64 public immutable step;
-    /// The seconds after which an unconfirmed message is overdue.
-    uint64 public immutable window;
-    /// The number of the L1 block that created this contract.
-    uint64 public immutable deployedIn;
-
-    /// The index of the first message whose delivery has not been confirmed.
-    uint64 public next;
-
-    Message[] private _messages;
-
-    constructor(bytes32 genesis_, LightClient lightClient_, uint64 step_, uint64 window_) {
-        if (step_ == 0 || step_ >> 63 != 0) revert InvalidSetting(step_);
-        if (window_ == 0 || window_ >> 63 != 0) revert InvalidSetting(window_);
-        if (address(lightClient_) != address(0) && lightClient_.genesis() != genesis_) {
-            revert WrongGenesis(genesis_, lightClient_.genesis());
-        }
-        genesis = genesis_;
-        lightClient = lightClient_;
-        step = step_;
-        window = window_;
-        deployedIn = uint64(block.number);
-    }
-
-    /// Adds a message from the caller, and returns its index.
-    function send(uint64 namespace, bytes calldata data) external returns (uint64 index) {
-        if (data.length == 0 || data.length > MAX_DATA) revert InvalidDataLength(data.length);
-        return _add(msg.sender, namespace, 0, data);
-    }
-
-    /// Returns up to 16 messages from index `first` that were sent in L1 blocks up to `until`, as
-    /// `count u8 | count * (sender (20) | namespace u64 | gwei u64 | length u32 | data)`.
-    function read(uint64 first, uint64 until) external view returns (bytes memory encoded) {
-        if (block.number < until) revert BlockNotReached(until, block.number);
-        if (until < deployedIn) revert BeforeDeployment(until, deployedIn);
-        encoded = new bytes(1);
-        uint256 found = 0;
-        for (; found < MAX_READ && first + found < _messages.length; found++) {
-            Message storage message = _messages[first + found];
-            if (message.blockNumber > until) break;
-            bytes memory data = message.data;
-            encoded = abi.encodePacked(
-                encoded, message.sender, message.namespace, message.amountGwei, uint32(data.length), data
-            );
-        }
-        encoded[0] = bytes1(uint8(found));
-    }
+    constructor(bytes32 genesis_, LightClient lightClient_, uint64 step_, uint64 window_)
+        MessageQueue(genesis_, lightClient_, step_, window_)
+    {}
 
     /// Records how many messages a settled header says have been delivered. An older header does not lower `next`.
     function confirm(SettledBlock calldata settled) external {
@@ -111,52 +26,8 @@ contract Inbox {
         _confirm(uint64(bytes8(part[POSITION - 8:POSITION])), height);
     }
 
-    /// The number of messages that have been sent.
-    function count() public view returns (uint64) {
-        return uint64(_messages.length);
-    }
-
-    /// The L1 block and time of a message. Reverts if it has not been sent.
-    function sentAt(uint64 index) external view returns (uint64 blockNumber, uint64 time) {
-        Message storage message = _messages[index];
-        return (message.blockNumber, message.time);
-    }
-
-    /// The age of the oldest unconfirmed message in seconds, or 0 if all are confirmed.
-    function age() public view returns (uint64) {
-        return next < _messages.length ? uint64(block.timestamp - _messages[next].time) : 0;
-    }
-
-    /// Whether the oldest unconfirmed message is older than `window`.
-    function overdue() public view returns (bool) {
-        return age() > window;
-    }
-
-    /// The address on the HotShot chain to which withdrawals are sent; zero unless this is a bridge.
-    function exit() public view virtual returns (address) {
-        return address(0);
-    }
-
-    function _add(address sender, uint64 namespace, uint64 amountGwei, bytes memory data)
-        internal
-        returns (uint64 index)
-    {
-        index = count();
-        _messages.push(Message(sender, uint48(block.number), uint48(block.timestamp), namespace, amountGwei, data));
-        emit Sent(index, sender, namespace, amountGwei);
-    }
-
     function _prove(SettledBlock calldata settled) internal view returns (uint64 height, bytes32 commitment) {
         if (address(lightClient) == address(0)) revert NoLightClient();
         return SettledBlocks.prove(settled, lightClient);
-    }
-
-    /// Records the proven fact that the messages below `delivered` were delivered at or below a height.
-    function _confirm(uint64 delivered, uint64 height) internal virtual {
-        if (delivered > count()) revert NeverSent(delivered, count());
-        if (delivered > next) {
-            next = delivered;
-            emit Confirmed(delivered, height);
-        }
     }
 }

@@ -3,8 +3,8 @@ pragma solidity 0.8.37;
 
 import {Bridge} from "../../main/solidity/Bridge.sol";
 import {HotShotProofs} from "../../main/solidity/HotShotProofs.sol";
-import {Inbox} from "../../main/solidity/Inbox.sol";
 import {LightClient} from "../../main/solidity/LightClient.sol";
+import {MessageQueue} from "../../main/solidity/MessageQueue.sol";
 import {SettledBlock, SettledBlocks} from "../../main/solidity/SettledBlock.sol";
 import {SignedTransactions} from "../../main/solidity/SignedTransactions.sol";
 import {Chain, Wallet, Withdrawal} from "./Chain.sol";
@@ -51,7 +51,7 @@ contract BridgeTest {
     }
 
     function test_needsALightClient() public {
-        VM.expectRevert(abi.encodeWithSelector(Inbox.NoLightClient.selector));
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.NoLightClient.selector));
         this.deploy(LightClient(address(0)));
     }
 

@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {HotShotProofs} from "../../main/solidity/HotShotProofs.sol";
 import {Inbox} from "../../main/solidity/Inbox.sol";
 import {LightClient} from "../../main/solidity/LightClient.sol";
+import {MessageQueue} from "../../main/solidity/MessageQueue.sol";
 import {SettledBlock, SettledBlocks} from "../../main/solidity/SettledBlock.sol";
 import {Chain} from "./Chain.sol";
 import {VM} from "./Vm.sol";
@@ -28,20 +29,20 @@ contract InboxTest {
 
     function test_refusesBadSettings() public {
         LightClient client = chain.client();
-        VM.expectRevert(abi.encodeWithSelector(Inbox.WrongGenesis.selector, bytes32(0), GENESIS));
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.WrongGenesis.selector, bytes32(0), GENESIS));
         this.deploy(0, client, 1, 1);
-        VM.expectRevert(abi.encodeWithSelector(Inbox.InvalidSetting.selector, 0));
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidSetting.selector, 0));
         this.deploy(GENESIS, client, 0, 1);
-        VM.expectRevert(abi.encodeWithSelector(Inbox.InvalidSetting.selector, 1 << 63));
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidSetting.selector, 1 << 63));
         this.deploy(GENESIS, client, 1, 1 << 63);
     }
 
     function test_takesOneTo4096BytesAndNoEther() public {
         inbox.send(1, new bytes(1));
         inbox.send(1, new bytes(4096));
-        VM.expectRevert(abi.encodeWithSelector(Inbox.InvalidDataLength.selector, 0));
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidDataLength.selector, 0));
         inbox.send(1, "");
-        VM.expectRevert(abi.encodeWithSelector(Inbox.InvalidDataLength.selector, 4097));
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidDataLength.selector, 4097));
         inbox.send(1, new bytes(4097));
         (bool accepted,) = address(inbox).call{value: 1}(abi.encodeCall(Inbox.send, (1, "a")));
         VM.assertTrue(!accepted && inbox.count() == 2 && inbox.exit() == address(0), "refused");
@@ -67,9 +68,9 @@ contract InboxTest {
     }
 
     function test_readsOnlyBlocksFromTheDeploymentToTheHead() public {
-        VM.expectRevert(abi.encodeWithSelector(Inbox.BlockNotReached.selector, 11, 10));
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.BlockNotReached.selector, 11, 10));
         inbox.read(0, 11);
-        VM.expectRevert(abi.encodeWithSelector(Inbox.BeforeDeployment.selector, 9, 10));
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.BeforeDeployment.selector, 9, 10));
         inbox.read(0, 9);
     }
 
@@ -98,13 +99,13 @@ contract InboxTest {
 
     function test_refusesAnotherInboxAndMessagesThatWereNeverSent() public {
         _send(1);
-        _refuses(chain.delivering(address(1), 1), abi.encodeWithSelector(Inbox.OtherInbox.selector, address(1)));
-        _refuses(chain.delivering(address(inbox), 2), abi.encodeWithSelector(Inbox.NeverSent.selector, 2, 1));
+        _refuses(chain.delivering(address(1), 1), abi.encodeWithSelector(MessageQueue.OtherInbox.selector, address(1)));
+        _refuses(chain.delivering(address(inbox), 2), abi.encodeWithSelector(MessageQueue.NeverSent.selector, 2, 1));
     }
 
     function test_refusesHeadersWithoutAPosition() public {
         _send(1);
-        bytes memory none = abi.encodeWithSelector(Inbox.NoPosition.selector);
+        bytes memory none = abi.encodeWithSelector(MessageQueue.NoPosition.selector);
         bytes memory position = chain.position(address(inbox), 1);
         _refuses(chain.withPart(""), none);
         // Another format, with data of the application's choice behind the members' part.
@@ -134,7 +135,7 @@ contract InboxTest {
     function test_worksWithoutALightClientExceptForConfirm() public {
         inbox = deploy(GENESIS, LightClient(address(0)), 1, 1);
         _send(1);
-        _refuses(chain.delivering(address(inbox), 1), abi.encodeWithSelector(Inbox.NoLightClient.selector));
+        _refuses(chain.delivering(address(inbox), 1), abi.encodeWithSelector(MessageQueue.NoLightClient.selector));
     }
 
     function _send(uint256 count) private {

@@ -43,6 +43,7 @@ class ForgeTest {
         () -> assertIsCommitted("LightClient", PUBLISHED),
         () -> assertIsCommitted("Inbox", PUBLISHED),
         () -> assertIsCommitted("Bridge", PUBLISHED),
+        () -> assertIsCommitted("StateBridge", PUBLISHED),
         () -> assertIsCommitted("Rollup", COMMITTED),
         () -> assertIsCommitted("ExecutionBlocks", COMMITTED));
   }
