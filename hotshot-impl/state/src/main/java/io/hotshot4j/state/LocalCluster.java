@@ -123,13 +123,30 @@ public final class LocalCluster<R> implements AutoCloseable {
    *     machine throws an {@link Error}. It stays in the queue
    */
   public MessageReceipt deliverL1Message(Bytes sender, long namespace, Bytes data) {
+    return deliver(sender, namespace, 0, data);
+  }
+
+  /**
+   * Like {@link #deliverL1Message}, for a deposit to a bridge, which has namespace 0. If the
+   * machine throws, the receipt has the {@linkplain MessageReceipt#refund refund}.
+   *
+   * @throws IllegalArgumentException also if the amount is not positive
+   */
+  public MessageReceipt deposit(Bytes sender, long gwei, Bytes data) {
+    if (gwei < 1) {
+      throw new IllegalArgumentException("a deposit is at least 1 gwei, not " + gwei);
+    }
+    return deliver(sender, 0, gwei, data);
+  }
+
+  private MessageReceipt deliver(Bytes sender, long namespace, long gwei, Bytes data) {
     List<ReplicatedState<R>> running =
         nodes.stream().filter(it -> it.engine().status().state() == NodeState.RUNNING).toList();
     if (running.isEmpty()) {
       throw new HotShotException("No member of the cluster is running");
     }
     BlockHeight from = running.get(0).summary().height().next();
-    long index = inbox.send(next -> new L1Message(next, sender, namespace, 0, data)).index();
+    long index = inbox.send(next -> new L1Message(next, sender, namespace, gwei, data)).index();
     CompletableFuture<MessageReceipt> arrived = new CompletableFuture<>();
     ReceiptHandler handler =
         block ->

@@ -16,6 +16,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.state.internal.backend.JdbcBackend;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
@@ -150,6 +151,9 @@ public final class StateBuilder<R> {
 
   /** Adds an extension, as {@link Node.Builder#with} does. */
   public StateBuilder<R> with(NodeExtension extension) {
+    if (extension instanceof BridgeAccess.Following following) {
+      return l1Source(following.follower());
+    }
     node.with(extension);
     if (extension instanceof Members members) {
       runs.members = Optional.of(members);
@@ -166,7 +170,7 @@ public final class StateBuilder<R> {
    * <p>{@link #start} fails if blocks are too small for a batch, if the view timeout is below 128
    * microseconds for each unit of a call's work limit (32 s for the default limit), or if the
    * provider shows that the inbox is a bridge or belongs to another chain. It does not need the
-   * provider to be reachable.
+   * provider to be reachable. For a bridge, use {@code Rollup} in {@code hotshot-rollup}.
    *
    * @param inbox the address of the contract, as {@code 0x} and 40 hexadecimal digits
    * @param provider a JSON-RPC endpoint of L1, which no other member should use

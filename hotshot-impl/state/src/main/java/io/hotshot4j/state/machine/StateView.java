@@ -3,6 +3,7 @@ package io.hotshot4j.state.machine;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.Withdrawal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -89,5 +90,24 @@ public interface StateView {
    */
   default Optional<BlockHeight> l1Failure(long index) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the ether, in gwei, that the machine holds and may {@linkplain Store#withdraw
+   * withdraw}. While a deposit is executed, this includes its amount.
+   */
+  default long bridgedGwei() {
+    return 0;
+  }
+
+  /**
+   * Returns the withdrawals and refunds to an address on L1 from an index on, in order, whether or
+   * not L1 has paid them. The stream is lazy and charged, like a {@link #scan(Bytes, Bytes) scan}.
+   *
+   * @throws IllegalArgumentException if the address does not have 20 bytes, or the index is
+   *     negative
+   */
+  default Stream<Withdrawal> withdrawals(Bytes to, long fromIndex) {
+    return Stream.empty();
   }
 }

@@ -54,6 +54,21 @@ public interface Store extends StateView {
   }
 
   /**
+   * Sends ether from the {@linkplain #bridgedGwei machine's holdings} to an address on L1, where it
+   * can be claimed from the bridge. Debit its owner in the same call. The withdrawal is a write,
+   * and is discarded or kept with the others. It stays in the state for good, so charge a fee.
+   *
+   * @param to the 20 bytes of an address other than zero
+   * @param gwei from 1 to {@link #bridgedGwei}
+   * @return the index of the withdrawal
+   * @throws IllegalArgumentException if the address or the amount is not allowed. Nothing is
+   *     written then
+   */
+  default long withdraw(Bytes to, long gwei) {
+    throw new UnsupportedOperationException("this store has no bridge");
+  }
+
+  /**
    * Names the members that should run the network. They take over once they are ready. Naming the
    * current members withdraws a change. Check who asks for this first: any node can submit a
    * transaction, including a faulty one.

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.receipt;
 
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.machine.Event;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,11 @@ public interface MessageReceipt {
    * no effect, and is not delivered again.
    */
   Optional<String> failure();
+
+  /** Returns the withdrawal that gives a failed deposit back to its sender. */
+  default Optional<Withdrawal> refund() {
+    return Optional.empty();
+  }
 
   /** Returns the message's events. One that has failed has none. */
   List<Event> events();

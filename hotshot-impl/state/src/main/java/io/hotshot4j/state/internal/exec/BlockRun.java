@@ -147,6 +147,9 @@ public final class BlockRun<R> {
             info(Optional.empty()),
             limits.perCall(),
             block -> {
+              if (message.gwei() > 0) {
+                store.account.credit(message.gwei());
+              }
               machine.onL1Message(store, message, block);
               return Outcome.done(true);
             });
@@ -162,7 +165,8 @@ public final class BlockRun<R> {
     }
     state.rollBack(true); // A failed message has no effect, whatever it has kept.
     L1Table.addFailure(state, message.index(), slot.height());
-    return CallResult.threw(result.thrown());
+    CallResult<Boolean> failed = CallResult.threw(result.thrown());
+    return message.gwei() > 0 ? Delivery.refunded(failed, store.account.refund(message)) : failed;
   }
 
   /**

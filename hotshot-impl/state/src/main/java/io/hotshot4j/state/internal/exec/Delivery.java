@@ -1,10 +1,19 @@
 package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.l1.L1Batch;
+import io.hotshot4j.l1.Withdrawal;
+import io.hotshot4j.state.machine.Event;
 import java.util.List;
 
 /** A batch from L1 that a block has delivered, with a result for each of its messages. */
 public record Delivery(L1Batch batch, List<CallResult<Boolean>> results) {
+  /**
+   * A failed message has no events of its own, so its receipt stores the refund as the only one.
+   */
+  static CallResult<Boolean> refunded(CallResult<Boolean> failed, Withdrawal refund) {
+    return failed.with(List.of(new Event("refund", refund.encoded())));
+  }
+
   /** Returns a sentence for each message that has failed on this node. */
   public String failures() {
     StringBuilder text = new StringBuilder();

@@ -1,16 +1,30 @@
 package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.trie.Trie;
 
-/** Proves the application's keys. */
+/** Proves the application's keys, and those that a bridge reads. */
 public final class KeyProofs {
   private KeyProofs() {}
 
   /** Returns the proof of a key's value or absence. */
   public static StateProof of(Trie state, Bytes key) {
-    return new StateProof(
-        state.size(), state.path(Space.APPLICATION.key(key)), state.path(Space.REGIME.prefix()));
+    return ofWhole(state, Space.APPLICATION.key(key));
+  }
+
+  /** Returns the encoded proof of the position on L1. */
+  public static Bytes position(Trie state) {
+    return ofWhole(state, Space.L1_POSITION.prefix()).write(new CanonicalWriter(1024)).toBytes();
+  }
+
+  /** Returns the encoded proof of the bridge's account. */
+  public static Bytes account(Trie state) {
+    return ofWhole(state, Space.ACCOUNT.prefix()).write(new CanonicalWriter(1024)).toBytes();
+  }
+
+  private static StateProof ofWhole(Trie state, Bytes key) {
+    return new StateProof(state.size(), state.path(key), state.path(Space.REGIME.prefix()));
   }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Meter {
   static final WorkLimits UNLIMITED = WorkLimits.of(Long.MAX_VALUE, Long.MAX_VALUE);
   static final long CALL = 10;
+  static final long WITHDRAWAL = 500;
 
   private static final long READ = 10;
   private static final int READ_BYTES_PER_UNIT = 256;

@@ -55,6 +55,20 @@ final class Overlay {
     bytesWritten += WRITE_OVERHEAD + key.length() + value.orElse(Bytes.EMPTY).length();
   }
 
+  /**
+   * Sets several keys. If the JVM fails in between, the block fails, whatever the machine catches.
+   */
+  void setAll(Map<Bytes, Bytes> entries) {
+    requireOpen();
+    try {
+      entries.forEach((key, value) -> set(key, Optional.of(value)));
+    } catch (Error e) {
+      // Failure policy: a part of the writes must never be decided.
+      fault = e;
+      throw e;
+    }
+  }
+
   Stream<Map.Entry<Bytes, Bytes>> scan(Bytes prefix, Bytes from) {
     requireOpen();
     return StreamSupport.stream(

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
@@ -19,12 +20,14 @@ import java.util.stream.Stream;
 public class Reading implements StateView {
   final Overlay overlay;
   final Meter meter;
+  final BridgeAccount account;
   private final BlockHeight height;
 
   Reading(Overlay overlay, BlockHeight height, Meter meter) {
     this.overlay = overlay;
     this.height = height;
     this.meter = meter;
+    this.account = new BridgeAccount(overlay);
   }
 
   /** Runs a query on a trie. */
@@ -96,6 +99,25 @@ public class Reading implements StateView {
     Optional<BlockHeight> height = L1Table.failure(overlay, index);
     meter.read(0);
     return height;
+  }
+
+  @Override
+  public long bridgedGwei() {
+    long held = account.held();
+    meter.read(0);
+    return held;
+  }
+
+  @Override
+  public Stream<Withdrawal> withdrawals(Bytes to, long fromIndex) {
+    Stream<Withdrawal> all = account.withdrawals(to, fromIndex);
+    meter.read(0);
+    return all.map(
+        each -> {
+          meter.read(0); // The entry of the index,
+          meter.read(0); // and the withdrawal.
+          return each;
+        });
   }
 
   @Override

@@ -10,7 +10,11 @@ enum Space {
   APPROVALS,
   REGIME,
   L1_POSITION,
-  L1_FAILURES;
+  L1_FAILURES,
+  ACCOUNT,
+  WITHDRAWALS,
+  SUBTREES,
+  RECIPIENTS;
 
   /** Returns the trie's key for a key in this space. */
   Bytes key(Bytes within) {

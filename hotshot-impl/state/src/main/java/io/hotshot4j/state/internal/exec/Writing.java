@@ -106,6 +106,14 @@ final class Writing extends Reading implements Store {
   }
 
   @Override
+  public long withdraw(Bytes to, long gwei) {
+    overlay.requireOpen();
+    meter.charge(Meter.WITHDRAWAL);
+    requireRoom();
+    return account.withdraw(to, gwei).index();
+  }
+
+  @Override
   public void nameCommittee(Committee next) {
     chargeFor(next);
     committees.name(next);
@@ -129,11 +137,15 @@ final class Writing extends Reading implements Store {
   private void set(Bytes key, Optional<Bytes> value) {
     overlay.requireOpen();
     meter.write(key.length() + (long) value.orElse(Bytes.EMPTY).length());
+    requireRoom();
+    overlay.set(Space.APPLICATION.key(key), value);
+  }
+
+  private void requireRoom() {
     if (height().isAfter(BlockHeight.GENESIS) && overlay.bytesSinceBegin() >= MAX_WRITTEN_BYTES) {
       throw new IllegalStateException(
           "a transaction cannot write any more after " + MAX_WRITTEN_BYTES + " bytes; split it");
     }
-    overlay.set(Space.APPLICATION.key(key), value);
   }
 
   private static void requireAtMost(String what, Bytes bytes, int limit) {

@@ -9,9 +9,13 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.StateProof;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.internal.exec.BridgeAccount;
 import io.hotshot4j.state.internal.exec.KeyProofs;
+import io.hotshot4j.state.internal.exec.L1Table;
 import io.hotshot4j.state.internal.store.Decision;
 import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.trie.Trie;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -29,9 +33,6 @@ record Proving(Versions.Pin pin, HotShotNode engine) {
 
   CertifiedStateProof prove(Bytes key) {
     long height = pin.version().height().value();
-    if (height == 0) {
-      throw new Unprovable("no header commits to the state before the first block");
-    }
     Decision decision = decision(height);
     // A node that is catching up knows ends to which it has no links yet.
     List<EpochEnd> ends =
@@ -51,8 +52,22 @@ record Proving(Versions.Pin pin, HotShotNode engine) {
     return new CertifiedStateProof(ends, decision.block(), finality, links, state);
   }
 
+  /** The light client on L1 vouches for this block, so it needs no commit proof. */
+  BridgeAccess.Account account() {
+    Trie state = pin.version().trie();
+    return new BridgeAccess.Account(
+        decision(pin.version().height().value()).block(),
+        L1Table.position(state),
+        BridgeAccount.of(state).count(),
+        KeyProofs.position(state),
+        KeyProofs.account(state));
+  }
+
   /** The state lacks the decisions of the heights at which this node started or restored it. */
   private Decision decision(long height) {
+    if (height == 0) {
+      throw new Unprovable("no header commits to the state before the first block");
+    }
     return pin.decision(height)
         .or(() -> engine.decided(new BlockHeight(height)).map(Decision::of))
         .orElseThrow(

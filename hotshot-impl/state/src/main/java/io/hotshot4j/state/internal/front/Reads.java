@@ -7,6 +7,7 @@ import io.hotshot4j.state.internal.exec.Reading;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
@@ -63,25 +64,44 @@ public final class Reads {
 
   /** Proves a key as {@link #linearizable} would read it. */
   public CompletableFuture<CertifiedStateProof> proveLinearizable(Bytes key) {
-    return read(frontend::barrier, () -> prove(Optional.empty(), key));
+    return read(frontend::barrier, () -> prove(Optional.empty(), it -> it.prove(key)));
   }
 
   /** Proves a key as {@link #atLeast} would read it. */
   public CompletableFuture<CertifiedStateProof> proveAtLeast(BlockHeight height, Bytes key) {
-    return read(() -> reach(height), () -> prove(Optional.empty(), key));
+    return proveAtLeast(height, it -> it.prove(key));
+  }
+
+  <T> CompletableFuture<T> proveAtLeast(BlockHeight height, Function<Proving, T> proof) {
+    return read(() -> reach(height), () -> prove(Optional.empty(), proof));
   }
 
   /** Proves a key as {@link #at} would read it. */
   public CompletableFuture<CertifiedStateProof> proveAt(BlockHeight height, Bytes key) {
-    return exactly(height, () -> prove(Optional.of(height), key));
+    return proveAt(height, it -> it.prove(key));
   }
 
-  private CertifiedStateProof prove(Optional<BlockHeight> height, Bytes key) {
+  <T> CompletableFuture<T> proveAt(BlockHeight height, Function<Proving, T> proof) {
+    return exactly(height, () -> prove(Optional.of(height), proof));
+  }
+
+  /** Reads the library's own keys, which no migration changes, in the latest state. */
+  <T> CompletableFuture<T> latest(Function<Trie, T> query) {
+    return read(
+        () -> reach(BlockHeight.GENESIS),
+        () -> {
+          try (Versions.Pin pin = node.application().decided().pin(Optional.empty())) {
+            return query.apply(pin.version().trie());
+          }
+        });
+  }
+
+  private <T> T prove(Optional<BlockHeight> height, Function<Proving, T> proof) {
     try (Versions.Pin pin = node.application().decided().pin(height)) {
       if (Regime.of(pin.version().trie()).isMigrating()) {
         throw new Migrating(pin.version().height());
       }
-      return new Proving(pin, node.engine()).prove(key);
+      return proof.apply(new Proving(pin, node.engine()));
     }
   }
 

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.wire.EntryForm;
@@ -57,7 +58,8 @@ final class ReceiptCodec {
       List<Event> events)
       implements CallReceipt {}
 
-  private record OfMessage(L1Message message, Optional<String> failure, List<Event> events)
+  private record OfMessage(
+      L1Message message, Optional<String> failure, Optional<Withdrawal> refund, List<Event> events)
       implements MessageReceipt {}
 
   private record Ending(Status status, Optional<String> reason, List<Event> events) {}
@@ -147,10 +149,7 @@ final class ReceiptCodec {
     List<MessageReceipt> messages = new ArrayList<>();
     for (L1Message message :
         EntryForm.entry(payload).map(entry -> entry.batch().messages()).orElse(List.of())) {
-      Ending how = endings.getOrDefault(messages.size(), PLAIN);
-      Optional<String> failure =
-          how.status() == Status.DONE ? Optional.empty() : Optional.of(how.reason().orElse(""));
-      messages.add(new OfMessage(message, failure, how.events()));
+      messages.add(receipt(message, endings.getOrDefault(messages.size(), PLAIN)));
     }
     List<CallReceipt> calls = new ArrayList<>();
     for (Transaction each : EntryForm.requests(payload)) {
@@ -169,6 +168,18 @@ final class ReceiptCodec {
       }
     }
     return new OfBlock(height, time, begin, List.copyOf(messages), List.copyOf(calls), end);
+  }
+
+  /** The only event that is stored with a failed message is its refund. */
+  private static MessageReceipt receipt(L1Message message, Ending how) throws DecodeException {
+    if (how.status() == Status.DONE) {
+      return new OfMessage(message, Optional.empty(), Optional.empty(), how.events());
+    }
+    Optional<Withdrawal> refund =
+        how.events().isEmpty()
+            ? Optional.empty()
+            : Optional.of(Withdrawal.read(new CanonicalReader(how.events().get(0).data())));
+    return new OfMessage(message, Optional.of(how.reason().orElse("")), refund, List.of());
   }
 
   private static Ending ending(CanonicalReader reader) throws DecodeException {

@@ -1,0 +1,69 @@
+package io.hotshot4j.state.internal.bridge;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.request.RequestException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Proves a node's account to the bridge. The futures fail like those of {@link
+ * ReplicatedState#read}, with a {@link RequestException}. Thread-safe.
+ */
+public interface BridgeAccess {
+  /**
+   * The state after a decided block.
+   *
+   * @param withdrawals the account's count, or 0 if it is absent
+   * @param positionProof the encoded {@code StateProof} of key 5
+   * @param accountProof that of key 7
+   */
+  record Account(
+      Block block,
+      Optional<L1Position> position,
+      long withdrawals,
+      Bytes positionProof,
+      Bytes accountProof) {}
+
+  /** Carries a follower through {@link StateBuilder#with}, which has no public method for it. */
+  record Following(L1Follower follower) implements NodeExtension {}
+
+  /** Returns the access to a node that a {@link StateBuilder} has started. */
+  static BridgeAccess of(ReplicatedState<?> node) {
+    if (node instanceof BridgeAccess access) {
+      return access;
+    }
+    throw new IllegalArgumentException("the node must be one that StateBuilder.start returned");
+  }
+
+  /** Like {@link StateBuilder#followL1}, with a follower that may allow a bridge. */
+  static void follow(StateBuilder<?> node, L1Follower follower) {
+    node.with(new Following(follower));
+  }
+
+  /**
+   * Proves the latest applied state, which needs no history. If the node lacks that block, or has
+   * none yet, it has another one decided. During a migration, it waits for the end.
+   */
+  CompletableFuture<Account> proveLatest();
+
+  /** Proves the state at a height, or fails with {@code NOT_RETAINED} if that is not possible. */
+  CompletableFuture<Account> proveAt(BlockHeight height);
+
+  /**
+   * Returns the first claims of a recipient from an index on, for the root at a count. Also works
+   * during a migration. Fails with {@code UNAVAILABLE} if this node has not reached that count.
+   */
+  CompletableFuture<List<Claim>> claims(Bytes to, long fromIndex, long count, int limit);
+
+  /** Like {@link #claims}, for one index. Empty unless that is from 0 to {@code count - 1}. */
+  CompletableFuture<Optional<Claim>> claim(long index, long count);
+}

@@ -1,0 +1,5 @@
+/** What a rollup needs from a node in addition to its public interface. */
+@NullMarked
+package io.hotshot4j.state.internal.bridge;
+
+import org.jspecify.annotations.NullMarked;
