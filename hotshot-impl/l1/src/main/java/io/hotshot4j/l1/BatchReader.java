@@ -82,8 +82,8 @@ final class BatchReader {
     }
     if (terms.bridge().isPresent() && bridge.isEmpty()) {
       throw new WrongInbox(
-          ("the inbox %s is a bridge, whose deposits only an EVM chain can return; deploy an inbox"
-                  + " without a bridge")
+          ("the inbox %s is a bridge, whose deposits this node could not return; start a state"
+                  + " machine with Rollup in hotshot-rollup, or deploy an inbox without a bridge")
               .formatted(name));
     }
     if (known.equals(Optional.of(terms))) {

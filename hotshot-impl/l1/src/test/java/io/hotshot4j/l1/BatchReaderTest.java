@@ -36,6 +36,7 @@ class BatchReaderTest {
     assertWrong("cannot be changed", Optional.of(new L1Position(EXIT, Samples.block(0), 0)));
     provider.terms = new Provider.Terms(Samples.GENESIS.hash(), 1, Optional.of(BRIDGE));
     assertWrong("is a bridge", Optional.empty());
+    assertWrong("hotshot-rollup", Optional.empty());
     provider.terms = new Provider.Terms(Hash.ZERO, 1, Optional.empty());
     assertWrong("belongs to the genesis", Optional.empty());
   }
