@@ -44,6 +44,7 @@ class ForgeTest {
         () -> assertIsCommitted("Inbox", PUBLISHED),
         () -> assertIsCommitted("Bridge", PUBLISHED),
         () -> assertIsCommitted("StateBridge", PUBLISHED),
+        () -> assertIsCommitted("StakeTable", PUBLISHED),
         () -> assertIsCommitted("Rollup", COMMITTED),
         () -> assertIsCommitted("ExecutionBlocks", COMMITTED));
   }

@@ -81,7 +81,7 @@ public record BridgeCreation(
     }
   }
 
-  private Bytes lightClientCode() throws IOException {
+  Bytes lightClientCode() throws IOException {
     return Deployer.creation(
         Deployer.lightClientCode(),
         new AbiWriter().word(genesis).number(epoch.value()).word(committee));
@@ -91,8 +91,7 @@ public record BridgeCreation(
     return InboxContract.bridge(genesis, lightClient(), step, window);
   }
 
-  private static void create(Deployer deployer, Bytes code)
-      throws IOException, InterruptedException {
+  static void create(Deployer deployer, Bytes code) throws IOException, InterruptedException {
     if (!exists(deployer.provider(), addressOf(code))) {
       CanonicalWriter input = new CanonicalWriter(Hash.LENGTH + code.length());
       deployer.transact(Optional.of(PROXY), input.hash(SALT).raw(code).toBytes());
@@ -103,7 +102,7 @@ public record BridgeCreation(
     }
   }
 
-  private static EthereumAddress addressOf(Bytes code) {
+  static EthereumAddress addressOf(Bytes code) {
     CanonicalWriter preimage = new CanonicalWriter(128).u8(0xff).raw(PROXY.bytes());
     Hash hash = Keccak.hash(preimage.hash(SALT).hash(Keccak.hash(code)).toBytes());
     return Contract.addressAt(Bytes.wrap(hash.toByteArray()), 0);

@@ -1,0 +1,19 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A sealed list of a stake table.
+ *
+ * @param number counts from 1
+ * @param l1Block the number of the L1 block in which it was sealed
+ * @param time that block's time
+ * @param seats in the table's order, without invalid and repeated ones
+ */
+public record Seal(long number, long l1Block, Instant time, List<StakedSeat> seats) {
+  /** Copies the list. */
+  public Seal {
+    seats = List.copyOf(seats);
+  }
+}

@@ -1,0 +1,224 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads a {@code StakeTable} contract in the latest L1 block, without logs. Thread-safe. */
+public final class StakeTableContract {
+  /** The most seats that a table has. */
+  public static final int MAX_SEATS = 100;
+
+  /** How long after the delay the light client can hold a stake back. */
+  public static final Duration MAX_HOLD = Duration.ofDays(180);
+
+  private static final int WORD = Hash.LENGTH;
+
+  /** Far beyond any block's time, and far from overflowing. */
+  private static final long MAX_SECONDS = 1L << 40;
+
+  private final Contract contract;
+  private volatile Verified verified = new Verified(Hash.ZERO, Bytes.EMPTY, List.of());
+
+  /** The latest list of seats that was read, because verifying one takes milliseconds. */
+  private record Verified(Hash genesis, Bytes answer, List<StakedSeat> seats) {}
+
+  /**
+   * The constants of a table. Amounts are in gwei.
+   *
+   * @param period the least time between two seals
+   * @param minimum the least stake of a seat
+   * @param floor the sealed stake below which the founders stay
+   * @param admitter zero for an open table
+   * @param delay the time from a seal until its change expires and the stakes that it omits are due
+   * @param isGenuine whether the address proves the code and these values
+   */
+  public record Terms(
+      Hash genesis,
+      EthereumAddress lightClient,
+      Duration period,
+      long minimum,
+      long floor,
+      EthereumAddress admitter,
+      Duration delay,
+      boolean isGenuine) {
+    /** Returns whether anyone may register. */
+    public boolean isOpen() {
+      return admitter.equals(EthereumAddress.ZERO);
+    }
+  }
+
+  /**
+   * The stake of a member's address.
+   *
+   * @param owner zero if there is none
+   * @param nonce what the address's next registration signs
+   */
+  public record Stake(EthereumAddress owner, long gwei, long nonce, boolean hasLeft) {}
+
+  /** Creates a reader for the contract at an address. */
+  public StakeTableContract(JsonRpc provider, EthereumAddress address) {
+    contract = new Contract(provider, address);
+  }
+
+  /** Returns the data that creates a table. */
+  public static Bytes creation(
+      EthereumAddress lightClient,
+      Duration period,
+      long minimum,
+      long floor,
+      EthereumAddress admitter,
+      Duration delay)
+      throws IOException {
+    AbiWriter arguments = new AbiWriter().address(lightClient).number(period.toSeconds());
+    arguments.number(minimum).number(floor).address(admitter).number(delay.toSeconds());
+    return Deployer.creation(Deployer.code("StakeTable"), arguments);
+  }
+
+  /** Returns the contract's address. */
+  public EthereumAddress address() {
+    return contract.address();
+  }
+
+  /** Returns the table's constants. */
+  public Terms terms() throws IOException {
+    Bytes words = contract.read("terms()", 7);
+    Hash genesis = Hash.of(words.slice(0, WORD).toByteArray());
+    EthereumAddress lightClient = Contract.addressAt(words, 1);
+    Duration period = Duration.ofSeconds(seconds(words, 2));
+    long minimum = Contract.number(words, 3);
+    long floor = Contract.number(words, 4);
+    EthereumAddress admitter = Contract.addressAt(words, 5);
+    Duration delay = Duration.ofSeconds(seconds(words, 6));
+    boolean proven =
+        BridgeCreation.addressOf(creation(lightClient, period, minimum, floor, admitter, delay))
+            .equals(address());
+    return new Terms(genesis, lightClient, period, minimum, floor, admitter, delay, proven);
+  }
+
+  /**
+   * Returns the latest seal in the L1 blocks up to a number, if there is one.
+   *
+   * @throws IOException also if the provider does not have that block yet
+   */
+  public Optional<Seal> sealed(long untilL1Block) throws IOException {
+    Bytes words = call(new AbiWriter().number(untilL1Block).call("sealAt(uint64)"), 5);
+    long number = Contract.number(words, 0);
+    long l1Block = Contract.number(words, 1);
+    if (l1Block > untilL1Block) {
+      throw malformed();
+    }
+    if (number == 0) {
+      return Optional.empty();
+    }
+    Instant time = Instant.ofEpochSecond(seconds(words, 2));
+    Verified last = verified;
+    Hash genesis = terms().genesis();
+    if (!last.answer().equals(words) || !last.genesis().equals(genesis)) {
+      List<Registration> counted = Registration.counted(genesis, list(words, 4));
+      last = new Verified(genesis, words, counted.stream().map(Registration::seat).toList());
+      verified = last;
+    }
+    return Optional.of(new Seal(number, l1Block, time, last.seats()));
+  }
+
+  /** Returns what a seal would store now, including invalid and repeated seats. */
+  public List<Registration> registrations() throws IOException {
+    return list(call(AbiWriter.selector("seats()"), 2), 1);
+  }
+
+  /** Returns the stake of a member's address. */
+  public Stake stakeOf(EthereumAddress member) throws IOException {
+    Bytes words = contract.read("stakes(address)", new AbiWriter().address(member), 4);
+    return new Stake(
+        Contract.addressAt(words, 0),
+        Contract.number(words, 1),
+        Contract.number(words, 2),
+        Contract.number(words, 3) != 0);
+  }
+
+  /** Returns when the delay of a member's stake ends, if it has started. */
+  public Optional<Instant> claimableAt(EthereumAddress member) throws IOException {
+    Bytes word = contract.read("claimableAt(address)", new AbiWriter().address(member), 1);
+    return Optional.of(seconds(word, 0)).filter(time -> time != 0).map(Instant::ofEpochSecond);
+  }
+
+  /** Returns the earliest time of the next seal. */
+  public Instant nextSeal() throws IOException {
+    return Instant.ofEpochSecond(seconds(contract.read("nextSeal()", 2), 1));
+  }
+
+  /** Returns the most that the admitter lets an account stake, in gwei. */
+  public long limitOf(EthereumAddress owner) throws IOException {
+    Bytes word = contract.read("limits(address)", new AbiWriter().address(owner), 1);
+    long limit = word.asReadOnlyBuffer().getLong(WORD - Long.BYTES);
+    return limit < 0 ? Long.MAX_VALUE : limit;
+  }
+
+  /** Returns the sum of an account's unclaimed stakes, in gwei. */
+  public long stakedBy(EthereumAddress owner) throws IOException {
+    return Contract.number(contract.read("staked(address)", new AbiWriter().address(owner), 1), 0);
+  }
+
+  /** Calls a function whose result has at least so many words. */
+  private Bytes call(Bytes data, int words) throws IOException {
+    Map<String, String> call = Map.of("to", address().toString(), "data", "0x" + data.toHex());
+    Json answer = contract.provider().call("eth_call", call, "latest");
+    Bytes result = answer.bytes();
+    if (result.length() < words * WORD) {
+      throw malformed();
+    }
+    return result;
+  }
+
+  /** Reads a {@code bytes[]} whose length is at a word, in the layout that Solidity writes. */
+  private List<Registration> list(Bytes words, int index) throws IOException {
+    try {
+      CanonicalReader reader = new CanonicalReader(words);
+      reader.raw(index * WORD);
+      int count = length(reader, MAX_SEATS);
+      reader.raw(count * WORD);
+      List<Registration> all = new ArrayList<>();
+      for (int i = 0; i < count; i++) {
+        int length = length(reader, Registration.MAX_BYTES);
+        all.add(Registration.decode(reader.raw(length)));
+        reader.raw(Math.floorMod(-length, WORD));
+      }
+      reader.end();
+      return all;
+    } catch (DecodeException e) {
+      throw malformed();
+    }
+  }
+
+  private static int length(CanonicalReader reader, int limit) throws DecodeException {
+    reader.raw(WORD - Integer.BYTES);
+    return reader.count(limit, "length");
+  }
+
+  private long seconds(Bytes words, int index) throws IOException {
+    long seconds = Contract.number(words, index);
+    if (seconds > MAX_SECONDS) {
+      throw malformed();
+    }
+    return seconds;
+  }
+
+  private IOException malformed() {
+    return new IOException(
+        "%s: %s did not answer like a stake table; check the address and that this is the right L1"
+            .formatted(contract.provider().server(), address()));
+  }
+}
