@@ -7,4 +7,6 @@ module io.hotshot4j.rollup {
   requires io.hotshot4j.support;
   requires java.net.http;
   requires org.slf4j;
+
+  exports io.hotshot4j.rollup;
 }

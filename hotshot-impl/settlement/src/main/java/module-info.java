@@ -1,4 +1,7 @@
 /** Settles a network's decisions on Ethereum. */
+@SuppressWarnings({
+  "module", "exports"
+}) // The rollup is built later, and requires what those types need.
 module io.hotshot4j.settlement {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.node;
@@ -9,4 +12,8 @@ module io.hotshot4j.settlement {
 
   exports io.hotshot4j.settlement;
   exports io.hotshot4j.settlement.types;
+  exports io.hotshot4j.settlement.internal.l1 to
+      io.hotshot4j.rollup;
+  exports io.hotshot4j.settlement.internal.signing to
+      io.hotshot4j.rollup;
 }

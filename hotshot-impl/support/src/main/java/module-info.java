@@ -12,6 +12,7 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.l1,
       io.hotshot4j.node,
+      io.hotshot4j.rollup,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.file to
       io.hotshot4j.crypto,
@@ -30,12 +31,14 @@ module io.hotshot4j.support {
       io.hotshot4j.client,
       io.hotshot4j.engine,
       io.hotshot4j.l1,
+      io.hotshot4j.rollup,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.json to
       io.hotshot4j.client,
       io.hotshot4j.engine,
       io.hotshot4j.l1,
       io.hotshot4j.node,
+      io.hotshot4j.rollup,
       io.hotshot4j.settlement,
       io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.lifecycle to
@@ -45,6 +48,7 @@ module io.hotshot4j.support {
       io.hotshot4j.crypto,
       io.hotshot4j.engine,
       io.hotshot4j.node,
+      io.hotshot4j.rollup,
       io.hotshot4j.settlement,
       io.hotshot4j.storage,
       io.hotshot4j.transport.tcp;
@@ -53,6 +57,7 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.l1,
       io.hotshot4j.node,
+      io.hotshot4j.rollup,
       io.hotshot4j.runtime,
       io.hotshot4j.settlement,
       io.hotshot4j.state,
@@ -69,6 +74,7 @@ module io.hotshot4j.support {
       io.hotshot4j.l1,
       io.hotshot4j.node,
       io.hotshot4j.query,
+      io.hotshot4j.rollup,
       io.hotshot4j.runtime,
       io.hotshot4j.settlement,
       io.hotshot4j.state,

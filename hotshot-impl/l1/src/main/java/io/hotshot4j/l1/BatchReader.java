@@ -38,6 +38,7 @@ final class BatchReader {
   private final NavigableMap<Long, L1Batch> lower = new TreeMap<>();
 
   private int turn;
+  private boolean needsBridge;
 
   BatchReader(
       Provider provider,
@@ -48,6 +49,11 @@ final class BatchReader {
     this.inbox = inbox;
     this.genesis = genesis;
     this.bridge = bridge;
+  }
+
+  /** Refuses a plain inbox from now on. */
+  void requireBridge() {
+    needsBridge = true;
   }
 
   /**
@@ -84,6 +90,11 @@ final class BatchReader {
       throw new WrongInbox(
           ("the inbox %s is a bridge, whose deposits this node could not return; start a state"
                   + " machine with Rollup in hotshot-rollup, or deploy an inbox without a bridge")
+              .formatted(name));
+    }
+    if (terms.bridge().isEmpty() && needsBridge) {
+      throw new WrongInbox(
+          "the inbox %s is not a bridge; use the address that Rollup.deploy returns"
               .formatted(name));
     }
     if (known.equals(Optional.of(terms))) {

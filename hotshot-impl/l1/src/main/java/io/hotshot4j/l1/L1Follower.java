@@ -43,6 +43,7 @@ public final class L1Follower implements L1Source {
   private final Duration pollInterval;
   private final Optional<Function<L1Bridge, Optional<String>>> bridge;
 
+  private final boolean needsBridge;
   private volatile Optional<L1Position> decided = Optional.empty();
   private volatile boolean hasDecided;
   private volatile @Nullable SignatureChannel channel;
@@ -54,6 +55,7 @@ public final class L1Follower implements L1Source {
     this.provider = builder.provider;
     this.pollInterval = builder.pollInterval;
     this.bridge = builder.bridge;
+    this.needsBridge = builder.needsBridge;
   }
 
   /**
@@ -98,6 +100,9 @@ public final class L1Follower implements L1Source {
     RpcProvider rpc =
         new RpcProvider(new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS), inbox);
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge);
+    if (needsBridge) {
+      reader.requireBridge();
+    }
     try {
       if (signing == null) {
         reader.checkAtStart(decided);
@@ -207,6 +212,7 @@ public final class L1Follower implements L1Source {
     private final URI provider;
     private Duration pollInterval = Duration.ofSeconds(4);
     private Optional<Function<L1Bridge, Optional<String>>> bridge = Optional.empty();
+    private boolean needsBridge;
 
     private Builder(EthereumAddress inbox, URI provider) {
       String scheme = String.valueOf(provider.getScheme()).toLowerCase(Locale.ROOT);
@@ -232,8 +238,8 @@ public final class L1Follower implements L1Source {
     }
 
     /**
-     * Allows the inbox to be a bridge. Only an EVM chain may do so: on any other chain, deposits
-     * could not be withdrawn.
+     * Allows the inbox to be the bridge of an EVM chain. On any other chain, its deposits could not
+     * be withdrawn.
      *
      * @param objection returns why the bridge must not be followed, or empty. It must ask both
      *     {@code Settlement.objectionToBridge} and {@code EngineClient.objectionToExit}. It is
@@ -243,6 +249,15 @@ public final class L1Follower implements L1Source {
     public Builder allowBridge(Function<L1Bridge, Optional<String>> objection) {
       this.bridge = Optional.of(objection);
       return this;
+    }
+
+    /**
+     * Like {@link #allowBridge}, but refuses a plain inbox, which the first batch would fix for
+     * good. {@code Rollup} uses this with the checks of a state machine's bridge.
+     */
+    public Builder requireBridge(Function<L1Bridge, Optional<String>> objection) {
+      needsBridge = true;
+      return allowBridge(objection);
     }
 
     /** Returns the follower, which has no thread or connection until it is started. */

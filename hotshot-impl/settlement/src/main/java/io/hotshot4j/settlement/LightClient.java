@@ -1,10 +1,10 @@
 package io.hotshot4j.settlement;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.settlement.internal.l1.Account;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
@@ -17,7 +17,6 @@ import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
@@ -104,20 +103,8 @@ public final class LightClient implements AutoCloseable {
       throws IOException, InterruptedException {
     try (Http http = new Http("hotshot-l1-deploy-http", JsonRpc.MAX_RESPONSE_BYTES)) {
       JsonRpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
-      return new Deployer(l1, key(payer)).lightClient(first, committee).toString();
+      return new Deployer(l1, Account.key(payer)).lightClient(first, committee).toString();
     }
-  }
-
-  private static EthereumKey key(String payer) {
-    String secret = payer.strip();
-    if (secret.matches("(0x)?[0-9a-fA-F]{64}")) {
-      return EthereumKey.of(Bytes.ofHex(secret));
-    }
-    if (secret.matches("\\S*")) {
-      throw new IllegalArgumentException(
-          "the payer must be a private key of 64 hex digits, or a mnemonic of 12 to 24 words");
-    }
-    return Mnemonic.account(secret, 0);
   }
 
   /**
@@ -170,7 +157,7 @@ public final class LightClient implements AutoCloseable {
     private Optional<EthereumAddress> inbox = Optional.empty();
     private List<URI> sequencers = List.of();
     private Duration interval = Duration.ofMinutes(1);
-    private long gasPerDay = 500_000_000;
+    private long gasPerDay = WriterSettings.GAS_PER_DAY;
     private long maxGasPrice = WriterSettings.MAX_GAS_PRICE;
     private Consumer<BlockHeight> onSettled = height -> {};
 
@@ -186,7 +173,7 @@ public final class LightClient implements AutoCloseable {
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
     public Builder payer(String secret) {
-      payer = Optional.of(key(secret));
+      payer = Optional.of(Account.key(secret));
       return this;
     }
 

@@ -9,21 +9,21 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
-import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.l1.BridgeCheck;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
+import io.hotshot4j.settlement.internal.signing.SettlementAccess;
 import io.hotshot4j.settlement.internal.signing.SharedTransport;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.settlement.internal.signing.SignatureFile;
@@ -51,6 +51,10 @@ import org.jspecify.annotations.Nullable;
  * In a network with a DA committee it signs nothing. Thread-safe.
  */
 public final class Settlement implements NodeExtension {
+  static {
+    SettlementAccess.provide(extension -> ((Settlement) extension).exchange());
+  }
+
   private final Optional<Members> members;
   private final Optional<KeyPair> key;
   private final Function<Block, Optional<Hash>> roots;
@@ -181,13 +185,7 @@ public final class Settlement implements NodeExtension {
           "a bridge needs a Settlement with members, and with the root and the paths of the block"
               + " tree");
     }
-    Optional<ChangeStatus> now = members.get().status();
-    if (now.isEmpty()) {
-      return Optional.of("cannot check the bridge before the node has started");
-    }
-    Membership in = now.get().membership();
-    return new BridgeCheck(in.genesis().hash(), in.epoch(), now.get().due(), members.get()::roster)
-        .objectionTo(bridge, trusted.orElse(in.epoch()));
+    return BridgeCheck.objection(BridgeKind.EVM, members.get(), bridge, trusted);
   }
 
   /** Returns the signatures that this node has for the end of an epoch. */

@@ -14,6 +14,7 @@ import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.l1.BridgeCheck;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -48,7 +49,11 @@ class BridgeActivationTest {
 
   private static BridgeCheck check(Roster current, Optional<Roster> due) {
     return new BridgeCheck(
-        Hash.ZERO, SECOND, due, epoch -> Optional.of(epoch.equals(SECOND) ? current : FORMER));
+        BridgeKind.EVM,
+        Hash.ZERO,
+        SECOND,
+        due,
+        epoch -> Optional.of(epoch.equals(SECOND) ? current : FORMER));
   }
 
   private static void assertRefused(String reason, Optional<String> objection) {
@@ -80,7 +85,8 @@ class BridgeActivationTest {
   @Test
   void anActiveBridgeNeedsOnlyItsCodeWhateverTheEpoch() throws IOException {
     BridgeCheck check =
-        new BridgeCheck(Hash.ZERO, new Epoch(99), Optional.empty(), any -> Optional.empty());
+        new BridgeCheck(
+            BridgeKind.EVM, Hash.ZERO, new Epoch(99), Optional.empty(), any -> Optional.empty());
     L1Bridge old = bridge(Epoch.FIRST, FORMER);
     Function<Bytes, Optional<String>> at =
         address ->
@@ -97,6 +103,7 @@ class BridgeActivationTest {
     Epoch third = new Epoch(3);
     BridgeCheck check =
         new BridgeCheck(
+            BridgeKind.EVM,
             Hash.ZERO,
             third,
             Optional.empty(),

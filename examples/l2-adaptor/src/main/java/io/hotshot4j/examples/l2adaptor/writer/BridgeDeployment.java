@@ -57,12 +57,7 @@ public final class BridgeDeployment {
       }
     }
     contracts = creation(trusted.get(0), step, window);
-    if (!BridgeCreation.exists(l1, BridgeCreation.PROXY)) {
-      throw new IOException(
-          ("L1 lacks the deterministic deployment proxy at %s, without which members cannot verify"
-                  + " a bridge; deploy that first")
-              .formatted(BridgeCreation.PROXY));
-    }
+    BridgeCreation.requireProxy(l1);
     EthereumAddress bridge = contracts.bridge();
     if (BridgeCreation.exists(l1, bridge) && new InboxContract(l1, bridge).next() > 0) {
       throw new IOException(

@@ -55,6 +55,11 @@ public final class AcceptedState {
     return slot;
   }
 
+  /** Returns the slot of the state that the light client accepted so many states earlier. */
+  public long slotBefore(int states) {
+    return Math.floorMod(slot - states, HISTORY);
+  }
+
   /** Puts the state together from its block, because the members that signed it may be gone. */
   public FinalizedState state(Block block) {
     return new FinalizedState(

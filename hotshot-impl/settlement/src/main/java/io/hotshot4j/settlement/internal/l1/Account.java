@@ -5,6 +5,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction.Type;
+import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
@@ -101,6 +102,19 @@ public final class Account {
     this.budget = new GasBudget(gasPerDay, nanoClock);
     this.nanoClock = nanoClock;
     this.sleeper = sleeper;
+  }
+
+  /** Parses a private key in hex, or a mnemonic, whose first account is used. */
+  public static EthereumKey key(String payer) {
+    String secret = payer.strip();
+    if (secret.matches("(0x)?[0-9a-fA-F]{64}")) {
+      return EthereumKey.of(Bytes.ofHex(secret));
+    }
+    if (secret.matches("\\S*")) {
+      throw new IllegalArgumentException(
+          "the payer must be a private key of 64 hex digits, or a mnemonic of 12 to 24 words");
+    }
+    return Mnemonic.account(secret, 0);
   }
 
   /** Returns the account's address. */

@@ -5,6 +5,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -53,8 +54,8 @@ public final class BatchWriter implements AutoCloseable {
     this.destination = destination;
   }
 
-  /** Makes this writer confirm an inbox after each successful round, and returns it. */
-  public BatchWriter confirming(Confirmations confirmations) {
+  /** Makes this writer confirm an inbox after each round in which L1 answers, and returns it. */
+  public BatchWriter confirming(ConfirmCalls confirmations) {
     confirmer = Optional.of(new Confirmer(confirmations, account));
     return this;
   }
@@ -98,20 +99,27 @@ public final class BatchWriter implements AutoCloseable {
     try {
       Duration delay = step(new Contract(provider, settings.contract()));
       retry = FIRST_RETRY;
-      if (confirmer.isPresent()) {
-        confirmer.get().round(provider);
-      }
+      confirm(provider);
       return delay;
     } catch (Account.OverBudgetException e) {
       report("batches paused: " + e.getMessage());
       return settings.interval();
     } catch (IOException | IllegalArgumentException e) {
       report("no batch was written: " + Problems.text(e));
+      if (!(e instanceof RpcException)) {
+        confirm(provider); // An earlier state may be enough, if members have stopped signing.
+      }
       Duration delay = retry;
       if (turn == 0 && retry.multipliedBy(2).compareTo(settings.interval()) <= 0) {
         retry = retry.multipliedBy(2); // Every provider has had its turn.
       }
       return delay;
+    }
+  }
+
+  private void confirm(JsonRpc provider) throws InterruptedException {
+    if (confirmer.isPresent()) {
+      confirmer.get().round(provider);
     }
   }
 

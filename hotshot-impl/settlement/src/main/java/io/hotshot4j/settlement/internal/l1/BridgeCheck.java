@@ -2,7 +2,10 @@ package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.node.members.ChangeStatus;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
@@ -16,7 +19,11 @@ import java.util.function.Function;
  * @param rosters the members of the current epoch and of earlier ones
  */
 public record BridgeCheck(
-    Hash genesis, Epoch current, Optional<Roster> due, Function<Epoch, Optional<Roster>> rosters) {
+    BridgeKind kind,
+    Hash genesis,
+    Epoch current,
+    Optional<Roster> due,
+    Function<Epoch, Optional<Roster>> rosters) {
   /** The reason to refuse a bridge for a committee in which a member has no address. */
   public static final String NO_ADDRESS =
       "a member has no Ethereum address, so less than a third of the stake could freeze a bridge;"
@@ -25,12 +32,28 @@ public record BridgeCheck(
   /** How far below the trusted epoch a bridge is recognized, for a better message. */
   private static final int SEARCHED_EPOCHS = 16;
 
+  /**
+   * Returns why a node must not follow a bridge.
+   *
+   * @param trusted the first epoch whose members the operator trusts; empty for the current one
+   */
+  public static Optional<String> objection(
+      BridgeKind kind, Members members, L1Bridge bridge, Optional<Epoch> trusted) {
+    Optional<ChangeStatus> now = members.status();
+    if (now.isEmpty()) {
+      return Optional.of("cannot check the bridge before the node has started");
+    }
+    Membership in = now.get().membership();
+    return new BridgeCheck(kind, in.genesis().hash(), in.epoch(), now.get().due(), members::roster)
+        .objectionTo(bridge, trusted.orElse(in.epoch()));
+  }
+
   /** Returns why not, given the first epoch whose members the operator trusts. */
   public Optional<String> objectionTo(L1Bridge bridge, Epoch trusted) {
     try {
       if (bridge.isActive()) {
         // That code always names an exit address, so the rest was checked at the activation.
-        return BridgeCreation.isGenuine(genesis, bridge) ? Optional.empty() : forged(bridge);
+        return BridgeCreation.isGenuine(kind, genesis, bridge) ? Optional.empty() : forged(bridge);
       }
       return objectionToActivating(bridge, trusted);
     } catch (IOException e) {
@@ -61,19 +84,19 @@ public record BridgeCheck(
             : Optional.of(
                 ("the light client of the bridge %s trusts the members from epoch %d on, but the"
                         + " chain is in epoch %s; if you trust those members too, start the node"
-                        + " with --bridge-epoch %d")
-                    .formatted(address, e, current, e));
+                        + " with %s")
+                    .formatted(address, e, current, kind.trustSetting(e)));
       }
     }
     return forged(bridge);
   }
 
-  private static Optional<String> forged(L1Bridge bridge) {
+  private Optional<String> forged(L1Bridge bridge) {
     return Optional.of(
         ("the bridge %s or its light client was not created with this release's code and this"
                 + " chain's members, so its deployer may be able to take the funds; use a bridge from"
-                + " 'evm-node deploy --bridge'")
-            .formatted(new EthereumAddress(bridge.address())));
+                + " %s")
+            .formatted(new EthereumAddress(bridge.address()), kind.deployCommand()));
   }
 
   private boolean hasAddresses(Epoch epoch) {
@@ -82,7 +105,7 @@ public record BridgeCheck(
 
   private boolean startsIn(Epoch epoch, L1Bridge bridge) throws IOException {
     Hash committee = Committees.of(rosters.apply(epoch).orElseThrow()).hash();
-    return new BridgeCreation(genesis, epoch, committee, bridge.step(), bridge.window())
+    return new BridgeCreation(kind, genesis, epoch, committee, bridge.step(), bridge.window())
         .bridge()
         .bytes()
         .equals(bridge.address());

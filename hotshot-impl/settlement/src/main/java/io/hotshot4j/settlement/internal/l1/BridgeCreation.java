@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param committee the hash of that epoch's committee
  */
 public record BridgeCreation(
-    Hash genesis, Epoch epoch, Hash committee, long step, Duration window) {
+    BridgeKind kind, Hash genesis, Epoch epoch, Hash committee, long step, Duration window) {
   /** The keyless deployment proxy. Its input is a salt and the creation code. */
   public static final EthereumAddress PROXY =
       EthereumAddress.parse("0x4e59b44847b379578588920ca78fbf26c0b4956c");
@@ -35,6 +35,11 @@ public record BridgeCreation(
    */
   private static final String FUNDING = "73%s80317f%064x14604057600080fd5bff";
 
+  /** Describes the bridge of an EVM chain. */
+  public BridgeCreation(Hash genesis, Epoch epoch, Hash committee, long step, Duration window) {
+    this(BridgeKind.EVM, genesis, epoch, committee, step, window);
+  }
+
   /** Returns the light client's address. */
   public EthereumAddress lightClient() throws IOException {
     return addressOf(lightClientCode());
@@ -46,15 +51,26 @@ public record BridgeCreation(
   }
 
   /** Returns whether a bridge's address proves its code and its constants. */
-  static boolean isGenuine(Hash genesis, L1Bridge bridge) throws IOException {
+  public static boolean isGenuine(BridgeKind kind, Hash genesis, L1Bridge bridge)
+      throws IOException {
     EthereumAddress lightClient = new EthereumAddress(bridge.lightClient());
-    Bytes code = InboxContract.bridge(genesis, lightClient, bridge.step(), bridge.window());
+    Bytes code = kind.creation(genesis, lightClient, bridge.step(), bridge.window());
     return addressOf(code).bytes().equals(bridge.address());
   }
 
   /** Returns whether there is a contract at an address. */
   public static boolean exists(JsonRpc l1, EthereumAddress address) throws IOException {
     return !l1.call("eth_getCode", address.toString(), "latest").bytes().isEmpty();
+  }
+
+  /** Throws unless L1 has the proxy. */
+  public static void requireProxy(JsonRpc l1) throws IOException {
+    if (!exists(l1, PROXY)) {
+      throw new IOException(
+          ("L1 lacks the deterministic deployment proxy at %s, without which members cannot verify"
+                  + " a bridge; deploy that first")
+              .formatted(PROXY));
+    }
   }
 
   /** Creates those of the contracts that do not exist yet, without funds. */
@@ -88,7 +104,7 @@ public record BridgeCreation(
   }
 
   private Bytes bridgeCode() throws IOException {
-    return InboxContract.bridge(genesis, lightClient(), step, window);
+    return kind.creation(genesis, lightClient(), step, window);
   }
 
   static void create(Deployer deployer, Bytes code) throws IOException, InterruptedException {

@@ -18,7 +18,7 @@ import java.util.Optional;
  * Builds the calls of an inbox's {@code confirm}: for message 0 at once, and otherwise when the
  * oldest unconfirmed message has used half of the window.
  */
-public final class Confirmations {
+public final class Confirmations implements ConfirmCalls {
   /** More than the empty blocks of an EVM chain's longest idle period, at 25 blocks per second. */
   private static final int MAX_SEARCHED = 100_000;
 
@@ -45,16 +45,13 @@ public final class Confirmations {
     this.chain = chain;
   }
 
-  EthereumAddress inbox() {
+  @Override
+  public EthereumAddress inbox() {
     return address;
   }
 
-  /**
-   * Returns the call, if one is due and the light client covers a further delivery.
-   *
-   * @throws IOException also if the inbox is overdue and nothing can be confirmed
-   */
-  Optional<Bytes> next(JsonRpc provider) throws IOException {
+  @Override
+  public Optional<Bytes> next(JsonRpc provider) throws IOException {
     InboxContract inbox = new InboxContract(provider, address);
     Optional<EthereumAddress> lightClient = inbox.lightClient();
     if (lightClient.isEmpty()) {

@@ -9,15 +9,15 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends {@link Confirmations} from a writer's account. Its failures delay no batch or state. */
+/** Sends {@link ConfirmCalls} from a writer's account. Its failures delay no batch or state. */
 final class Confirmer {
   private static final Logger LOG = LoggerFactory.getLogger(Confirmer.class);
 
-  private final Confirmations confirmations;
+  private final ConfirmCalls confirmations;
   private final Account account;
   private volatile String problem = "";
 
-  Confirmer(Confirmations confirmations, Account account) {
+  Confirmer(ConfirmCalls confirmations, Account account) {
     this.confirmations = confirmations;
     this.account = account;
   }

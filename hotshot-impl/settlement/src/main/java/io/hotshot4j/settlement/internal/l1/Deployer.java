@@ -37,7 +37,8 @@ public class Deployer {
     return code("LightClient");
   }
 
-  static Bytes code(String contract) throws IOException {
+  /** Returns the creation code of a contract of this release, without arguments. */
+  public static Bytes code(String contract) throws IOException {
     String file = contract + ".json";
     try (InputStream in = Deployer.class.getResourceAsStream(file)) {
       byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
@@ -70,7 +71,8 @@ public class Deployer {
     return provider;
   }
 
-  static Bytes creation(Bytes code, AbiWriter arguments) {
+  /** Appends the arguments to a creation code. */
+  public static Bytes creation(Bytes code, AbiWriter arguments) {
     return new CanonicalWriter(code.length() + 128).raw(code).raw(arguments.toBytes()).toBytes();
   }
 

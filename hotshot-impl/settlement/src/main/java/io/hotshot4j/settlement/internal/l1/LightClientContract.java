@@ -2,6 +2,7 @@ package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -79,6 +80,14 @@ public final class LightClientContract {
   /** Returns the hash of the committee that signs the next state, as of an L1 block. */
   public Hash committee(String block) throws IOException {
     return hashAt(contract.read(block, "committee()", new AbiWriter(), 1), 0);
+  }
+
+  /** Returns whether a slot of the history holds this state, as of an L1 block. */
+  public boolean has(FinalizedState state, long slot, String block) throws IOException {
+    AbiWriter arguments = new AbiWriter();
+    state.words().forEach(arguments::word);
+    String function = "isFinalized(" + STATE + ",uint256)";
+    return Contract.number(contract.read(block, function, arguments.number(slot), 1), 0) != 0;
   }
 
   /** Returns whether the newest state is older than so many seconds by L1's clock. */

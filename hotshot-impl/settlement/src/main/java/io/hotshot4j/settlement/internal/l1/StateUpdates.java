@@ -4,6 +4,7 @@ import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** A light client without a rollup contract, which gets a state whenever the chain has grown. */
@@ -34,6 +35,12 @@ public final class StateUpdates implements Destination {
 
   @Override
   public Optional<Batch> next(Contract contract) throws IOException, InterruptedException {
+    return next(contract, OptionalLong.empty());
+  }
+
+  /** Like {@link #next(Contract)}, for a chosen height instead of the decided one. */
+  public Optional<Batch> next(Contract contract, OptionalLong chosen)
+      throws IOException, InterruptedException {
     LightClientContract lightClient = new LightClientContract(contract);
     SignatureExchange run = node.get().requireRunning();
     Certificates peers = run.certificates();
@@ -42,7 +49,7 @@ public final class StateUpdates implements Destination {
     return ends.next(
         lightClient,
         (epoch, finalized) -> {
-          long height = run.chain().decidedHeight().getAsLong();
+          long height = chosen.orElseGet(run.chain().decidedHeight());
           if (!EpochEnds.isNewer(height, epoch, finalized)) {
             return Optional.empty();
           }

@@ -34,6 +34,9 @@ public record WriterSettings(
   /** The default of {@link #maxGasPrice}: 500 gwei. */
   public static final long MAX_GAS_PRICE = 500_000_000_000L;
 
+  /** The default of {@link #gasPerDay}. */
+  public static final long GAS_PER_DAY = 500_000_000;
+
   /** Copies the list. */
   public WriterSettings {
     providers = List.copyOf(providers);

@@ -41,7 +41,8 @@ public record OwnChain(
                         + epoch));
   }
 
-  Optional<FinalizedState> stateAt(Block block) {
+  /** Returns the state that members sign for a decided block. */
+  public Optional<FinalizedState> stateAt(Block block) {
     return committees
         .apply(FinalizedState.epochAfter(block))
         .flatMap(

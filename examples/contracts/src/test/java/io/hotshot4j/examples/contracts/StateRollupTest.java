@@ -1,0 +1,303 @@
+package io.hotshot4j.examples.contracts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.Withdrawal;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.rollup.L1Wallet;
+import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.settlement.internal.l1.Account;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.Consistency;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.testkit.FreePorts;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A state machine runs as a rollup on anvil with the published API alone, as in the guide. */
+@Tag("slow")
+class StateRollupTest {
+  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Bytes ALICE = Bytes.ofUtf8("alice");
+
+  /** L1 finalizes a block when twice as many have followed, so only when a test mines them. */
+  private static final int SLOTS = 64;
+
+  private final MemoryNetwork network = MemoryNetwork.create();
+  private final List<AutoCloseable> started = new ArrayList<>();
+  private final List<KeyPair> keys =
+      IntStream.range(0, 5).mapToObj(Ed25519::insecureKeyPair).toList();
+  private Path directory;
+  private URI l1;
+  private JsonRpc rpc;
+
+  /** Credits a deposit to the name in its data. A transaction is {@code NAME ADDRESS GWEI}. */
+  private static final class Bank implements StateMachine<Long> {
+    // snippet:machine
+    @Override
+    public void onL1Message(Store state, L1Message message, BlockInfo block) {
+      if (!message.data().equals(ALICE)) {
+        throw new IllegalArgumentException("no such account"); // The sender gets a refund.
+      }
+      add(state, message.data(), message.gwei());
+    }
+
+    private static Outcome<Long> withdraw(Store state, Bytes account, Bytes to, long gwei) {
+      if (gwei < 1 || balance(state, account) < gwei) {
+        return Outcome.never("the balance is too low");
+      }
+      add(state, account, -gwei);
+      return Outcome.done(state.withdraw(to, gwei));
+    }
+
+    // end:machine
+
+    @Override
+    public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
+      Bytes call = transaction.bytes();
+      if (call.length() != 28) {
+        add(state, Bytes.ofUtf8("load"), 1);
+        return Outcome.done(0L);
+      }
+      return withdraw(state, ALICE, call.slice(0, 20), call.asReadOnlyBuffer().getLong(20));
+    }
+
+    static long balance(StateView state, Bytes account) {
+      return state.get(account).map(it -> it.asReadOnlyBuffer().getLong()).orElse(0L);
+    }
+
+    private static void add(Store state, Bytes account, long gwei) {
+      state.put(account, Bytes.ofLong(balance(state, account) + gwei));
+    }
+  }
+
+  @BeforeEach
+  void startAnvil(@TempDir Path temporary) throws Exception {
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    directory = temporary;
+    int port = FreePorts.next();
+    l1 = URI.create("http://127.0.0.1:" + port);
+    String program = Tools.anvil(Path.of("target", "tools")).toString();
+    List<String> command =
+        List.of(
+            program,
+            "--host=127.0.0.1",
+            "--port=" + port,
+            "--silent",
+            "--slots-in-an-epoch=" + SLOTS);
+    own(new Program("anvil", directory.resolve("anvil.log"), command)).start();
+    rpc = new JsonRpc(l1, Duration.ofSeconds(20));
+    Eventually.retryUntil("anvil answers", () -> rpc.call("eth_chainId").isText());
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    Collections.reverse(started);
+    for (AutoCloseable each : started) {
+      each.close();
+    }
+  }
+
+  private <T extends AutoCloseable> T own(T resource) {
+    started.add(resource);
+    return resource;
+  }
+
+  /** Returns the secret of an account that has 100 ether. */
+  private String funded(int number) throws IOException {
+    String secret = "%064x".formatted(number);
+    rpc.call("anvil_setBalance", Account.key(secret).address().toString(), "0x56bc75e2d63100000");
+    return secret;
+  }
+
+  private StateBuilder<Long> node(int index, Genesis genesis) {
+    return ReplicatedState.builder(new Bank(), Backend.memory())
+        .home(directory.resolve("node" + index))
+        .crypto(Ed25519.suite(keys.get(index)))
+        .genesis(genesis)
+        .history(0, 0)
+        .options(it -> it.withSnapshotEvery(10).withRetainedBlocks(10))
+        .transport(self -> network.endpoint(self.id()));
+  }
+
+  private Rollup.Builder<Long> rollup(int index, Genesis genesis, String bridge) {
+    return Rollup.builder(node(index, genesis), bridge, l1)
+        .key(keys.get(index))
+        .pollInterval(POLL)
+        .interval(POLL);
+  }
+
+  private Genesis genesis(int members) {
+    return Rollup.genesis(keys.subList(0, members).stream().map(Seat::of).toList());
+  }
+
+  private void finalizeL1() throws IOException {
+    rpc.call("anvil_mine", 2 * SLOTS + 4);
+  }
+
+  private void awaitOpen(L1Wallet wallet, Rollup<?> writer) throws IOException {
+    finalizeL1();
+    Eventually.retryUntil("the bridge opens", wallet::isOpen);
+    Eventually.until("no problem", () -> writer.problem().isEmpty(), writer::problem);
+  }
+
+  private void credit(L1Wallet wallet, Rollup<Long> node, long gwei) throws Exception {
+    wallet.deposit(gwei, ALICE);
+    finalizeL1();
+    Eventually.until(
+        "credited",
+        () -> node.state().read(Consistency.LOCAL, it -> Bank.balance(it, ALICE)).join() == gwei,
+        node::problem);
+  }
+
+  private static void withdraw(Rollup<Long> node, String to, long gwei) {
+    Bytes call = new CanonicalWriter(28).raw(Bytes.ofHex(to)).i64(gwei).toBytes();
+    node.state().execute(Transaction.of(call)).join();
+  }
+
+  private static List<Claim> awaitClaims(Rollup<?> node, String to, int count) {
+    Eventually.retryUntil(count + " claims", () -> node.claims(to, 0).size() == count);
+    return node.claims(to, 0);
+  }
+
+  private long gweiOf(String address) throws IOException {
+    BigInteger wei = rpc.call("eth_getBalance", address, "latest").quantity();
+    return wei.divide(BigInteger.TEN.pow(9)).longValueExact();
+  }
+
+  /** Keeps the nodes, which have no history, past every height that a writer has posted. */
+  private AutoCloseable load(Rollup<Long> node) {
+    Worker load =
+        new Worker(
+            "load",
+            () -> {
+              node.state().execute(Transaction.ofUtf8("load")).join();
+              return Duration.ofMillis(30);
+            },
+            failure -> POLL);
+    load.start();
+    return own(load);
+  }
+
+  @Test
+  void aNewMemberClaimsARefundAndAWithdrawalFromItsSnapshot() throws Exception {
+    String payer = funded(1);
+    String secret = funded(2);
+    List<Seat> seats = keys.subList(0, 3).stream().map(Seat::of).toList();
+    // snippet:deploy
+    Genesis genesis = Rollup.genesis(seats);
+    String bridge = Rollup.deploy(l1, payer, genesis);
+    // end:deploy
+    long deployedIn = rpc.call("eth_blockNumber").counter();
+    assertEquals(bridge, Rollup.deploy(l1, payer, genesis));
+    assertEquals(deployedIn, rpc.call("eth_blockNumber").counter());
+    L1Wallet wallet = own(L1Wallet.connect(l1, bridge, secret));
+    wallet.verify(genesis);
+    assertRefused("belongs to the genesis", () -> wallet.verify(genesis(3)));
+    assertRefused("not open yet", () -> wallet.deposit(1, ALICE));
+
+    Rollup<Long> first = own(rollup(0, genesis, bridge).payer(payer).start());
+    Rollup<Long> second = own(rollup(1, genesis, bridge).payer(funded(3)).start());
+    Rollup<Long> third = own(rollup(2, genesis, bridge).start());
+    AutoCloseable load = load(third);
+    awaitOpen(wallet, first);
+    long failed = wallet.deposit(7, Bytes.ofUtf8("nobody"));
+    credit(wallet, third, 1_000);
+    String bob = "0x" + "b0".repeat(20);
+    withdraw(third, bob, 300);
+    Claim early = awaitClaims(third, bob, 1).get(0);
+
+    Change change =
+        third
+            .members()
+            .propose(
+                Duration.ofHours(1),
+                next -> next.remove(keys.get(0).publicKey()).add(Seat.of(keys.get(3))));
+    for (KeyPair key : keys.subList(0, 3)) {
+      change = change.approvedBy(Ed25519.signer(key));
+    }
+    Eventually.until("pruned", () -> third.state().engine().decided(new BlockHeight(2)).isEmpty());
+    Rollup<Long> joined = own(rollup(3, genesis, bridge).start());
+    assertTrue(third.members().submit(change));
+    Eventually.until(
+        "the first member may leave",
+        () ->
+            !first.state().engine().epochs().latest().epoch().equals(Epoch.FIRST)
+                && first.reasonToStay().isEmpty(),
+        first::reasonToStay);
+    first.close();
+    withdraw(second, bob, 200);
+    List<Claim> claims = awaitClaims(joined, bob, 2);
+    load.close();
+    assertEquals(Optional.empty(), joined.state().engine().decided(new BlockHeight(2)));
+
+    Claim last = claims.get(1);
+    Withdrawal more =
+        new Withdrawal(last.withdrawal().index(), Bytes.ofHex(bob), 201, OptionalLong.empty());
+    assertRefused("does not prove", () -> wallet.claim(new Claim(more, last.count(), last.path())));
+    assertRefused(
+        "has not stored", () -> wallet.claim(new Claim(last.withdrawal(), 99, last.path())));
+    assertTrue(wallet.claim(early));
+    assertFalse(wallet.claim(claims.get(0)));
+    assertTrue(wallet.claim(last));
+    assertEquals(500, gweiOf(bob));
+    assertEquals(List.of(last), joined.claims(bob, last.withdrawal().index()));
+
+    Rollup<Long> rollup = joined;
+    // snippet:claim
+    for (Claim claim : rollup.claims(wallet.address(), 0)) {
+      wallet.claim(claim);
+    }
+    // end:claim
+    Claim refund = rollup.claims(wallet.address(), 0).get(0);
+    assertEquals(OptionalLong.of(failed), refund.withdrawal().refundOf());
+    assertTrue(wallet.isPaid(refund));
+    assertEquals(500, gweiOf(bridge));
+  }
+
+  private static void assertRefused(String reason, Executable call) {
+    String message = String.valueOf(assertThrows(IOException.class, call).getMessage());
+    assertTrue(message.contains(reason), message);
+  }
+}

@@ -1,0 +1,181 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.settlement.internal.l1.AcceptedState;
+import io.hotshot4j.settlement.internal.l1.ConfirmCalls;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.Destination;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.settlement.internal.signing.SignatureExchange;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Gives a writer the states to post and the calls of {@code confirm}. It proves the latest state
+ * first and has the members sign that height, so it needs no old version of the state. It stores
+ * nothing: after any failure, the next round starts from what L1 shows. Not thread-safe.
+ */
+final class BridgeWriter implements Destination, ConfirmCalls {
+  /** How many states of other writers may come between this writer's state and its confirm. */
+  static final int SEARCHED_SLOTS = 32;
+
+  private static final long PROOF_SECONDS = 10;
+
+  private final StateBridgeContract bridge;
+  private final BridgeAccess node;
+  private final Supplier<SignatureExchange> run;
+  private final StateUpdates updates;
+
+  /** This round's proofs, or why there are none. */
+  private CompletableFuture<BridgeAccess.Account> latest = new CompletableFuture<>();
+
+  /** The proofs of the last height that the members have signed for this writer. */
+  private Optional<BridgeAccess.Account> offered = Optional.empty();
+
+  BridgeWriter(StateBridgeContract bridge, BridgeAccess node, Supplier<SignatureExchange> run) {
+    this.bridge = bridge;
+    this.node = node;
+    this.run = run;
+    updates = new StateUpdates(run, Optional.empty());
+  }
+
+  @Override
+  public long writtenUntil(Contract lightClient) throws IOException {
+    return updates.writtenUntil(lightClient);
+  }
+
+  @Override
+  public Optional<Batch> next(Contract lightClient) throws IOException, InterruptedException {
+    latest = node.proveLatest();
+    // Without proofs, as during a migration, the light client still gets states and ends of epochs.
+    Optional<BridgeAccess.Account> proved = ifProved(latest);
+    OptionalLong height = proved.stream().mapToLong(BridgeWriter::heightOf).findFirst();
+    Optional<Batch> call = updates.next(lightClient, height);
+    if (call.isPresent() && proved.isPresent()) {
+      offered = proved;
+    }
+    return call;
+  }
+
+  @Override
+  public EthereumAddress inbox() {
+    return bridge.address();
+  }
+
+  @Override
+  public Optional<Bytes> next(JsonRpc provider) throws IOException, InterruptedException {
+    Confirmed confirmed = Confirmed.read(bridge);
+    Optional<BridgeAccess.Account> newest = latest.isDone() ? ifProved(latest) : Optional.empty();
+    Optional<Bytes> call = Optional.empty();
+    // If the latest state adds nothing, no earlier one does.
+    if (newest.map(confirmed::lacks).orElse(true)) {
+      call = call(provider, confirmed);
+    }
+    if (call.isEmpty() && bridge.queue().isOverdue()) {
+      throw new IOException(
+          ("message %d is overdue, and no state that this node can prove to the light client has"
+                  + " delivered it; check that a quorum of members follows L1 and signs states")
+              .formatted(confirmed.next()));
+    }
+    return call;
+  }
+
+  private Optional<Bytes> call(JsonRpc provider, Confirmed confirmed)
+      throws IOException, InterruptedException {
+    StateBridgeContract.Terms terms = bridge.terms();
+    // The requests must see one L1 block.
+    String head = Json.quantity(provider.call("eth_blockNumber").counter());
+    Optional<AcceptedState> accepted =
+        AcceptedState.read(provider, terms.lightClient(), terms.genesis(), head);
+    if (accepted.isEmpty()) {
+      return Optional.empty();
+    }
+    long height = accepted.get().height();
+    // The newest state may be another writer's, or this one's from before a restart.
+    Optional<BridgeAccess.Account> atNewest = offered.filter(it -> heightOf(it) == height);
+    if (atNewest.isEmpty() && height <= run.get().chain().decidedHeight().getAsLong()) {
+      atNewest = ifProved(node.proveAt(new BlockHeight(height)));
+    }
+    Optional<BridgeAccess.Account> proofs =
+        atNewest.or(() -> offered.filter(it -> heightOf(it) < height)).filter(confirmed::lacks);
+    if (proofs.isEmpty()) {
+      return Optional.empty();
+    }
+    FinalizedState state =
+        run.get()
+            .requireRunning()
+            .chain()
+            .stateAt(proofs.get().block())
+            .orElseThrow(() -> new IOException("this node does not know the members' addresses"));
+    LightClientContract lightClient = new LightClientContract(provider, terms.lightClient());
+    for (int back = 0; back <= (atNewest.isPresent() ? 0 : SEARCHED_SLOTS); back++) {
+      long slot = accepted.get().slotBefore(back);
+      if (lightClient.has(state, slot, head)) {
+        return Optional.of(StateBridgeContract.confirm(state, slot, proofs.get()));
+      }
+    }
+    offered = Optional.empty(); // A later state came first, so this one will never be accepted.
+    return Optional.empty();
+  }
+
+  private static long heightOf(BridgeAccess.Account proofs) {
+    return proofs.block().height().value();
+  }
+
+  private static Optional<BridgeAccess.Account> ifProved(
+      CompletableFuture<BridgeAccess.Account> proving) throws IOException, InterruptedException {
+    try {
+      return Optional.of(proving.get(PROOF_SECONDS, TimeUnit.SECONDS));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RequestException) {
+        return Optional.empty();
+      }
+      throw new IOException("cannot prove the bridge's account: " + e.getCause(), e);
+    }
+  }
+
+  /**
+   * What the bridge has recorded.
+   *
+   * @param isLate whether message {@code next} has used half of the window
+   */
+  private record Confirmed(
+      Bytes bridge, boolean isOpen, long withdrawals, long next, boolean isLate) {
+    static Confirmed read(StateBridgeContract bridge) throws IOException {
+      Duration half = bridge.terms().bridge().window().dividedBy(2);
+      return new Confirmed(
+          bridge.address().bytes(),
+          bridge.isOpen(),
+          bridge.withdrawals(),
+          bridge.queue().next(),
+          bridge.queue().age().compareTo(half) > 0);
+    }
+
+    /** Returns whether a state is worth the gas of a confirm. */
+    boolean lacks(BridgeAccess.Account state) {
+      return state
+          .position()
+          .filter(at -> at.inbox().equals(bridge))
+          .filter(
+              at -> !isOpen || state.withdrawals() > withdrawals || (isLate && at.next() > next))
+          .isPresent();
+    }
+  }
+}

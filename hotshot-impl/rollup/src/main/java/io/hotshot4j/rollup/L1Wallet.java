@@ -1,0 +1,171 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.settlement.internal.l1.Account;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.Optional;
+
+/**
+ * An account on Ethereum (L1) that deposits into a {@link Rollup}'s bridge and claims withdrawals.
+ * Nothing else may send from the account meanwhile. It pays at most 500 gwei for gas. Messages
+ * contain neither the secret nor more of the URL than its host and port. Thread-safe; transactions
+ * are sent one at a time.
+ */
+public final class L1Wallet implements AutoCloseable {
+  private static final BigInteger GWEI = BigInteger.TEN.pow(9);
+  private static final int MAX_DATA_BYTES = 4096;
+
+  private final Http http = new Http("hotshot-l1-wallet-http", JsonRpc.MAX_RESPONSE_BYTES);
+  private final EthereumAddress address;
+  private final StateBridgeContract bridge;
+  private final Deployer sender;
+
+  private L1Wallet(URI provider, EthereumAddress contract, EthereumKey key) {
+    address = key.address();
+    bridge =
+        new StateBridgeContract(new JsonRpc(http, provider, WriterSettings.PATIENCE), contract);
+    sender = new Deployer(bridge.provider(), key);
+  }
+
+  /**
+   * Returns a wallet, without a request to the provider.
+   *
+   * @param secret a private key in hex, or a mnemonic, whose first account is used
+   * @throws IllegalArgumentException if the bridge's address or the secret is malformed
+   */
+  public static L1Wallet connect(URI provider, String bridge, String secret) {
+    return new L1Wallet(provider, EthereumAddress.parse(bridge), Account.key(secret));
+  }
+
+  /** Returns the account's address, as {@code 0x} and 40 hexadecimal digits. */
+  public String address() {
+    return address.toString();
+  }
+
+  /** Returns the account's balance on L1, rounded down, and at most {@link Long#MAX_VALUE}. */
+  public long balanceGwei() throws IOException {
+    BigInteger wei = bridge.provider().call("eth_getBalance", address(), "latest").quantity();
+    return wei.divide(GWEI).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+  }
+
+  /** Returns whether the bridge accepts deposits now: it has opened, and no message is overdue. */
+  public boolean isOpen() throws IOException {
+    bridge.terms();
+    return bridge.isOpen() && !bridge.queue().isOverdue();
+  }
+
+  /**
+   * Checks that only the network with this genesis can withdraw from the bridge. Call it before the
+   * first deposit, unless you trust the source of the bridge's address. The address proves the
+   * result, so a provider cannot make a wrong bridge pass.
+   *
+   * @throws IOException if the bridge is not that network's, or the provider fails
+   */
+  public void verify(Genesis genesis) throws IOException {
+    verify(Membership.of(genesis));
+  }
+
+  /**
+   * Like {@link #verify(Genesis)}, for a bridge that was deployed in a later epoch.
+   *
+   * @param first the members of that epoch, from a node or a verifier that you trust
+   */
+  public void verify(Membership first) throws IOException {
+    StateBridgeContract.Terms terms = bridge.terms();
+    Hash genesis = first.genesis().hash();
+    if (!terms.genesis().equals(genesis)) {
+      throw new IOException(
+          "the bridge %s belongs to the genesis %s, not %s; do not deposit into it"
+              .formatted(bridge.address(), terms.genesis(), genesis));
+    }
+    BridgeCreation expected =
+        terms.code().startingWith(first, terms.bridge().step(), terms.bridge().window());
+    if (!expected.bridge().equals(bridge.address())) {
+      throw new IOException(
+          ("the light client of the bridge %s was not created with this release's code and the"
+                  + " members of epoch %s, so its deployer may be able to take the funds; do not"
+                  + " deposit, unless it passes with the members of the epoch of its deployment")
+              .formatted(bridge.address(), first.epoch()));
+    }
+  }
+
+  /**
+   * Deposits ether, and waits until that is mined. The state machine gets the message when L1 has
+   * finalized it. If its handler fails, this account gets a refund to {@linkplain #claim claim}.
+   *
+   * @param gwei at least 1
+   * @param data 1 to 4,096 bytes for the state machine, such as the account to credit
+   * @return the index of the message
+   * @throws IOException if the bridge refuses, or its address does not prove its code. If the
+   *     provider fails, the deposit may still be mined: check the balance before you repeat it
+   */
+  public synchronized long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
+    if (gwei < 1) {
+      throw new IllegalArgumentException("a deposit must be at least 1 gwei, not " + gwei);
+    }
+    if (data.isEmpty() || data.length() > MAX_DATA_BYTES) {
+      throw new IllegalArgumentException(
+          "a deposit's data must have 1 to 4,096 bytes, not " + data.length());
+    }
+    BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
+    return bridge.queue().indexIn(send(StateBridgeContract.deposit(data), wei));
+  }
+
+  /** Returns whether the bridge has paid the withdrawal with the claim's index. */
+  public boolean isPaid(Claim claim) throws IOException {
+    return bridge.isPaid(claim.withdrawal().index());
+  }
+
+  /**
+   * Has the bridge pay a withdrawal to its recipient, which need not be this account, and waits
+   * until that is mined. It is safe to repeat.
+   *
+   * @return false if the withdrawal with that index had been paid before
+   * @throws IOException if the bridge refuses the claim, or the provider fails
+   */
+  public synchronized boolean claim(Claim claim) throws IOException, InterruptedException {
+    if (isPaid(claim)) {
+      return false;
+    }
+    try {
+      send(StateBridgeContract.claim(claim), BigInteger.ZERO);
+      return true;
+    } catch (IOException e) {
+      if (isPaid(claim)) {
+        return false; // Anyone may have been faster.
+      }
+      throw e;
+    }
+  }
+
+  private Json send(Bytes call, BigInteger wei) throws IOException, InterruptedException {
+    bridge.terms();
+    bridge.requireCode(); // A reorganization may have removed it, and the ether would be lost.
+    try {
+      return sender.transact(Optional.of(bridge.address()), call, wei);
+    } catch (RpcErrorException e) {
+      throw Reverts.explained(e);
+    }
+  }
+
+  /** Closes the connections. A transaction that has been sent may still be mined. */
+  @Override
+  public void close() {
+    http.close();
+  }
+}

@@ -1,0 +1,46 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
+import io.hotshot4j.settlement.internal.l1.Committees;
+import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import java.io.IOException;
+import java.time.Duration;
+
+/** This release's {@code StateBridge} for one L1. */
+record StateBridgeCode(long chainId) implements BridgeKind {
+  /** Returns the code for the L1 that a provider serves. */
+  static StateBridgeCode of(JsonRpc provider) throws IOException {
+    return new StateBridgeCode(provider.call("eth_chainId").counter());
+  }
+
+  @Override
+  public Bytes creation(Hash genesis, EthereumAddress lightClient, long step, Duration window)
+      throws IOException {
+    AbiWriter arguments = new AbiWriter().word(genesis).address(lightClient).number(step);
+    return Deployer.creation(
+        Deployer.code("StateBridge"), arguments.number(window.toSeconds()).number(chainId));
+  }
+
+  /** Returns the contracts whose light client starts with these members. */
+  BridgeCreation startingWith(Membership first, long step, Duration window) {
+    Hash committee = Committees.hashOf(first);
+    return new BridgeCreation(this, first.genesis().hash(), first.epoch(), committee, step, window);
+  }
+
+  @Override
+  public String deployCommand() {
+    return "Rollup.deploy";
+  }
+
+  @Override
+  public String trustSetting(long epoch) {
+    return "Rollup.Builder.trustedEpoch(new Epoch(" + epoch + "))";
+  }
+}

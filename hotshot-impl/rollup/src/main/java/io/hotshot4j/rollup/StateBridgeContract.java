@@ -1,0 +1,129 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a {@code StateBridge} in the latest L1 block, and builds its calls. Thread-safe. */
+final class StateBridgeContract {
+  private final Contract contract;
+  private final InboxContract queue;
+  private volatile @Nullable Terms verified;
+
+  /** The contract's constants, which its address proves. */
+  record Terms(StateBridgeCode code, Hash genesis, L1Bridge bridge) {
+    EthereumAddress lightClient() {
+      return new EthereumAddress(bridge.lightClient());
+    }
+  }
+
+  /** The provider's answers show that the address is not that of a {@code StateBridge}. */
+  static final class NotGenuineException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NotGenuineException(EthereumAddress address) {
+      super(
+          ("the contract at %s is not a StateBridge that was created with this release's code for"
+                  + " this L1, so its deployer may be able to take the funds; use the address that"
+                  + " Rollup.deploy returns")
+              .formatted(address));
+    }
+  }
+
+  StateBridgeContract(JsonRpc provider, EthereumAddress address) {
+    contract = new Contract(provider, address);
+    queue = new InboxContract(provider, address);
+  }
+
+  static Bytes deposit(Bytes data) {
+    return new AbiWriter().bytes(data).call("deposit(bytes)");
+  }
+
+  static Bytes confirm(FinalizedState state, long slot, BridgeAccess.Account proofs) {
+    AbiWriter arguments = new AbiWriter();
+    state.words().forEach(arguments::word);
+    arguments.number(slot).bytes(proofs.positionProof()).bytes(proofs.accountProof());
+    return arguments.call("confirm(" + LightClientContract.STATE + ",uint256,bytes,bytes)");
+  }
+
+  static Bytes claim(Claim claim) {
+    CanonicalWriter path = new CanonicalWriter(1024);
+    claim.path().forEach(path::hash);
+    AbiWriter arguments = new AbiWriter().bytes(claim.withdrawal().encoded()).number(claim.count());
+    return arguments.bytes(path.toBytes()).call("claim(bytes,uint64,bytes)");
+  }
+
+  JsonRpc provider() {
+    return contract.provider();
+  }
+
+  EthereumAddress address() {
+    return contract.address();
+  }
+
+  InboxContract queue() {
+    return queue;
+  }
+
+  /** Returns the constants. They are kept once the address has proved them. */
+  Terms terms() throws IOException {
+    Terms known = verified;
+    if (known == null) {
+      known = readTerms();
+      verified = known;
+    }
+    return known;
+  }
+
+  private Terms readTerms() throws IOException {
+    requireCode();
+    Hash genesis = queue.genesis();
+    Bytes lightClient = queue.lightClient().orElse(EthereumAddress.ZERO).bytes();
+    Bytes own = address().bytes();
+    L1Bridge bridge = new L1Bridge(own, own, lightClient, number("step()"), queue.window(), false);
+    StateBridgeCode code = StateBridgeCode.of(provider());
+    if (!BridgeCreation.isGenuine(code, genesis, bridge)) {
+      throw new NotGenuineException(address());
+    }
+    return new Terms(code, genesis, bridge);
+  }
+
+  void requireCode() throws IOException {
+    if (!BridgeCreation.exists(provider(), address())) {
+      throw new IOException(
+          ("%s has no contract at %s; check the bridge's address, and that the provider serves the"
+                  + " right L1 and is in sync")
+              .formatted(provider(), address()));
+    }
+  }
+
+  boolean isOpen() throws IOException {
+    return number("isOpen()") != 0;
+  }
+
+  /** Returns the highest number of withdrawals whose root is stored. */
+  long withdrawals() throws IOException {
+    return number("withdrawals()");
+  }
+
+  boolean isPaid(long index) throws IOException {
+    return Contract.number(contract.read("paid(uint64)", new AbiWriter().number(index), 1), 0) != 0;
+  }
+
+  private long number(String function) throws IOException {
+    return Contract.number(contract.read(function, 1), 0);
+  }
+}
