@@ -20,6 +20,11 @@ public final class MemberKey {
   public static final Map<String, String> VARIABLES =
       Maps.filterKeys(SequencerArguments.VARIABLES, option -> option.startsWith("--key"));
 
+  static final String PASSWORD_HELP =
+      "File with the password of an encrypted key. Alternatively, set "
+          + SequencerArguments.PASSWORD_VARIABLE
+          + " to the password.";
+
   @Option(
       names = "--key",
       required = true,
@@ -27,21 +32,19 @@ public final class MemberKey {
       description = "Private key file of the member. Required.")
   private @Nullable Path key;
 
-  @Option(
-      names = "--key-password-file",
-      paramLabel = "FILE",
-      description =
-          "File with the password of an encrypted key. Alternatively, set "
-              + SequencerArguments.PASSWORD_VARIABLE
-              + " to the password.")
+  @Option(names = "--key-password-file", paramLabel = "FILE", description = PASSWORD_HELP)
   private @Nullable Path passwordFile;
 
   /** Reads the key, or throws a {@link ProgramException}. */
   public KeyPair read(Map<String, String> environment) {
+    return read(Objects.requireNonNull(key), passwordFile, environment);
+  }
+
+  static KeyPair read(Path key, @Nullable Path passwordFile, Map<String, String> environment) {
     Optional<char[]> password =
         Passwords.find(passwordFile, SequencerArguments.PASSWORD_VARIABLE, environment);
     try {
-      return KeyFiles.read(Objects.requireNonNull(key), password);
+      return KeyFiles.read(key, password);
     } catch (KeyFileException e) {
       throw new ProgramException(String.valueOf(e.getMessage()), e);
     } finally {

@@ -97,7 +97,7 @@ public record BridgeCreation(
     }
   }
 
-  Bytes lightClientCode() throws IOException {
+  private Bytes lightClientCode() throws IOException {
     return Deployer.creation(
         Deployer.lightClientCode(),
         new AbiWriter().word(genesis).number(epoch.value()).word(committee));

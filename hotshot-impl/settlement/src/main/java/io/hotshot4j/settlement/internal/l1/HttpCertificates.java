@@ -92,12 +92,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
     return ask(
         EPOCH + signers.epoch(),
         response -> {
-          SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
-          for (Json seat : response.field("committee").items()) {
-            stakes.put(
-                EthereumAddress.parse(seat.field("address").text()), seat.field("stake").integer());
-          }
-          EthereumCommittee committee = new EthereumCommittee(stakes);
+          EthereumCommittee committee = committeeIn(response);
           if (!committee.hash().equals(signers.committee())) {
             throw new IOException("it returned a committee with another hash");
           }
@@ -198,6 +193,20 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
     }
     throw new IOException(
         failure.get() + (problems.isEmpty() ? "" : ". " + String.join("; ", problems)));
+  }
+
+  /** Returns the committee of an epoch according to one node, unverified. */
+  static EthereumCommittee committeeAt(Http http, URI node, long epoch) throws IOException {
+    return committeeIn(http.getJson(node, EPOCH + epoch, PATIENCE));
+  }
+
+  private static EthereumCommittee committeeIn(Json response) throws IOException {
+    SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
+    for (Json seat : response.field("committee").items()) {
+      stakes.put(
+          EthereumAddress.parse(seat.field("address").text()), seat.field("stake").integer());
+    }
+    return new EthereumCommittee(stakes);
   }
 
   private static FinalizedState state(Json state) throws IOException {

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,6 +88,34 @@ public final class StakeTableContract {
     return Deployer.creation(Deployer.code("StakeTable"), arguments);
   }
 
+  /** Returns the light client at an address, or the one that the contract there uses. */
+  public static EthereumAddress lightClientOf(JsonRpc provider, EthereumAddress named)
+      throws IOException {
+    EthereumAddress lightClient = named;
+    try {
+      lightClient = LightClientContract.usedBy(provider, named).address();
+    } catch (RpcErrorException e) {
+      // A light client has no such function.
+    }
+    try {
+      new LightClientContract(provider, lightClient).committee("latest");
+    } catch (RpcErrorException e) {
+      throw new IOException(
+          "%s is neither a light client nor a contract that uses one; check the address (%s)"
+              .formatted(named, e.getMessage()),
+          e);
+    }
+    return lightClient;
+  }
+
+  /** Creates a table from its {@link #creation} unless it exists, and returns its address. */
+  public static EthereumAddress create(Deployer deployer, Bytes code)
+      throws IOException, InterruptedException {
+    BridgeCreation.requireProxy(deployer.provider());
+    BridgeCreation.create(deployer, code);
+    return BridgeCreation.addressOf(code);
+  }
+
   /** Returns the contract's address. */
   public EthereumAddress address() {
     return contract.address();
@@ -106,6 +135,29 @@ public final class StakeTableContract {
         BridgeCreation.addressOf(creation(lightClient, period, minimum, floor, admitter, delay))
             .equals(address());
     return new Terms(genesis, lightClient, period, minimum, floor, admitter, delay, proven);
+  }
+
+  /** Returns the table's constants, if its address proves them and its code. */
+  public Terms genuineTerms() throws IOException {
+    Terms terms;
+    try {
+      terms = terms();
+    } catch (RpcErrorException e) {
+      throw new IOException(malformed().getMessage() + " (" + e.getMessage() + ")", e);
+    }
+    if (!terms.isGenuine()) {
+      throw new IOException(
+          ("%s is not a genuine stake table: its address does not follow from this release's code"
+                  + " and the terms that it reports. Pay nothing to it, and check the address")
+              .formatted(address()));
+    }
+    return terms;
+  }
+
+  /** Returns the time of the latest L1 block. */
+  public Instant now() throws IOException {
+    Json block = contract.provider().call("eth_getBlockByNumber", "latest", false);
+    return Instant.ofEpochSecond(Math.min(block.field("timestamp").counter(), MAX_SECONDS));
   }
 
   /**

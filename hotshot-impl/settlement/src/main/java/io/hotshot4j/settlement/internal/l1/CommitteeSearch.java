@@ -1,0 +1,133 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the committee of which a light client has the hash. Each candidate is checked against that
+ * hash, so no source is trusted.
+ */
+public record CommitteeSearch(
+    JsonRpc provider,
+    EthereumAddress lightClient,
+    StakeTableContract table,
+    KnownCommittees known) {
+  private static final int MEMBER = EthereumAddress.LENGTH + Long.BYTES;
+  private static final Hash FINALIZED =
+      Keccak.hash(Bytes.ofUtf8("Finalized(uint64,bytes32,uint256)"));
+
+  /** Providers limit the blocks in a request for logs. */
+  private static final long WINDOW = 2_000;
+
+  /** More than the 180 days of Ethereum after which a claim needs no committee. */
+  private static final long MAX_BLOCKS = 1_400_000;
+
+  private static final int MAX_SEALS = 32;
+
+  /** Returns whether an encoded committee has an address. */
+  public static boolean contains(Bytes committee, EthereumAddress address) {
+    for (int offset = 0; offset + MEMBER <= committee.length(); offset += MEMBER) {
+      if (committee.slice(offset, EthereumAddress.LENGTH).equals(address.bytes())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the encoded committee, from the staker's sources, the latest update or a seal. */
+  public Bytes find() throws IOException {
+    LightClientContract contract = new LightClientContract(provider, lightClient);
+    long head = provider.call("eth_blockNumber").counter();
+    LightClientContract.Newest newest = contract.newest();
+    Hash hash = contract.committee("latest");
+    List<String> problems = new ArrayList<>();
+    Optional<Bytes> found =
+        known
+            .find(newest.epoch(), it -> it.hash().equals(hash), problems)
+            .map(EthereumCommittee::encoded);
+    try {
+      if (found.isEmpty() && newest.height() > 0) {
+        found = latestUpdate(head).flatMap(input -> argumentOf(input, hash));
+      }
+    } catch (IOException e) {
+      problems.add(Problems.text(e));
+    }
+    return (found.isPresent() ? found : sealed(head, hash))
+        .orElseThrow(
+            () ->
+                new IOException(
+                    ("cannot find the members of the light client's epoch %s on L1; give %s, or wait"
+                            + " until a state of that epoch is posted%s")
+                        .formatted(
+                            newest.epoch(),
+                            newest.epoch() == 1 ? "the genesis" : "the URL of a node",
+                            problems.isEmpty() ? "" : ". " + String.join("; ", problems))));
+  }
+
+  /** Returns the input of the transaction that brought the newest state. */
+  private Optional<Bytes> latestUpdate(long head) throws IOException {
+    for (long to = head; to >= Math.max(0, head - MAX_BLOCKS); to -= WINDOW) {
+      Map<String, Object> filter =
+          Map.of(
+              "address",
+              lightClient.toString(),
+              "topics",
+              List.of(FINALIZED.toString()),
+              "fromBlock",
+              "0x" + Long.toHexString(Math.max(0, to - WINDOW + 1)),
+              "toBlock",
+              "0x" + Long.toHexString(to));
+      List<Json> logs = provider.call("eth_getLogs", filter).items();
+      if (!logs.isEmpty()) {
+        String hash = logs.get(logs.size() - 1).field("transactionHash").hash().toString();
+        return Optional.of(provider.call("eth_getTransactionByHash", hash).field("input").bytes());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Any contract may have passed the committee on, so it is looked for behind every length. */
+  private static Optional<Bytes> argumentOf(Bytes input, Hash hash) {
+    ByteBuffer words = input.asReadOnlyBuffer();
+    for (int start = Long.BYTES; start < input.length(); start += Integer.BYTES) {
+      long length = words.getLong(start - Long.BYTES);
+      if (length > 0 && length % MEMBER == 0 && length <= input.length() - start) {
+        Bytes candidate = input.slice(start, (int) length);
+        if (Keccak.hash(candidate).equals(hash)) {
+          return Optional.of(candidate);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** An epoch in which no state has been posted often has exactly the seats of a recent seal. */
+  private Optional<Bytes> sealed(long head, Hash hash) throws IOException {
+    Optional<Seal> seal = table.sealed(head);
+    for (int i = 0; i < MAX_SEALS && seal.isPresent(); i++) {
+      Optional<EthereumCommittee> same =
+          Optional.of(seal.get().seats().stream().map(StakedSeat::seat).toList())
+              .filter(seats -> !seats.isEmpty())
+              .map(seats -> Committees.of(new Roster(seats)))
+              .filter(it -> it.hash().equals(hash));
+      if (same.isPresent()) {
+        return same.map(EthereumCommittee::encoded);
+      }
+      seal = table.sealed(Math.max(0, seal.get().l1Block() - 1));
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,47 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A staker's own sources of a network's committees.
+ *
+ * @param members those of a node in this process
+ * @param nodes API URLs of sequencers or nodes of an EVM chain
+ */
+public record KnownCommittees(
+    Optional<Genesis> genesis, Optional<Members> members, List<URI> nodes, Http http) {
+  /**
+   * Returns the first source's committee of an epoch that passes a test.
+   *
+   * @param problems gets a line for each node that does not answer
+   */
+  Optional<EthereumCommittee> find(
+      long epoch, Predicate<EthereumCommittee> test, List<String> problems) {
+    Optional<EthereumCommittee> own =
+        genesis
+            .filter(any -> epoch == Epoch.FIRST.value())
+            .map(Roster::of)
+            .or(() -> members.flatMap(node -> node.roster(new Epoch(epoch))))
+            .map(Committees::of)
+            .filter(test);
+    for (int i = 0; own.isEmpty() && i < nodes.size(); i++) {
+      try {
+        own = Optional.of(HttpCertificates.committeeAt(http, nodes.get(i), epoch)).filter(test);
+      } catch (IOException | IllegalArgumentException e) {
+        problems.add(Http.origin(nodes.get(i)) + ": " + Problems.text(e));
+      }
+    }
+    return own;
+  }
+}

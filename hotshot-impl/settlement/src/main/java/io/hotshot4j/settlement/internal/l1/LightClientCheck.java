@@ -1,0 +1,104 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares a stake table's light client with what a staker knows of the network.
+ *
+ * @param genesis the genesis hash that the table reports
+ */
+public record LightClientCheck(
+    JsonRpc provider, EthereumAddress address, Hash genesis, KnownCommittees known) {
+  /** How many epochs before its current one a light client may have started in, or in the first. */
+  private static final int MAX_EPOCHS = 256;
+
+  /**
+   * Returns what cannot be verified, or empty if the address proves the code and the first members.
+   *
+   * @throws IOException also if the light client has another committee than the network
+   */
+  public Optional<String> doubt() throws IOException {
+    LightClientContract contract = new LightClientContract(provider, address);
+    String block = provider.call("eth_blockNumber").text(); // An epoch may end between two calls.
+    Optional<LightClientContract.Newest> newest = contract.newest(block);
+    long epoch = newest.orElseThrow(() -> new IOException(address + " has no code")).epoch();
+    List<String> problems = new ArrayList<>();
+    Optional<EthereumCommittee> current = known.find(epoch, any -> true, problems);
+    if (current.isPresent() && !current.get().hash().equals(contract.committee(block))) {
+      throw new IOException(
+          ("the light client %s has other members in epoch %s than your genesis or node: it is"
+                  + " false, or belongs to another network. Do not use this table")
+              .formatted(address, epoch));
+    }
+    List<String> doubts = new ArrayList<>();
+    if (known.genesis().isEmpty()) {
+      doubts.add("that %s is your network's genesis hash (give the genesis)".formatted(genesis));
+    }
+    if (!isProven(epoch, current.isPresent())) {
+      doubts.add(
+          ("how the light client %s was created, because its address is not that of CREATE2 with"
+                  + " known members: its creator may have stored a false state")
+              .formatted(address));
+      if (!hasCode()) {
+        doubts.add("that it has this release's code");
+      }
+      if (current.isEmpty()) {
+        doubts.add(
+            "that it has the true members of epoch %s (give the URL of a node that you trust)%s"
+                .formatted(epoch, problems.isEmpty() ? "" : ": " + String.join(", ", problems)));
+      }
+    }
+    return doubts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ("cannot verify %s. A false light client cannot take a stake, but can hold it for %s"
+                    + " more days, or release a member's early")
+                .formatted(String.join("; nor ", doubts), StakeTableContract.MAX_HOLD.toDays()));
+  }
+
+  private boolean isProven(long current, boolean knowsLater) throws IOException {
+    if (startedIn(Epoch.FIRST.value())) {
+      return true;
+    }
+    for (long epoch = current; knowsLater && epoch > Math.max(1, current - MAX_EPOCHS); epoch--) {
+      if (startedIn(epoch)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean startedIn(long epoch) throws IOException {
+    Optional<EthereumCommittee> committee = known.find(epoch, any -> true, new ArrayList<>());
+    return committee.isPresent()
+        && BridgeCreation.addressOf(creation(epoch, committee.get().hash())).equals(address);
+  }
+
+  /** Only the genesis is in the code, and a call without a recipient returns what it creates. */
+  private boolean hasCode() throws IOException {
+    try {
+      Map<String, String> call = Map.of("data", "0x" + creation(1, Hash.ZERO).toHex());
+      Bytes expected = provider.call("eth_call", call, "latest").bytes();
+      return provider.call("eth_getCode", address.toString(), "latest").bytes().equals(expected);
+    } catch (RpcErrorException e) {
+      return false;
+    }
+  }
+
+  private Bytes creation(long epoch, Hash committee) throws IOException {
+    return Deployer.creation(
+        Deployer.lightClientCode(), new AbiWriter().word(genesis).number(epoch).word(committee));
+  }
+}
