@@ -71,7 +71,7 @@
 
   <profiles>
     <profile>
-      <!-- The tests use the sample chain of hotshot-query, whose test jar "mvn -Dpublish" does not build. -->
+      <!-- The tests use the sample chain of hotshot-query and the test harness, which "mvn -Dpublish" does not build. -->
       <id>query-fixtures</id>
       <activation><property><name>!publish</name></property></activation>
       <dependencies>
@@ -80,6 +80,11 @@
           <artifactId>hotshot-query</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.hotshot4j</groupId>
+          <artifactId>hotshot-process</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,7 @@ public final class L1Follower implements L1Source {
   private final boolean needsBridge;
   private volatile Optional<L1Position> decided = Optional.empty();
   private volatile boolean hasDecided;
+  private volatile Supplier<Optional<String>> restriction = Optional::empty;
   private volatile @Nullable SignatureChannel channel;
   private volatile @Nullable Signing signing;
   private volatile Optional<BatchReader> reading = Optional.empty();
@@ -54,8 +56,8 @@ public final class L1Follower implements L1Source {
     this.inbox = builder.inbox;
     this.provider = builder.provider;
     this.pollInterval = builder.pollInterval;
-    this.bridge = builder.bridge;
     this.needsBridge = builder.needsBridge;
+    this.bridge = builder.bridge.map(own -> found -> restriction.get().or(() -> own.apply(found)));
   }
 
   /**
@@ -145,6 +147,25 @@ public final class L1Follower implements L1Source {
    */
   public Optional<Bytes> exit() {
     return reading.flatMap(BatchReader::exit);
+  }
+
+  /**
+   * Asks the provider whether the inbox is a bridge, and waits up to 5 seconds for each answer. The
+   * follower need not have started.
+   */
+  public boolean readIsBridge() throws IOException {
+    try (Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES)) {
+      JsonRpc rpc = new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS);
+      return new RpcProvider(rpc, inbox).terms().bridge().isPresent();
+    }
+  }
+
+  /**
+   * Adds an objection to that of {@link Builder#allowBridge}. While it is present, this member
+   * signs neither a bridge's first batch nor a deposit. It replaces the one that was added before.
+   */
+  public void restrictBridge(Supplier<Optional<String>> objection) {
+    restriction = objection;
   }
 
   /** Returns the position, and what the last poll found. Does not block. */

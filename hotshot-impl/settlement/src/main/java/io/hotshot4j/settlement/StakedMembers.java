@@ -1,46 +1,263 @@
 package io.hotshot4j.settlement;
 
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.settlement.internal.seats.Agreement;
+import io.hotshot4j.settlement.internal.seats.SeatChannel;
+import io.hotshot4j.settlement.internal.seats.TableReader;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Takes a network's members and their stakes from a stake table on L1. */
+/**
+ * Takes a network's members and their stakes from a stake table on L1. The members approve ordinary
+ * {@linkplain Change changes}, each of which moves less than a third of the stake, until they are
+ * the sealed seats whose nodes run. Add one instance to each member, and to the node of each
+ * registered key, together with its {@link Members} and its follower. Thread-safe.
+ *
+ * <p>The node does not start with a DA committee, with the table of another network, or with an
+ * open table and a bridge. It waits for the provider's answers about that, up to 5 seconds each,
+ * and goes on without them. A provider that is down affects neither consensus nor readiness.
+ */
 public final class StakedMembers implements NodeExtension {
-  private StakedMembers() {}
+  private static final Logger LOG = LoggerFactory.getLogger(StakedMembers.class);
+  private static final Duration SHORTEST_POLL = Duration.ofMillis(100);
+  private static final Duration LONGEST_ROUND = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration LOG_PAUSE = Duration.ofSeconds(5);
+  private static final int MAX_ANSWER_BYTES = 4 << 20;
 
-  /** Returns a builder. */
+  private final EthereumAddress table;
+  private final URI provider;
+  private final Members members;
+  private final L1Follower follower;
+  private final Duration pollInterval;
+  private final Function<JsonRpc, TableReader.Source> sources;
+  private final TableReader reader;
+
+  private volatile @Nullable SeatChannel channel;
+  private volatile boolean hasStarted;
+  private volatile StakeStatus status =
+      new StakeStatus(
+          OptionalLong.empty(), 0, List.of(), false, "the node has not started", Optional.empty());
+
+  StakedMembers(Builder builder, Function<JsonRpc, TableReader.Source> sources) {
+    this.table = builder.table;
+    this.provider = builder.provider;
+    this.members = builder.members;
+    this.follower = builder.follower;
+    this.pollInterval = builder.pollInterval;
+    this.sources = sources;
+    this.reader = new TableReader(table);
+  }
+
+  /**
+   * Returns a builder.
+   *
+   * @param table the address of the stake table, as {@code 0x} and 40 hexadecimal digits
+   * @param provider a JSON-RPC endpoint of L1, which no other member should use
+   * @throws IllegalArgumentException if the address or the URL is malformed
+   */
   public static Builder builder(String table, URI provider, Members members, L1Follower follower) {
-    return new Builder();
+    return new Builder(EthereumAddress.parse(table), provider, members, follower);
   }
 
-  /** Returns what the last poll found. Does not block. */
+  /** Returns how far the members are from the table, and why. Does not block. */
   public StakeStatus status() {
-    return new StakeStatus(
-        OptionalLong.empty(), 0, List.of(), false, "the node has not started", Optional.empty());
+    return status;
   }
 
-  /** Returns the API URLs of the sealed seats, unchecked. Does not block. */
+  /**
+   * Returns the API URLs of the sealed seats. Whoever registered them chose the hosts, so restrict
+   * those before connecting. Does not block.
+   */
   public List<URI> urls() {
-    return List.of();
+    return reader.result().urls();
+  }
+
+  @Override
+  public Transport wrapTransport(NodeRun run, Transport transport) {
+    if (run.genesis().availability().isDispersed()) {
+      throw new NodeException(
+          "a network with a DA committee cannot follow L1; start the node without a stake table");
+    }
+    follower.restrictBridge(reader::objectionToBridge);
+    SeatChannel wrapped = new SeatChannel(transport);
+    channel = wrapped;
+    return wrapped;
+  }
+
+  @Override
+  public void attach(NodeRun run, HotShotNode engine) {
+    Http http = run.own(new Http("hotshot-stake-provider", MAX_ANSWER_BYTES));
+    TableReader.Source source = sources.apply(new JsonRpc(http, provider, TIMEOUT));
+    Hash genesis = run.genesis().hash();
+    if (!hasStarted) {
+      checkAtStart(source, genesis);
+      hasStarted = true;
+    }
+    LOG.info("taking the members from the stake table {}", table);
+    Worker.Round poll =
+        () -> {
+          reader.poll(source, genesis, follower.status().position(), follower.exit());
+          return pollInterval;
+        };
+    Function<RuntimeException, Duration> failed =
+        failure -> {
+          reader.fail(failure.toString());
+          return pollInterval;
+        };
+    run.own(new Worker("hotshot-stake-table", poll, failed)).start();
+    Rounds rounds = new Rounds(run, engine, Objects.requireNonNull(channel));
+    run.own(new Worker("hotshot-stake-rounds", rounds, rounds::failed)).start();
+  }
+
+  private void checkAtStart(TableReader.Source source, Hash genesis) {
+    try {
+      if (reader.terms(source, genesis).isOpen() && follower.readIsBridge()) {
+        throw new NodeException(reader.objectionToBridge().orElseThrow());
+      }
+    } catch (TableReader.WrongTable e) {
+      throw new NodeException(String.valueOf(e.getMessage()), e);
+    } catch (IOException e) {
+      LOG.debug("the stake table will be checked when the provider answers");
+    }
+  }
+
+  /** Runs the agreement for one engine, and logs what changes. */
+  private final class Rounds implements Worker.Round, Agreement.Host {
+    private final HotShotNode engine;
+    private final SeatChannel transport;
+    private final Agreement agreement;
+    private final WaitLog problems =
+        new WaitLog(
+            System::nanoTime,
+            cause -> LOG.info("waiting for the stake table: {}", cause),
+            cause -> LOG.warn("cannot follow the stake table: {}", cause));
+    private long loggedNanos = System.nanoTime() - LOG_PAUSE.toNanos();
+    private String logged = "";
+
+    Rounds(NodeRun run, HotShotNode engine, SeatChannel transport) {
+      this.engine = engine;
+      this.transport = transport;
+      this.agreement =
+          transport.agreement(table.bytes(), run.crypto(), engine.epochs().latest(), this);
+    }
+
+    @Override
+    public Duration run() throws InterruptedException {
+      TableReader.Result read = reader.result();
+      read.sealed().ifPresent(transport::admit);
+      Optional<ChangeStatus> chain = members.status();
+      if (chain.isPresent()) {
+        long now = System.currentTimeMillis();
+        report(agreement.round(chain.get(), read.sealed(), read.problem(), now));
+      }
+      return pollInterval.compareTo(LONGEST_ROUND) < 0 ? pollInterval : LONGEST_ROUND;
+    }
+
+    Duration failed(RuntimeException failure) {
+      StakeStatus last = status;
+      report(
+          new StakeStatus(
+              last.seal(),
+              last.seats(),
+              last.notReady(),
+              last.isCurrent(),
+              last.detail(),
+              Optional.of(failure.toString())));
+      return LONGEST_ROUND;
+    }
+
+    private void report(StakeStatus now) {
+      status = now;
+      now.problem().ifPresentOrElse(problems::warn, problems::end);
+      if (!now.detail().equals(logged) && System.nanoTime() - loggedNanos >= LOG_PAUSE.toNanos()) {
+        loggedNanos = System.nanoTime();
+        logged = now.detail();
+        LOG.info("stake table: {}", logged);
+      }
+    }
+
+    @Override
+    public List<PublicKey> awaited() {
+      return engine.epochStatus().change().map(EpochStatus.Change::missing).orElse(List.of());
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+      NodeReadiness readiness = engine.readiness();
+      return readiness.isReady() ? transport.membershipProblem() : Optional.of(readiness.detail());
+    }
+
+    @Override
+    public void submit(Change change) {
+      members.submit(change);
+    }
   }
 
   /** Configures the extension. */
   public static final class Builder {
-    private Builder() {}
+    private final EthereumAddress table;
+    private final URI provider;
+    private final Members members;
+    private final L1Follower follower;
+    private Duration pollInterval = Duration.ofSeconds(4);
 
-    /** Sets the time between polls, from 100 ms to a minute. The default is 4 seconds. */
+    private Builder(EthereumAddress table, URI provider, Members members, L1Follower follower) {
+      String scheme = String.valueOf(provider.getScheme()).toLowerCase(Locale.ROOT);
+      if (!List.of("http", "https").contains(scheme) || provider.getHost() == null) {
+        throw new IllegalArgumentException(
+            "the L1 provider's URL must start with http:// or https:// and name a valid host");
+      }
+      this.table = table;
+      this.provider = provider;
+      this.members = Objects.requireNonNull(members, "members");
+      this.follower = Objects.requireNonNull(follower, "follower");
+    }
+
+    /**
+     * Sets the time between reads of the table, from 100 ms to a minute. The default is 4 seconds.
+     * Nodes exchange frames at this interval, but at least every second. Members should use the
+     * same.
+     */
     public Builder pollInterval(Duration interval) {
+      if (interval.compareTo(SHORTEST_POLL) < 0 || interval.compareTo(Duration.ofMinutes(1)) > 0) {
+        throw new IllegalArgumentException(
+            "the poll interval must be 100 ms to 1 minute, not " + interval);
+      }
+      this.pollInterval = interval;
       return this;
     }
 
-    /** Returns the extension. */
+    /** Returns the extension, which has no thread or connection until its node starts. */
     public StakedMembers build() {
-      return new StakedMembers();
+      return new StakedMembers(this, rpc -> TableReader.Source.of(rpc, table));
     }
   }
 }

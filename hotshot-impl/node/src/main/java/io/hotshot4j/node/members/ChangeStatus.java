@@ -48,4 +48,9 @@ public interface ChangeStatus {
 
   /** Returns the sequence number of the change that is due. */
   Optional<Long> dueNumber();
+
+  /** Returns the expiry of the change that is due. It stays due after that time. */
+  default Optional<Instant> dueExpiry() {
+    return Optional.empty();
+  }
 }

@@ -19,5 +19,6 @@ record CurrentChanges(
     List<PublicKey> notUpgraded,
     boolean isUnderstood,
     Optional<Roster> due,
-    Optional<Long> dueNumber)
+    Optional<Long> dueNumber,
+    Optional<Instant> dueExpiry)
     implements ChangeStatus {}

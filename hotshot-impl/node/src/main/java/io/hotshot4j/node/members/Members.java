@@ -490,6 +490,7 @@ public final class Members implements NodeExtension {
             .toList(),
         isUnderstood(state),
         state.due().map(MembersState.Complete::roster),
-        state.due().map(change -> change.terms().number()));
+        state.due().map(change -> change.terms().number()),
+        state.due().map(change -> Instant.ofEpochMilli(change.terms().expiresMillis())));
   }
 }

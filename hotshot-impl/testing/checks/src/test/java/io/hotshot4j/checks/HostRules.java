@@ -107,6 +107,8 @@ final class HostRules {
         || name.equals(root + ".node.members.Change")
         // Nor is a signature on what L1 has finalized: true batches never conflict.
         || name.equals(root + ".l1.Signing")
+        // Nor is the approval of a stake table's change, of which at most one takes each number.
+        || name.equals(root + ".settlement.internal.seats.Agreement")
         || name.equals(root + ".state.internal.app.LocalInbox")
         || name.equals(root + ".transport.nats.internal.Identity")
         || name.equals(root + ".transport.tcp.internal.mesh.Identity")

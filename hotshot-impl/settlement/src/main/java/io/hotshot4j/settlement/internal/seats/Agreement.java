@@ -1,0 +1,315 @@
+package io.hotshot4j.settlement.internal.seats;
+
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeException;
+import io.hotshot4j.node.members.ChangeStatus;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.StakeStatus;
+import io.hotshot4j.support.internal.text.UserText;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * One node's part in agreeing on the next change. In each round it announces that it is ready. A
+ * member also offers the change that follows from what it has heard, and approves the others'
+ * offers if they follow from nearly the same. Not thread-safe.
+ */
+public final class Agreement {
+  /** A withdrawal names nobody new, and the next sequence number ends it anyway. */
+  private static final Instant NEVER = Instant.ofEpochMilli(View.MAX_VALUE);
+
+  private static final int REMEMBERED = 256;
+  private static final long SIGNER_SECONDS = 5;
+
+  /** What a round needs from its node. */
+  public interface Host {
+    /** Returns the keys of the due change that the engine has not heard to be ready. */
+    List<PublicKey> awaited();
+
+    /** Returns why the node could not work as a member now, apart from being out of date. */
+    Optional<String> obstacle();
+
+    /** See {@link Members#submit}. */
+    void submit(Change change);
+  }
+
+  /** Carries the frames. */
+  interface Peers {
+    void send(PublicKey to, Frame frame);
+
+    void broadcast(Frame frame);
+  }
+
+  private final Bytes table;
+  private final CryptoSuite crypto;
+  private final PublicKey self;
+  private final Host host;
+  private final Mail mail;
+  private final Peers peers;
+  private final Readiness readiness;
+  private final Approvals approvals;
+  private final Map<Hash, Signature> signed = new LinkedHashMap<>();
+
+  /** The expiries that this node has derived from the table. They identify the table's changes. */
+  private final Set<Instant> expiries = new LinkedHashSet<>();
+
+  private Optional<Frame.Ready> announced = Optional.empty();
+  private Epoch epoch;
+  private long seal;
+
+  /** The rounds that this node has been up to date in this epoch and with this seal. */
+  private int listened;
+
+  Agreement(Bytes table, CryptoSuite crypto, Membership first, Host host, Mail mail, Peers peers) {
+    this.table = table;
+    this.crypto = crypto;
+    this.self = crypto.signer().publicKey();
+    this.host = host;
+    this.mail = mail;
+    this.peers = peers;
+    this.epoch = first.epoch();
+    this.readiness = new Readiness(table, crypto.verifier(), first);
+    this.approvals = new Approvals(crypto.verifier());
+  }
+
+  /**
+   * Runs a round.
+   *
+   * @param sealed the latest seal that has been read
+   * @param problem why that seal may not be the one to follow
+   * @param now this node's clock, in milliseconds
+   */
+  public StakeStatus round(
+      ChangeStatus chain, Optional<Sealed> sealed, Optional<String> problem, long now)
+      throws InterruptedException {
+    Membership in = chain.membership();
+    long number = sealed.map(Sealed::number).orElse(0L);
+    boolean continues = in.epoch().equals(epoch) && number == seal;
+    announced = announced.filter(any -> in.epoch().equals(epoch));
+    listened = continues && chain.staleReason().isEmpty() ? listened : 0;
+    listened = Math.min(listened + 1, 2 * Readiness.SPREAD_ROUNDS);
+    epoch = in.epoch();
+    seal = number;
+
+    Set<PublicKey> keys = new HashSet<>(Plan.stakes(in.committee()).keySet());
+    sealed.ifPresent(it -> keys.addAll(it.keys()));
+    Mail.Batch batch = mail.take(in.committee(), keys);
+    readiness.begin(in, keys, host.awaited(), now);
+    batch.ready().forEach(each -> readiness.learn(List.of(each)));
+    batch.offers().values().forEach(offer -> readiness.learn(offer.ready()));
+    Optional<String> obstacle = chain.staleReason().or(host::obstacle);
+    if (obstacle.isEmpty() && keys.contains(self)) {
+      announce(in, now);
+    }
+
+    Round round = new Round(chain, sealed, problem.isEmpty());
+    String detail = round.run(batch);
+    Set<PublicKey> ready = Readiness.keysOf(readiness.offered());
+    List<Seat> seats = sealed.map(Sealed::seats).orElse(List.of());
+    List<PublicKey> notReady =
+        seats.stream().map(Seat::key).filter(key -> !ready.contains(key)).toList();
+    boolean isCurrent =
+        chain.due().isEmpty()
+            && Set.copyOf(seats.stream().map(Seat::member).toList())
+                .equals(Set.copyOf(in.committee().members()));
+    if (isCurrent) {
+      detail = "the members are those of seal " + number;
+    }
+    if (!notReady.isEmpty()) {
+      detail += "; not ready: " + UserText.some(notReady);
+    }
+    if (obstacle.isPresent()) {
+      detail += "; this node is not ready: " + obstacle.get();
+    }
+    return new StakeStatus(
+        sealed.isPresent() ? OptionalLong.of(number) : OptionalLong.empty(),
+        seats.size(),
+        notReady,
+        isCurrent,
+        detail,
+        problem);
+  }
+
+  private void announce(Membership in, long now) throws InterruptedException {
+    if (announced.filter(it -> Math.abs(now - it.time()) < Readiness.RENEW_MILLIS).isEmpty()) {
+      announced =
+          Optional.of(new Frame.Ready(self, now, sign(Frame.Ready.statement(in, table, now))));
+    }
+    readiness.learn(List.of(announced.orElseThrow()));
+    peers.broadcast(announced.orElseThrow());
+  }
+
+  private Frame.Consent consent(Change change) throws InterruptedException {
+    Signature signature = signed.get(change.hash());
+    if (signature == null) {
+      signature = sign(Approvals.statement(change));
+      signed.put(change.hash(), signature);
+      trim(signed.keySet());
+    }
+    return new Frame.Consent(change.hash(), signature);
+  }
+
+  private Signature sign(Statement statement) throws InterruptedException {
+    try {
+      return crypto
+          .signer()
+          .sign(statement)
+          .toCompletableFuture()
+          .get(SIGNER_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IllegalStateException("the signer has failed or has not answered: " + e, e);
+    }
+  }
+
+  private static void trim(Set<?> oldestFirst) {
+    if (oldestFirst.size() > REMEMBERED) {
+      oldestFirst.remove(oldestFirst.iterator().next());
+    }
+  }
+
+  /** The offers and approvals of one round. */
+  private final class Round {
+    private final ChangeStatus chain;
+    private final Membership in;
+    private final Optional<Sealed> sealed;
+    private final boolean isUsable;
+    private final Map<Set<PublicKey>, Plan> plans = new HashMap<>();
+
+    Round(ChangeStatus chain, Optional<Sealed> sealed, boolean isUsable) {
+      this.chain = chain;
+      this.in = chain.membership();
+      this.sealed = sealed;
+      this.isUsable = isUsable;
+      sealed.ifPresent(it -> expiries.add(it.expires()));
+      trim(expiries);
+    }
+
+    /** Returns what is happening, or why nothing is. */
+    String run(Mail.Batch batch) throws InterruptedException {
+      List<Frame.Ready> own = readiness.offered();
+      Set<PublicKey> ready = Readiness.keysOf(own);
+      Optional<Change> change = change(ready);
+      Optional<String> pause = pause();
+      if (pause.isEmpty()) {
+        for (Map.Entry<PublicKey, Frame.Offer> each : batch.offers().entrySet()) {
+          answer(each.getKey(), each.getValue());
+        }
+      }
+      if (change.isEmpty() || pause.isPresent()) {
+        approvals.clear();
+        return change.isPresent()
+            ? pause.orElseThrow()
+            : chain
+                .dueNumber()
+                .map(due -> "change %d is due, and waits for its members".formatted(due))
+                .orElse(plan(ready).reason());
+      }
+      approvals.open(change.get());
+      approvals.add(self, consent(change.get()));
+      batch.consents().forEach(approvals::add);
+      peers.broadcast(new Frame.Offer(change.get().hash(), own));
+      Change best = approvals.best();
+      if (!Approvals.hasQuorum(best)) {
+        return "change %d lacks the approvals of %s"
+            .formatted(best.number(), UserText.some(best.notApproving()));
+      }
+      try {
+        host.submit(best);
+        return "change %d is approved".formatted(best.number());
+      } catch (ChangeException e) {
+        return "change %d is refused: %s".formatted(best.number(), e.getMessage());
+      }
+    }
+
+    /** Returns why this node neither offers nor approves. */
+    private Optional<String> pause() {
+      if (in.committee().indexOf(self).isEmpty()) {
+        return Optional.of("the members have yet to approve the next change");
+      }
+      // Until then it would not notice that an offer omits a ready key.
+      if (listened < 2 * Readiness.SPREAD_ROUNDS) {
+        return Optional.of("this node is finding out who is ready");
+      }
+      // A change that takes several blocks has its number before it is due.
+      return chain
+          .held()
+          .map(
+              held ->
+                  "change %d is approved, and waits for %s"
+                      .formatted(
+                          held.number(),
+                          chain.isUnderstood() ? "a block" : "members to be upgraded"));
+    }
+
+    private void answer(PublicKey from, Frame.Offer offer) throws InterruptedException {
+      Set<PublicKey> ready = Readiness.keysOf(offer.ready());
+      Optional<Change> change =
+          readiness.accepts(ready)
+              ? change(ready).filter(it -> it.hash().equals(offer.change()))
+              : Optional.empty();
+      if (change.isPresent()) {
+        peers.send(from, consent(change.get()));
+      }
+    }
+
+    private Plan plan(Set<PublicKey> ready) {
+      if (!isUsable) {
+        return Plan.none("this node cannot follow the table");
+      }
+      if (sealed.isEmpty()) {
+        return Plan.none("the chain has not reached an L1 block with a seal");
+      }
+      if (chain.time().isAfter(sealed.get().expires())) {
+        return Plan.none(
+            ("a change would have expired at %s, because the chain's latest L1 block is from %s;"
+                    + " check that the chain follows L1, and that both clocks are right")
+                .formatted(sealed.get().expires(), sealed.get().l1Time()));
+      }
+      return plans.computeIfAbsent(
+          ready, any -> Plan.of(in.genesis().committee(), chain.roster(), sealed.get(), ready));
+    }
+
+    /** Returns the change to approve if these keys are ready. */
+    private Optional<Change> change(Set<PublicKey> ready) {
+      Optional<Roster> next = plan(ready).next();
+      if (next.isPresent()) {
+        return next.filter(any -> !next.equals(chain.due()))
+            .map(roster -> change(roster, sealed.orElseThrow().expires()));
+      }
+      return chain.dueExpiry().filter(this::isObsolete).map(any -> change(chain.roster(), NEVER));
+    }
+
+    /** A due change that operators have approved by hand stays until it expires. */
+    private boolean isObsolete(Instant expiry) {
+      return chain.time().isAfter(expiry)
+          || sealed.filter(it -> it.l1Time().isAfter(expiry)).isPresent()
+          || (isUsable && expiries.contains(expiry));
+    }
+
+    private Change change(Roster next, Instant expires) {
+      return new Change(
+          in.domain(), in.epoch(), in.committee(), chain.lastNumber() + 1, expires, next);
+    }
+  }
+}

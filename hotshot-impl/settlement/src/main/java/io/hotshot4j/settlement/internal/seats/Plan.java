@@ -1,0 +1,217 @@
+package io.hotshot4j.settlement.internal.seats;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The next step from the current members towards a seal: a pure function of those two and of the
+ * keys that are ready.
+ *
+ * @param next empty if no change is needed or allowed
+ * @param reason why there is none, as a clause for operators
+ */
+record Plan(Optional<Roster> next, String reason) {
+  static final int LEAST_SEATS = 4;
+
+  /** Leaves room for rounding below the largest total of a committee. */
+  private static final long LARGEST_TOTAL = Long.MAX_VALUE / 2 - (1 << 16);
+
+  /** The least total of an intermediate step, so that rounding hardly changes its shares. */
+  private static final long FINE_TOTAL = 1_000_000_000_000L;
+
+  static Plan of(Committee founders, Roster current, Sealed seal, Set<PublicKey> ready) {
+    Committee now = current.committee();
+    if (weight(now, ready::contains) < now.quorum()) {
+      return none("the current members that are ready are not a quorum");
+    }
+    Map<PublicKey, Seat> seats = eligible(current, seal, ready);
+    Map<PublicKey, Long> target = target(now, seats.values(), ready);
+    Set<PublicKey> sealed = seal.keys();
+    boolean hasFounders =
+        now.equals(founders)
+            || now.members().stream()
+                .map(Member::key)
+                .anyMatch(key -> founders.indexOf(key).isPresent() && !sealed.contains(key));
+    List<Long> counted = new ArrayList<>();
+    for (Seat seat : seats.values()) {
+      if (ready.contains(seat.key())) {
+        counted.add(seat.member().stake());
+      } else if (!hasFounders) {
+        counted.add(Math.min(seat.member().stake(), target.getOrDefault(seat.key(), 0L)));
+      }
+    }
+    if (target.equals(stakes(now))) {
+      return none("the members have the stakes that they can have");
+    }
+    if (counted.size() < LEAST_SEATS) {
+      return none("%d seats count, and at least %d must".formatted(counted.size(), LEAST_SEATS));
+    }
+    if (sum(counted).compareTo(big(seal.floor())) < 0) {
+      return none(
+          "the seats that count have %d gwei, which is below the floor of %d"
+              .formatted(sum(counted), seal.floor()));
+    }
+    Map<PublicKey, Seat> all = new LinkedHashMap<>();
+    current.seats().forEach(seat -> all.put(seat.key(), seat));
+    all.putAll(seats);
+    for (long parts = 1; parts < LARGEST_TOTAL; parts = parts < 4 ? parts + 1 : parts * 2) {
+      Map<PublicKey, Long> stakes = parts == 1 ? target : between(now, target, parts, ready);
+      Roster next = roster(all.values(), stakes);
+      if (isSafe(now, next.committee(), ready)) {
+        return new Plan(Optional.of(next), "");
+      }
+    }
+    return none("the current members that are ready are too narrow a quorum for any step");
+  }
+
+  static Plan none(String reason) {
+    return new Plan(Optional.empty(), reason);
+  }
+
+  /** Returns the sealed seats that are ready or sit. One whose address is in use has to wait. */
+  private static Map<PublicKey, Seat> eligible(Roster current, Sealed seal, Set<PublicKey> ready) {
+    Map<Bytes, PublicKey> owners = new HashMap<>();
+    current.seats().forEach(seat -> seat.address().ifPresent(it -> owners.put(it, seat.key())));
+    Map<PublicKey, Seat> seats = new LinkedHashMap<>();
+    for (Seat seat : seal.seats()) {
+      PublicKey key = seat.key();
+      if ((ready.contains(key) || current.committee().indexOf(key).isPresent())
+          && seat.address().map(owners::get).orElse(key).equals(key)) {
+        seats.put(key, seat);
+      }
+    }
+    return seats;
+  }
+
+  /**
+   * Returns the table's stakes, except that a member that is not ready has at most its current
+   * share. They are all halved or doubled if they would otherwise overflow or be too coarse.
+   */
+  private static Map<PublicKey, Long> target(
+      Committee now, Collection<Seat> seats, Set<PublicKey> ready) {
+    Map<PublicKey, Long> table = new LinkedHashMap<>();
+    seats.forEach(seat -> table.put(seat.key(), seat.member().stake()));
+    if (table.keySet().stream().noneMatch(ready::contains)) {
+      return Map.of();
+    }
+    while (sum(table.values()).compareTo(big(LARGEST_TOTAL)) > 0) {
+      table.replaceAll((key, stake) -> Math.max(1, stake / 2));
+    }
+    Map<PublicKey, Long> target = capped(now, table, ready);
+    while (target.containsValue(0L) && sum(target.values()).longValue() <= LARGEST_TOTAL / 4) {
+      table.replaceAll((key, stake) -> Math.min(LARGEST_TOTAL, stake * 2));
+      target = capped(now, table, ready);
+    }
+    target.replaceAll((key, stake) -> Math.max(1, stake));
+    return target;
+  }
+
+  /** Lowering one stake raises the other shares, so this repeats until none is too high. */
+  private static Map<PublicKey, Long> capped(
+      Committee now, Map<PublicKey, Long> table, Set<PublicKey> ready) {
+    Map<PublicKey, Long> before = stakes(now);
+    Map<PublicKey, Long> stakes = new LinkedHashMap<>(table);
+    while (true) {
+      BigInteger total = sum(stakes.values());
+      stakes.replaceAll(
+          (key, stake) ->
+              ready.contains(key)
+                  ? stake
+                  : total
+                      .multiply(big(before.getOrDefault(key, 0L)))
+                      .divide(big(now.totalStake()))
+                      .min(big(stake))
+                      .longValueExact());
+      if (sum(stakes.values()).equals(total)) {
+        return stakes;
+      }
+    }
+  }
+
+  /** Moves every share by one of so many equal parts of its way to the target. */
+  private static Map<PublicKey, Long> between(
+      Committee now, Map<PublicKey, Long> target, long parts, Set<PublicKey> ready) {
+    BigInteger from = big(now.totalStake());
+    BigInteger to = sum(target.values());
+    BigInteger total = from.max(to).max(big(FINE_TOTAL)).min(big(LARGEST_TOTAL));
+    Map<PublicKey, BigInteger> weights = new LinkedHashMap<>();
+    stakes(now)
+        .forEach(
+            (key, stake) -> weights.put(key, big(stake).multiply(to).multiply(big(parts - 1))));
+    target.forEach((key, stake) -> weights.merge(key, big(stake).multiply(from), BigInteger::add));
+    BigInteger whole = from.multiply(to).multiply(big(parts));
+    Map<PublicKey, Long> stakes = new LinkedHashMap<>();
+    weights.forEach(
+        (key, it) -> stakes.put(key, Math.max(1, it.multiply(total).divide(whole).longValue())));
+    // With a lower total, rounding could raise the share of a member that is not ready.
+    long rest = Math.max(0, total.subtract(sum(stakes.values())).longValue());
+    target.keySet().stream()
+        .filter(ready::contains)
+        .findFirst()
+        .ifPresent(key -> stakes.merge(key, rest, Long::sum));
+    return stakes;
+  }
+
+  /**
+   * Returns whether less than a third of the stake moves, and the next committee would have a
+   * quorum even if all its newcomers stopped.
+   */
+  private static boolean isSafe(Committee now, Committee next, Set<PublicKey> ready) {
+    Map<PublicKey, Long> before = stakes(now);
+    BigInteger from = big(now.totalStake());
+    BigInteger to = big(next.totalStake());
+    BigInteger moved = BigInteger.ZERO;
+    for (Member member : next.members()) {
+      BigInteger had = big(before.getOrDefault(member.key(), 0L)).multiply(to);
+      moved = moved.add(big(member.stake()).multiply(from).subtract(had).max(BigInteger.ZERO));
+    }
+    return moved.multiply(big(3)).compareTo(from.multiply(to)) < 0
+        && weight(next, key -> ready.contains(key) && before.containsKey(key)) >= next.quorum();
+  }
+
+  private static Roster roster(Collection<Seat> order, Map<PublicKey, Long> stakes) {
+    List<Seat> seats = new ArrayList<>();
+    for (Seat seat : order) {
+      Long stake = stakes.get(seat.key());
+      if (stake != null) {
+        seats.add(new Seat(new Member(seat.key(), stake), seat.ethereum()));
+      }
+    }
+    return new Roster(seats);
+  }
+
+  static Map<PublicKey, Long> stakes(Committee committee) {
+    Map<PublicKey, Long> stakes = new LinkedHashMap<>();
+    committee.members().forEach(member -> stakes.put(member.key(), member.stake()));
+    return stakes;
+  }
+
+  private static long weight(Committee committee, Predicate<PublicKey> counts) {
+    return committee.members().stream()
+        .filter(member -> counts.test(member.key()))
+        .mapToLong(Member::stake)
+        .sum();
+  }
+
+  private static BigInteger sum(Collection<Long> stakes) {
+    return stakes.stream().map(Plan::big).reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  private static BigInteger big(long value) {
+    return BigInteger.valueOf(value);
+  }
+}

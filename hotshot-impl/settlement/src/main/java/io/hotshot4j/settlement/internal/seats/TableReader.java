@@ -1,0 +1,196 @@
+package io.hotshot4j.settlement.internal.seats;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.settlement.internal.l1.Seal;
+import io.hotshot4j.settlement.internal.l1.StakeTableContract;
+import io.hotshot4j.settlement.internal.l1.StakedSeat;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the seal that counts at the chain's L1 position. One thread polls, and any may read. */
+public final class TableReader {
+  private static final int REFRESH_POLLS = 15;
+  private static final String OPEN =
+      "the stake table %s is open to anyone and has no slashing, so whoever borrows enough stake"
+          + " could take the bridge's funds; deploy a table with an admitter";
+
+  /** The provider's answers show that the node is configured for the wrong table. */
+  public static final class WrongTable extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    WrongTable(String message) {
+      super(message);
+    }
+  }
+
+  /** A provider's view of the table. */
+  public interface Source {
+    /** See {@link StakeTableContract#terms}. */
+    StakeTableContract.Terms terms() throws IOException;
+
+    /** See {@link StakeTableContract#sealed}. */
+    Optional<Seal> sealed(long untilL1Block) throws IOException;
+
+    /** Returns the hash of an L1 block. */
+    Hash hashOf(long block) throws IOException;
+
+    /** Returns the view of a JSON-RPC provider. */
+    static Source of(JsonRpc rpc, EthereumAddress table) {
+      StakeTableContract contract = new StakeTableContract(rpc, table);
+      return new Source() {
+        @Override
+        public StakeTableContract.Terms terms() throws IOException {
+          return contract.terms();
+        }
+
+        @Override
+        public Optional<Seal> sealed(long untilL1Block) throws IOException {
+          return contract.sealed(untilL1Block);
+        }
+
+        @Override
+        public Hash hashOf(long block) throws IOException {
+          Json answer = rpc.call("eth_getBlockByNumber", Json.quantity(block), false);
+          if (answer.isNull()) {
+            throw new IOException(
+                "%s does not have L1 block %d yet; if this lasts, check that it is in sync"
+                    .formatted(rpc, block));
+          }
+          return answer.field("hash").hash();
+        }
+      };
+    }
+  }
+
+  /**
+   * The result of a poll.
+   *
+   * @param sealed the latest seal that has been read, which a failure does not remove
+   * @param urls those of its seats
+   * @param problem why the seal must not be followed now
+   */
+  public record Result(Optional<Sealed> sealed, List<URI> urls, Optional<String> problem) {}
+
+  private final EthereumAddress table;
+  private volatile Optional<Boolean> isOpen = Optional.empty();
+  private volatile Result result = new Result(Optional.empty(), List.of(), Optional.empty());
+  private Optional<L1Position> polled = Optional.empty();
+  private long polls;
+
+  /** Creates a reader that has read nothing. */
+  public TableReader(EthereumAddress table) {
+    this.table = table;
+  }
+
+  /** Returns the result of the last poll. */
+  public Result result() {
+    return result;
+  }
+
+  /** Returns why a bridge must not be followed: the table is open, or may be. */
+  public Optional<String> objectionToBridge() {
+    return isOpen.isEmpty()
+        ? Optional.of(
+            "the stake table %s has not been read yet, and may be open to anyone".formatted(table))
+        : isOpen.filter(open -> open).map(open -> OPEN.formatted(table));
+  }
+
+  /** Checks that the table is a genuine one of this network, and returns its constants. */
+  public StakeTableContract.Terms terms(Source source, Hash genesis) throws IOException {
+    StakeTableContract.Terms terms = source.terms();
+    if (!terms.isGenuine()) {
+      throw new WrongTable(
+          ("the address %s does not prove that the contract is a stake table with these settings;"
+                  + " use one that StakeTable.deploy or the command for it has created")
+              .formatted(table));
+    }
+    if (!terms.genesis().equals(genesis)) {
+      throw new WrongTable(
+          ("the stake table %s belongs to the genesis %s, but this network's is %s; deploy a table"
+                  + " for this network's light client")
+              .formatted(table, terms.genesis(), genesis));
+    }
+    isOpen = Optional.of(terms.isOpen());
+    return terms;
+  }
+
+  /**
+   * Reads the table if the position has moved, and now and then in case an answer was false.
+   *
+   * @param exit see {@link L1Follower#exit}
+   */
+  public void poll(
+      Source source, Hash genesis, Optional<L1Position> position, Optional<Bytes> exit) {
+    boolean isKnown = position.isPresent() && position.equals(polled) && result.problem().isEmpty();
+    polled = position;
+    if (++polls % REFRESH_POLLS != 0 && isKnown) {
+      return;
+    }
+    try {
+      StakeTableContract.Terms terms = terms(source, genesis);
+      Optional<String> problem = Optional.empty();
+      if (terms.isOpen() && exit.filter(Bytes::isEmpty).isEmpty()) {
+        problem =
+            exit.isPresent()
+                ? objectionToBridge()
+                : Optional.of("the table is open, and the inbox may be a bridge until it is read");
+      }
+      result =
+          position.isEmpty()
+              ? new Result(Optional.empty(), List.of(), problem)
+              : read(source, terms, position.get().block(), problem);
+    } catch (JsonException e) {
+      // Its message may quote the answer, which may repeat the provider's URL.
+      fail("the provider gave a malformed answer about the stake table");
+    } catch (IOException e) {
+      fail(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Keeps this node from following the table until a poll succeeds. */
+  public void fail(String problem) {
+    result = new Result(result.sealed(), result.urls(), Optional.of(problem));
+  }
+
+  private static Result read(
+      Source source, StakeTableContract.Terms terms, L1Block at, Optional<String> problem)
+      throws IOException {
+    Hash found = source.hashOf(at.number());
+    if (!found.equals(at.hash())) {
+      throw new IOException(
+          ("the chain has L1 block %d with the hash %s, but the provider has %s; either the provider"
+                  + " is wrong, or L1 has reverted a finalized block")
+              .formatted(at.number(), at.hash(), found));
+    }
+    Seal seal = source.sealed(at.number()).orElse(null);
+    if (seal == null) {
+      return new Result(Optional.empty(), List.of(), problem);
+    }
+    Instant l1Time = Instant.ofEpochSecond(at.timeSeconds());
+    Sealed sealed =
+        new Sealed(
+            seal.number(),
+            seal.seats().stream().map(StakedSeat::seat).toList(),
+            terms.floor(),
+            Sealed.expiry(seal.time(), l1Time, terms.delay()),
+            l1Time);
+    List<URI> urls =
+        seal.seats().stream()
+            .map(StakedSeat::url)
+            .filter(url -> !url.isEmpty())
+            .distinct()
+            .map(URI::create)
+            .toList();
+    return new Result(Optional.of(sealed), urls, problem);
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * Turns the seals of a stake table into approved changes of members (doc/spec/staked-members.md).
+ *
+ * <p>One thread reads the table and another runs the rounds, so a slow provider delays no frame.
+ * Transport threads only store frames.
+ */
+@NullMarked
+package io.hotshot4j.settlement.internal.seats;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,278 @@
+package io.hotshot4j.settlement;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.FakeL1;
+import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.internal.l1.Seal;
+import io.hotshot4j.settlement.internal.l1.StakeTableContract;
+import io.hotshot4j.settlement.internal.l1.StakedSeat;
+import io.hotshot4j.settlement.internal.seats.TableReader;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.tcp.MeshOptions;
+import io.hotshot4j.transport.tcp.MeshTransport;
+import io.hotshot4j.transport.tcp.PeerAddress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes in one JVM, on a mesh that admits no observers, with a table in memory. */
+@Timeout(180)
+class StakedMembersTest {
+  private static final String TABLE = "0x" + "7a".repeat(20);
+  private static final long ETHER = 1_000_000_000L;
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  private final FakeL1 l1 = new FakeL1();
+  private final FakeL1Provider provider = l1.provider();
+  private final List<Running> nodes = new ArrayList<>();
+  private final List<PeerAddress> addresses = new CopyOnWriteArrayList<>();
+  private final List<NodeHome> homes;
+  private final Table table = new Table();
+  private Genesis genesis;
+
+  private record Running(Node node, Members members, L1Follower follower, StakedMembers staked) {}
+
+  StakedMembersTest(@TempDir Path directory) {
+    homes = IntStream.range(0, 9).mapToObj(i -> NodeHome.of(directory.resolve("n" + i))).toList();
+    genesis = founders(4);
+  }
+
+  private Genesis founders(int count) {
+    return Genesis.of(
+        Committee.ofEqualStake(homes.stream().limit(count).map(NodeHome::publicKey).toList()));
+  }
+
+  private final class Table implements TableReader.Source {
+    volatile boolean isOpen;
+    volatile boolean isDown;
+    volatile Optional<Hash> network = Optional.empty();
+    volatile Optional<Seal> seal = Optional.empty();
+
+    @Override
+    public StakeTableContract.Terms terms() throws IOException {
+      if (isDown) {
+        throw new IOException("the provider is down");
+      }
+      return new StakeTableContract.Terms(
+          network.orElse(genesis.hash()),
+          EthereumAddress.ZERO,
+          Duration.ofDays(1),
+          1,
+          4 * ETHER,
+          isOpen ? EthereumAddress.ZERO : EthereumAddress.parse(TABLE),
+          Duration.ofDays(7),
+          true);
+    }
+
+    @Override
+    public Optional<Seal> sealed(long until) {
+      return seal.filter(it -> it.l1Block() <= until);
+    }
+
+    @Override
+    public Hash hashOf(long block) {
+      return Hash.ZERO;
+    }
+  }
+
+  private static final class Accepting implements Application {
+    @Override
+    public CompletionStage<Verdict> validate(ProposedBlock block) {
+      return CompletableFuture.completedStage(Verdict.accept(StateRef.of(Hash.ZERO)));
+    }
+
+    @Override
+    public CompletionStage<Void> onDecide(DecidedBlock block) {
+      return CompletableFuture.allOf();
+    }
+  }
+
+  /** The follower runs only if it may follow a bridge. Otherwise the test moves its position. */
+  private Running start(int index, boolean follows) {
+    Members members = Members.create();
+    L1Follower follower =
+        L1Follower.builder(FakeL1.INBOX, provider.url())
+            .pollInterval(POLL)
+            .allowBridge(any -> Optional.empty())
+            .build();
+    StakedMembers staked =
+        new StakedMembers(
+            StakedMembers.builder(TABLE, provider.url(), members, follower).pollInterval(POLL),
+            rpc -> table);
+    Node.Builder builder =
+        Node.builder(homes.get(index))
+            .genesis(genesis)
+            .application(run -> new Accepting())
+            .transport(this::mesh)
+            .with(members);
+    if (follows) {
+      follower.onDecided(Optional.empty());
+      builder.with(NodeExtension.following(follower));
+    }
+    Running running = new Running(builder.with(staked).start(), members, follower, staked);
+    nodes.add(running);
+    return running;
+  }
+
+  /** Every node is given the address of the first, and of no other. */
+  private Transport mesh(NodeRun run) {
+    List<PeerAddress> first = addresses.stream().limit(1).toList();
+    MeshTransport mesh =
+        MeshTransport.open(MeshOptions.of(run).withHost("127.0.0.1").withPeers(first));
+    addresses.add(mesh.address());
+    return mesh;
+  }
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(it -> it.node().close());
+    l1.close();
+  }
+
+  private StakedSeat seat(int index, long ether) {
+    Seat seat = Seat.of(homes.get(index).key());
+    return new StakedSeat(
+        new Seat(new Member(seat.key(), ether * ETHER), seat.ethereum()),
+        "http://127.0.0.1/" + index);
+  }
+
+  private void reach(long block) {
+    L1Block at = new L1Block(block, Hash.ZERO, Instant.now().getEpochSecond());
+    L1Position position = new L1Position(EthereumAddress.ZERO.bytes(), at, 0);
+    nodes.forEach(it -> it.follower().onDecided(Optional.of(position)));
+  }
+
+  private void await(String what, BooleanSupplier condition) {
+    Eventually.until(
+        what, condition, () -> nodes.stream().map(it -> it.staked().status()).toList());
+  }
+
+  private static boolean reports(Running node, String text) {
+    return node.staked().status().toString().contains(text);
+  }
+
+  @Test
+  void allFoundersAreReplacedAlthoughMostOfTheStakeNeverRuns() {
+    List<StakedSeat> seats = List.of(seat(4, 1), seat(5, 2), seat(6, 2), seat(7, 3), seat(8, 900));
+    table.seal = Optional.of(new Seal(1, 10, Instant.now(), seats));
+    IntStream.range(0, 7).forEach(index -> start(index, false));
+    Running founder = nodes.get(1);
+    reach(9);
+    await("the seal is ahead", () -> reports(founder, "has not reached an L1 block with a seal"));
+    reach(10);
+    await("three seats are too few", () -> reports(founder, "3 seats count"));
+    assertEquals(5, founder.staked().urls().size());
+
+    Running last = start(7, false);
+    reach(10);
+    Committee wanted = Committee.of(seats.stream().limit(4).map(it -> it.seat().member()).toList());
+    for (int i = 2; i <= 5; i++) {
+      Epoch epoch = new Epoch(i);
+      await("epoch " + i, () -> last.members().roster(epoch).isPresent());
+    }
+    await("the table's stakes", () -> last.members().committee().orElseThrow().equals(wanted));
+    for (Running each : nodes.subList(0, 4)) {
+      await("a founder may leave", () -> each.node().engine().epochStatus().mayLeave());
+      each.node().close();
+    }
+    Transaction after = Transaction.ofUtf8("after");
+    last.node().engine().submitForReceipt(after).toCompletableFuture().join();
+    List<PublicKey> absent = List.of(homes.get(8).publicKey());
+    await("one key is missing", () -> last.staked().status().notReady().equals(absent));
+    assertFalse(last.staked().status().isCurrent());
+    assertEquals(new Epoch(5), last.node().engine().epochs().latest().epoch());
+  }
+
+  private void deployBridge() {
+    genesis = founders(1);
+    l1.deployBridge(FakeL1.INBOX, TABLE, genesis.hash().toString(), 1, FakeL1.SENDER);
+  }
+
+  private void assertRefused(String reason) {
+    Exception refusal = assertThrows(NodeException.class, () -> start(0, false));
+    assertTrue(String.valueOf(refusal.getMessage()).contains(reason), refusal::toString);
+  }
+
+  @Test
+  void anOpenTableWithABridgeIsRefusedAtTheStart() {
+    deployBridge();
+    table.isOpen = true;
+    assertRefused("open to anyone");
+  }
+
+  @Test
+  void theTableOfAnotherNetworkIsRefused() {
+    table.network = Optional.of(Hash.ZERO);
+    assertRefused("belongs to the genesis");
+  }
+
+  @Test
+  void aDaCommitteeIsRefused() {
+    genesis = genesis.withAvailability(Availability.committee(2));
+    assertRefused("DA committee");
+  }
+
+  @Test
+  void aBridgeIsActivatedOnlyOnceTheTableIsKnownToHaveAnAdmitter() {
+    deployBridge();
+    table.isDown = true;
+    table.isOpen = true;
+    Running only = start(0, true);
+    Supplier<String> problem = () -> only.follower().status().problem().orElse("");
+    await("the follower waits", () -> problem.get().contains("has not been read yet"));
+    await("the node is ready", () -> only.node().readiness().isReady());
+
+    table.isDown = false;
+    await("the follower refuses", () -> problem.get().contains("has no slashing"));
+    await("the table is refused", () -> reports(only, "has no slashing"));
+    assertEquals(Optional.empty(), only.follower().entry(Optional.empty(), genesis.committee()));
+
+    table.isOpen = false;
+    await(
+        "the first batch is signed",
+        () -> only.follower().entry(Optional.empty(), genesis.committee()).isPresent());
+  }
+}
