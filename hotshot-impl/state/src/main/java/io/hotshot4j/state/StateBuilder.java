@@ -189,6 +189,17 @@ public final class StateBuilder<R> {
     return l1Source(L1Follower.builder(inbox, provider).pollInterval(pollInterval).build());
   }
 
+  /**
+   * Returns the follower that {@link #followL1} has created, for an extension that needs it, such
+   * as {@code StakedMembers}. The node starts and stops it.
+   *
+   * @throws IllegalStateException if the node does not follow L1
+   */
+  public L1Follower l1Follower() {
+    return runs.follower()
+        .orElseThrow(() -> new IllegalStateException("call followL1 before l1Follower"));
+  }
+
   StateBuilder<R> l1Source(L1Source source) {
     runs.l1 = source;
     return this;
