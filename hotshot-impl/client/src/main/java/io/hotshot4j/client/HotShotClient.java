@@ -19,6 +19,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A client of one network's HTTP API that does not trust the nodes. It uses one node at a time and
@@ -30,6 +31,7 @@ import java.util.function.Function;
 public final class HotShotClient implements AutoCloseable {
   private final Network network;
   private final List<URI> uris;
+  private final Supplier<List<URI>> further;
   private final Connections connections;
   private final Pace pace;
   private final ClientListener listener;
@@ -40,12 +42,14 @@ public final class HotShotClient implements AutoCloseable {
   private HotShotClient(
       Network network,
       List<URI> uris,
+      Supplier<List<URI>> further,
       Connections connections,
       Pace pace,
       ClientListener listener,
       Optional<String> token) {
     this.network = network;
     this.uris = uris;
+    this.further = further;
     this.connections = connections;
     this.pace = pace;
     this.listener = listener;
@@ -53,6 +57,8 @@ public final class HotShotClient implements AutoCloseable {
     this.ring =
         new Ring(
             uris.stream().map(uri -> new Node(uri, connections, network, pace, token)).toList(),
+            further,
+            uri -> new Node(uri, connections, network, pace, Optional.empty()),
             listener);
     this.submissions = new AsyncSubmissions(ring, connections, pace);
   }
@@ -72,7 +78,13 @@ public final class HotShotClient implements AutoCloseable {
   static HotShotClient of(Genesis genesis, List<URI> nodes, Pace pace) {
     Network network = new Network(genesis, Network.defaultScheme());
     return new HotShotClient(
-        network, checked(nodes), new Connections(), pace, new ListenerLog(), Optional.empty());
+        network,
+        checked(nodes),
+        List::of,
+        new Connections(),
+        pace,
+        new ListenerLog(),
+        Optional.empty());
   }
 
   /**
@@ -87,7 +99,7 @@ public final class HotShotClient implements AutoCloseable {
     try {
       Network network = new Network(fetch(genesis, uris, connections), Network.defaultScheme());
       return new HotShotClient(
-          network, uris, connections, Pace.DEFAULT, new ListenerLog(), Optional.empty());
+          network, uris, List::of, connections, Pace.DEFAULT, new ListenerLog(), Optional.empty());
     } catch (RuntimeException e) {
       connections.close();
       throw e;
@@ -119,11 +131,7 @@ public final class HotShotClient implements AutoCloseable {
       throw new IllegalArgumentException("a client needs the address of at least one node");
     }
     for (URI node : nodes) {
-      boolean isHttp = "http".equals(node.getScheme()) || "https".equals(node.getScheme());
-      if (!isHttp
-          || node.getHost() == null
-          || node.getQuery() != null
-          || node.getFragment() != null) {
+      if (!isNodeUrl(node)) {
         throw new IllegalArgumentException(
             "'"
                 + NodeUrls.shown(node)
@@ -134,9 +142,31 @@ public final class HotShotClient implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
+  static boolean isNodeUrl(URI node) {
+    boolean isHttp = "http".equals(node.getScheme()) || "https".equals(node.getScheme());
+    return isHttp
+        && node.getHost() != null
+        && node.getQuery() == null
+        && node.getFragment() == null;
+  }
+
+  /**
+   * Returns a client that also fails over to a changing list of nodes, such as the seats of a stake
+   * table. They never get the {@linkplain #withToken token}. If the list changes while one of them
+   * is in use, the client goes on with its first entry, so rotating it keeps any one of them from
+   * withholding submissions for long. Both clients share their connections.
+   *
+   * @param nodes returns the current base URLs without blocking; the client connects to any of them
+   *     that is an HTTP or HTTPS URL, so remove those that it must not reach
+   */
+  public HotShotClient withFurtherNodes(Supplier<List<URI>> nodes) {
+    return new HotShotClient(
+        network, uris, Objects.requireNonNull(nodes), connections, pace, listener, token);
+  }
+
   /** Returns a copy with this listener. They share connections, so closing one closes both. */
   public HotShotClient withListener(ClientListener listener) {
-    return new HotShotClient(network, uris, connections, pace, listener, token);
+    return new HotShotClient(network, uris, further, connections, pace, listener, token);
   }
 
   /**
@@ -151,7 +181,8 @@ public final class HotShotClient implements AutoCloseable {
     if (!token.matches("[!-~]+")) {
       throw new IllegalArgumentException("a token must be printable ASCII without spaces");
     }
-    return new HotShotClient(network, uris, connections, pace, listener, Optional.of(token));
+    return new HotShotClient(
+        network, uris, further, connections, pace, listener, Optional.of(token));
   }
 
   /**
@@ -160,7 +191,7 @@ public final class HotShotClient implements AutoCloseable {
    */
   public HotShotClient withQuorumScheme(QuorumScheme scheme) {
     Network other = network.with(Objects.requireNonNull(scheme));
-    return new HotShotClient(other, uris, connections, pace, listener, token);
+    return new HotShotClient(other, uris, further, connections, pace, listener, token);
   }
 
   /**
@@ -170,7 +201,8 @@ public final class HotShotClient implements AutoCloseable {
    * @param checkpoint from a trusted source, such as {@link #checkpoint} of an earlier run
    */
   public HotShotClient withCheckpoint(Checkpoint checkpoint) {
-    return new HotShotClient(network.with(checkpoint), uris, connections, pace, listener, token);
+    return new HotShotClient(
+        network.with(checkpoint), uris, further, connections, pace, listener, token);
   }
 
   /**

@@ -1,34 +1,73 @@
 package io.hotshot4j.client;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The nodes, one of them in use, the next one after it fails. Any thread. */
 final class Ring {
-  private final List<Node> nodes;
+  private final List<Node> fixed;
+  private final Supplier<List<URI>> further;
+  private final Function<URI, Node> connect;
   private final ClientListener listener;
 
   // Guarded by this.
+  private List<URI> offered = List.of();
+  private List<Node> nodes;
   private int used;
   private int compared;
 
-  Ring(List<Node> nodes, ClientListener listener) {
-    this.nodes = nodes;
+  /** Creates a ring of fixed nodes, followed by those that {@code further} names at the time. */
+  Ring(
+      List<Node> fixed,
+      Supplier<List<URI>> further,
+      Function<URI, Node> connect,
+      ClientListener listener) {
+    this.fixed = fixed;
+    this.further = further;
+    this.connect = connect;
     this.listener = listener;
+    this.nodes = fixed;
   }
 
-  int size() {
+  private void refresh() {
+    List<URI> now = further.get();
+    if (now.equals(offered)) {
+      return;
+    }
+    offered = List.copyOf(now);
+    Map<URI, Node> known = new HashMap<>();
+    nodes.forEach(node -> known.put(node.uri(), node));
+    List<Node> all = new ArrayList<>(fixed);
+    offered.stream()
+        .distinct()
+        .filter(HotShotClient::isNodeUrl)
+        .map(uri -> known.computeIfAbsent(uri, connect))
+        .filter(node -> !fixed.contains(node))
+        .forEach(all::add);
+    nodes = all;
+    used = used < fixed.size() ? used : fixed.size() % all.size();
+  }
+
+  synchronized int size() {
+    refresh();
     return nodes.size();
   }
 
   synchronized Node inUse() {
+    refresh();
     return nodes.get(used);
   }
 
   /** All of them, beginning with the one in use. */
   synchronized List<Node> inOrder() {
+    refresh();
     List<Node> order = new ArrayList<>(nodes.subList(used, nodes.size()));
     order.addAll(nodes.subList(0, used));
     return order;
@@ -36,7 +75,7 @@ final class Ring {
 
   /** One that is not in use, another each time; empty if there is no other. */
   synchronized Optional<Node> other() {
-    if (nodes.size() == 1) {
+    if (size() == 1) {
       return Optional.empty();
     }
     compared = (compared + 1) % (nodes.size() - 1);
@@ -45,7 +84,12 @@ final class Ring {
 
   /** Goes on with the node after one, unless somebody has left that already. */
   void leave(Node left, String reason) {
-    leave(left, nodes.get((nodes.indexOf(left) + 1) % nodes.size()), reason);
+    leave(left, after(left), reason);
+  }
+
+  private synchronized Node after(Node node) {
+    refresh();
+    return nodes.get((nodes.indexOf(node) + 1) % nodes.size());
   }
 
   /** Goes on with a better one. */
@@ -55,7 +99,7 @@ final class Ring {
       if (!nodes.get(used).equals(left)) {
         return;
       }
-      used = nodes.indexOf(next);
+      used = Math.max(0, nodes.indexOf(next)); // It may no longer be offered.
     }
     listener.nodeLeft(left.uri(), reason);
   }

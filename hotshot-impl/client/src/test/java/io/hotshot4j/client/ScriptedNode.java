@@ -84,6 +84,8 @@ final class ScriptedNode implements AutoCloseable {
   final List<Transaction> offered = new CopyOnWriteArrayList<>();
   final AtomicInteger batches = new AtomicInteger();
 
+  volatile boolean hasSeenToken;
+
   ScriptedNode(TestChain chain) {
     this(chain, 0);
   }
@@ -112,6 +114,7 @@ final class ScriptedNode implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().toString();
+      hasSeenToken |= exchange.getRequestHeaders().containsKey("Authorization");
       Matcher range = RANGE.matcher(path);
       String[] parts = path.split("/", -1);
       UnaryOperator<List<EpochEnd>> page = ends;

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,46 @@ class SubmissionsTest {
     while (thread.getState() != Thread.State.WAITING) {
       assertTrue(thread.isAlive(), "the thread did not wait");
       Thread.yield();
+    }
+  }
+
+  @Test
+  void furtherNodesTakeOverWithoutTheToken() {
+    AtomicReference<List<URI>> further = new AtomicReference<>(List.of());
+    HotShotClient client = client(SHORT, first).withFurtherNodes(further::get).withToken("secret");
+    client.submit(NAMESPACE, payload(0));
+    first.fails = true;
+    assertThrows(ClientException.class, () -> client.submit(NAMESPACE, payload(1)));
+
+    further.set(List.of(URI.create("file:/none"), first.uri(), second.uri()));
+    client.submit(NAMESPACE, payload(2));
+
+    assertEquals(List.of(transaction(2)), second.offered);
+    assertTrue(first.hasSeenToken);
+    assertFalse(second.hasSeenToken);
+
+    further.set(List.of());
+    first.fails = false;
+    client.submit(NAMESPACE, payload(3));
+    assertEquals(List.of(transaction(0), transaction(3)), first.offered);
+  }
+
+  @Test
+  void aRotatedListReplacesOnlyAFurtherNode() {
+    try (ScriptedNode third = new ScriptedNode(chain)) {
+      AtomicReference<List<URI>> further = new AtomicReference<>(List.of(third.uri()));
+      HotShotClient client = client(SHORT, first).withFurtherNodes(further::get);
+      client.submit(NAMESPACE, payload(0));
+      further.set(List.of(second.uri(), third.uri()));
+      client.submit(NAMESPACE, payload(1));
+      first.fails = true;
+      client.submit(NAMESPACE, payload(2));
+      further.set(List.of(third.uri(), second.uri()));
+      client.submit(NAMESPACE, payload(3));
+
+      assertEquals(List.of(transaction(0), transaction(1)), first.offered);
+      assertEquals(List.of(transaction(2)), second.offered);
+      assertEquals(List.of(transaction(3)), third.offered);
     }
   }
 
