@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,10 +60,7 @@ public final class LightClient implements AutoCloseable {
         new SettledHeights(
             l1.contract(), () -> settlement.exchange().requireRunning().chain(), builder.onSettled);
     follower = new FinalityPoller(l1.providers(), l1.interval(), heights);
-    sequencers =
-        Optional.of(builder.sequencers)
-            .filter(urls -> !urls.isEmpty())
-            .map(urls -> new HttpCertificates(genesis, urls));
+    sequencers = builder.sequencers.map(urls -> new HttpCertificates(genesis, urls));
     StateUpdates updates = new StateUpdates(settlement::exchange, sequencers);
     writer = builder.payer.map(key -> new BatchWriter(l1, l1.account(key), updates));
     builder
@@ -155,7 +153,7 @@ public final class LightClient implements AutoCloseable {
     private final List<URI> providers;
     private Optional<EthereumKey> payer = Optional.empty();
     private Optional<EthereumAddress> inbox = Optional.empty();
-    private List<URI> sequencers = List.of();
+    private Optional<Supplier<List<URI>>> sequencers = Optional.empty();
     private Duration interval = Duration.ofMinutes(1);
     private long gasPerDay = WriterSettings.GAS_PER_DAY;
     private long maxGasPrice = WriterSettings.MAX_GAS_PRICE;
@@ -216,7 +214,18 @@ public final class LightClient implements AutoCloseable {
      * node's transport. Earlier releases sign only there.
      */
     public Builder sequencers(List<URI> urls) {
-      sequencers = List.copyOf(urls);
+      List<URI> copy = List.copyOf(urls);
+      sequencers = copy.isEmpty() ? Optional.empty() : Optional.of(() -> copy);
+      return this;
+    }
+
+    /**
+     * Like {@link #sequencers}, for a list that changes, such as the seats of a stake table.
+     *
+     * @param urls returns the current URLs without blocking; each of them may be called
+     */
+    public Builder changingSequencers(Supplier<List<URI>> urls) {
+      sequencers = Optional.of(urls);
       return this;
     }
 

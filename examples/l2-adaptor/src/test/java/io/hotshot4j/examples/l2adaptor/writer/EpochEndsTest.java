@@ -49,16 +49,19 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * The calls that take a light client through three ends, from scripted nodes. Epoch 2 has no
@@ -87,6 +90,8 @@ class EpochEndsTest {
   private int known = 1;
 
   private int fetches;
+  private final AtomicInteger silentRequests = new AtomicInteger();
+  private volatile int copies = 1;
 
   private static List<KeyPair> keys(int first) {
     return IntStream.range(first, first + 4).mapToObj(Ed25519::insecureKeyPair).toList();
@@ -149,7 +154,10 @@ class EpochEndsTest {
     String node = path.get(1);
     int number = Integer.parseInt(path.get(5));
     Object body;
-    if (node.equals("gone")) {
+    if (node.startsWith("silent")) {
+      silentRequests.incrementAndGet();
+      return; // The connection stays open.
+    } else if (node.equals("gone")) {
       body = Map.of("message", "this node is gone");
     } else if (path.get(4).equals("block")) {
       FinalizedState state = state(4, number, 4);
@@ -180,7 +188,7 @@ class EpochEndsTest {
             "signatures",
             MEMBERS.get(epoch - 1).stream()
                 .limit(signersOfEnds)
-                .map(key -> sign(key, state))
+                .flatMap(key -> Collections.nCopies(copies, sign(key, state)).stream())
                 .toList()));
   }
 
@@ -334,6 +342,24 @@ class EpochEndsTest {
     assertEquals(0, Contract.number(call.slice(4, call.length() - 4), 1), "the state's height");
     assertEquals(
         Optional.empty(), next(batches("gone"), 4, 0), "deployed in an epoch without blocks");
+  }
+
+  /** One after the other, the silent nodes would take 30 s. */
+  @Test
+  @Timeout(25)
+  void silentNodesHoldUpNeitherThisRequestNorTheNext() throws Exception {
+    StateBatches batches =
+        batches("silent1", "silent2", "silent3", "silent4", "silent5", "silent6", "8");
+    assertEquals(call("update", end(1)), next(batches, 1, 0).orElseThrow().call());
+    silentRequests.set(0);
+    assertEquals(call("update", end(1)), next(batches, 1, 0).orElseThrow().call());
+    assertTrue(silentRequests.get() < 6, "the node that answered is asked first");
+  }
+
+  @Test
+  void aNodeCannotMakeTheWriterCheckMoreSignaturesThanThereAreMembers() {
+    copies = 2;
+    assertProblem(batches("8"), 1, "more signatures than there are members");
   }
 
   @Test

@@ -12,21 +12,35 @@ import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.http.ClientThreads;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Asks the HTTP API of sequencers for signatures of finalized states. No node is trusted: a
@@ -36,15 +50,23 @@ import java.util.function.Supplier;
 public final class HttpCertificates implements Certificates, AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+  /** After this, the next node is asked too. So at most 20 requests are under way. */
+  private static final Duration HEAD_START = Duration.ofMillis(250);
+
   /** Enough for the addresses and signatures of 4,096 members. */
   private static final int MAX_ANSWER = 2 << 20;
 
+  private static final int MAX_PROBLEMS = 10;
   private static final String EPOCH = "/v0/state-signature/epoch/";
 
   private final Genesis genesis;
 
-  /** A node that fails moves to the end, so that former members do not delay each request. */
-  private final List<URI> nodes;
+  /** A node that fails or is late moves to the end, so that it does not delay each request. */
+  private final List<URI> order = new ArrayList<>();
+
+  private final Supplier<List<URI>> nodes;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(new ClientThreads("hotshot-settlement-request"));
 
   private final Http http = new Http("hotshot-settlement-http", MAX_ANSWER);
   private Optional<EthereumCommittee> known = Optional.empty();
@@ -60,8 +82,13 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
    * @param members API URLs of nodes, which must include a quorum of the current members
    */
   public HttpCertificates(Genesis genesis, List<URI> members) {
+    this(genesis, () -> members);
+  }
+
+  /** Creates an instance whose nodes may change from one request to the next. */
+  public HttpCertificates(Genesis genesis, Supplier<List<URI>> nodes) {
     this.genesis = genesis;
-    this.nodes = new ArrayList<>(members);
+    this.nodes = nodes;
   }
 
   /**
@@ -176,23 +203,60 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
                 .formatted(signers.epoch(), tally.progress()));
   }
 
-  /** Asks one node after the other until there is a result. */
+  /** Asks one node after the other until there is a result, without waiting for slow ones. */
   private <T> T ask(String path, Reading<T> reading, Supplier<String> failure) throws IOException {
+    List<URI> current = nodes.get();
+    order.retainAll(current);
+    current.stream().filter(node -> !order.contains(node)).forEach(order::add);
+    Deque<URI> waiting = new ArrayDeque<>(order);
+    CompletionService<Json> responses = new ExecutorCompletionService<>(threads);
+    Map<Future<Json>, URI> asked = new LinkedHashMap<>();
     List<String> problems = new ArrayList<>();
-    for (URI node : List.copyOf(nodes)) {
-      try {
-        Optional<T> result = reading.read(http.getJson(node, path, PATIENCE));
-        if (result.isPresent()) {
-          return result.get();
+    try {
+      while (!waiting.isEmpty() || !asked.isEmpty()) {
+        URI next = waiting.poll();
+        if (next != null) {
+          asked.put(responses.submit(() -> http.getJson(next, path, PATIENCE)), next);
         }
-      } catch (IOException | DecodeException | IllegalArgumentException e) {
-        problems.add(Http.origin(node) + ": " + Problems.text(e));
-        nodes.remove(node);
-        nodes.add(node);
+        Future<Json> response = responses.poll(HEAD_START.toMillis(), TimeUnit.MILLISECONDS);
+        if (response == null) {
+          continue;
+        }
+        URI node = Objects.requireNonNull(asked.remove(response));
+        try {
+          Optional<T> result = reading.read(body(response));
+          if (result.isPresent()) {
+            return result.get();
+          }
+        } catch (IOException | DecodeException | IllegalArgumentException e) {
+          problems.add(Http.origin(node) + ": " + Problems.text(e));
+          demote(node);
+        }
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      problems.add("interrupted");
+    } catch (RejectedExecutionException e) {
+      problems.add("the connection is closed");
+    } finally {
+      asked.keySet().forEach(late -> late.cancel(true));
+      asked.values().forEach(this::demote);
     }
-    throw new IOException(
-        failure.get() + (problems.isEmpty() ? "" : ". " + String.join("; ", problems)));
+    String shown = problems.stream().limit(MAX_PROBLEMS).collect(Collectors.joining("; "));
+    throw new IOException(failure.get() + (problems.isEmpty() ? "" : ". " + shown));
+  }
+
+  private static Json body(Future<Json> response) throws IOException, InterruptedException {
+    try {
+      return response.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+    }
+  }
+
+  private void demote(URI node) {
+    order.remove(node);
+    order.add(node);
   }
 
   /** Returns the committee of an epoch according to one node, unverified. */
@@ -223,6 +287,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
   @Override
   public void close() {
     http.close();
+    threads.shutdownNow();
   }
 
   /** Counts signatures for each state separately, because a faulty node may return a false one. */
@@ -240,6 +305,9 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
         throws IOException, DecodeException {
       if (state.epoch() != epoch) {
         throw new IOException("it returned a state of epoch " + state.epoch());
+      }
+      if (signatures.size() > committee.stakes().size()) {
+        throw new IOException("it returned more signatures than there are members");
       }
       StateCertificate certificate =
           certificates.computeIfAbsent(
