@@ -165,6 +165,11 @@ function showL1(state) {
   setText('l1-dropped', l1.following ? whole.format(l1.dropped) : '–')
   const inbox = position ? `Inbox: ${position.inbox}` : 'The first batch needs signatures from more than two thirds of the stake.'
   setText('l1-inbox', inbox + (l1.following ? '' : ' (this node has no --l1-inbox, and knows only what the chain has delivered)'))
+  const stakes = l1.stake_table
+  find('l1-stakes').hidden = !stakes
+  find('l1-stakes').className = stakes?.problem ? 'notice bad' : 'quiet'
+  const seal = stakes && stakes.seal !== null ? `, seal ${stakes.seal} with ${stakes.seats} seats` : ''
+  setText('l1-stakes', stakes ? `Stake table${seal}: ${stakes.problem ?? stakes.detail}` : '')
 }
 
 function show(state) {

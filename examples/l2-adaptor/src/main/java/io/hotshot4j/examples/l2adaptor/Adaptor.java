@@ -11,6 +11,7 @@ import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.examples.l2adaptor.rpc.Backend;
 import io.hotshot4j.examples.l2adaptor.rpc.RpcServer;
+import io.hotshot4j.examples.l2adaptor.seats.TableUrls;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
@@ -26,7 +27,9 @@ import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -54,8 +57,9 @@ public final class Adaptor implements AutoCloseable {
     try {
       Hash genesis =
           KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers());
+      Supplier<List<URI>> seats = seats(settings, genesis);
       HotShotClient anybody =
-          parts.add(KnownNetwork.connect(genesis, settings.sequencers(), checkpoint));
+          parts.add(KnownNetwork.connect(genesis, settings.sequencers(), seats, checkpoint));
       HotShotClient hotshot = settings.token().map(anybody::withToken).orElse(anybody);
       JsonRpc rollup = new JsonRpc(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));
@@ -77,7 +81,7 @@ public final class Adaptor implements AutoCloseable {
       Optional<BatchWriter> writer =
           settings
               .writer()
-              .map(how -> parts.add(write(how, settings, hotshot, id, feed, phase1.get())));
+              .map(how -> parts.add(write(how, settings, seats, hotshot, id, feed, phase1.get())));
       Optional<FinalityPoller> settlement =
           settings
               .contract()
@@ -105,6 +109,20 @@ public final class Adaptor implements AutoCloseable {
   /** Returns the JSON-RPC port that wallets connect to. */
   public int port() {
     return server.port();
+  }
+
+  /** Waits for the first poll, because every configured node may be gone. */
+  private Supplier<List<URI>> seats(AdaptorSettings settings, Hash genesis) {
+    if (settings.table().isEmpty()) {
+      return List::of;
+    }
+    TableUrls urls = parts.add(TableUrls.of(settings.table().get(), genesis));
+    try {
+      urls.poll();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return urls.start();
   }
 
   private static Optional<ContractFacts> check(
@@ -139,6 +157,7 @@ public final class Adaptor implements AutoCloseable {
   private static BatchWriter write(
       WriterSettings how,
       AdaptorSettings settings,
+      Supplier<List<URI>> seats,
       HotShotClient hotshot,
       RollupId id,
       Progress progress,
@@ -151,7 +170,14 @@ public final class Adaptor implements AutoCloseable {
                     new IllegalArgumentException(
                         "writing to L1 requires a funded account: set --sequencer-mnemonic"));
     return RollupPhases.startWriter(
-        how, key, hotshot, id, new Rules(id.chainId()), progress, phase1, settings.sequencers());
+        how,
+        key,
+        hotshot,
+        id,
+        new Rules(id.chainId()),
+        progress,
+        phase1,
+        () -> KnownNetwork.all(settings.sequencers(), seats));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.l2adaptor;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param contract the rollup's contract, if it has one; the same as the writer's
  * @param firstHeight the first HotShot block of the rollup; empty to use the contract's, or else 1
  * @param opening the terms with which an adaptor without a contract activates a new rollup
+ * @param table the stake table whose URLs are used after the {@code sequencers}
  */
 public record AdaptorSettings(
     Optional<String> host,
@@ -43,7 +45,8 @@ public record AdaptorSettings(
     Optional<EthereumKey> key,
     Optional<ContractSettings> contract,
     Optional<Long> firstHeight,
-    Terms opening) {
+    Terms opening,
+    Optional<TableSettings> table) {
   /** Copies the list. */
   public AdaptorSettings {
     sequencers = List.copyOf(sequencers);

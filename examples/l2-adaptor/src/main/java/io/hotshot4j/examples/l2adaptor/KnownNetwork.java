@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +60,17 @@ public final class KnownNetwork {
    */
   public static HotShotClient connect(
       Hash genesis, List<URI> nodes, Optional<Checkpoint> checkpoint) {
-    HotShotClient anyChain = HotShotClient.connect(genesis, nodes);
+    return connect(genesis, nodes, List::of, checkpoint);
+  }
+
+  /** Like the other {@code connect}, for a client that also uses the seats of a stake table. */
+  static HotShotClient connect(
+      Hash genesis, List<URI> nodes, Supplier<List<URI>> seats, Optional<Checkpoint> checkpoint) {
+    HotShotClient anyChain;
+    // Fixed nodes would get the token, so only this first client has the seats among them.
+    try (HotShotClient first = HotShotClient.connect(genesis, all(nodes, seats))) {
+      anyChain = HotShotClient.of(first.genesis(), nodes).withFurtherNodes(seats);
+    }
     if (checkpoint.isEmpty()) {
       return anyChain;
     }
@@ -70,6 +82,11 @@ public final class KnownNetwork {
       client.close();
       throw new IllegalArgumentException("cannot verify --checkpoint: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns the configured nodes, followed by the current seats. */
+  public static List<URI> all(List<URI> nodes, Supplier<List<URI>> seats) {
+    return Stream.concat(nodes.stream(), seats.get().stream()).distinct().toList();
   }
 
   private static Hash read(Path file) {

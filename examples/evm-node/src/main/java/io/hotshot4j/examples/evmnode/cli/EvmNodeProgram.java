@@ -155,7 +155,7 @@ public final class EvmNodeProgram extends NodeProgram {
     NodeOptions.PROGRAM.requireNoRefusedOption(program());
     SequencerSettings settings = settings();
     ExecutionSettings execution = blocks.get();
-    Optional<SettlementSettings> settlement = l1.settings(l1Inbox());
+    Optional<SettlementSettings> settlement = l1.settings(l1Inbox(), stakeTable());
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
     return Sequencer.start(

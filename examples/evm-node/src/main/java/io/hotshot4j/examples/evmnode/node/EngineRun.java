@@ -3,15 +3,20 @@ package io.hotshot4j.examples.evmnode.node;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.ExecutionBlock;
 import io.hotshot4j.examples.evmnode.settlement.SettlementMeters;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
+import io.hotshot4j.examples.l2adaptor.KnownNetwork;
+import io.hotshot4j.examples.l2adaptor.seats.TableUrls;
 import io.hotshot4j.examples.sequencer.node.Execution;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,10 +37,16 @@ record EngineRun(
     if (settlement.get().finalizes()) {
       builder.onSettled(application::onSettled);
     }
+    Hash genesis = node.epochs().latest().genesis().hash();
+    Optional<TableUrls> seats = settlement.get().table().map(it -> TableUrls.of(it, genesis));
+    List<URI> members = settlement.get().members();
+    seats.ifPresent(it -> builder.changingSequencers(() -> KnownNetwork.all(members, it)));
     LightClient client = builder.start(signer);
+    seats.ifPresent(TableUrls::start);
     SettlementMeters metrics = new SettlementMeters(client, meters);
     return () -> {
       client.close();
+      seats.ifPresent(TableUrls::close);
       metrics.close();
     };
   }

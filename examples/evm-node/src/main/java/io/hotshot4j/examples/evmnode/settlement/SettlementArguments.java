@@ -5,7 +5,9 @@ import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.l2adaptor.cli.GasArguments;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
+import io.hotshot4j.examples.l2adaptor.cli.ReachArgument;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
+import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -59,6 +61,7 @@ public final class SettlementArguments {
       description = "How often to post a state to L1 and to read L1's finality. [default: 1m]")
   private Duration interval = Duration.ZERO;
 
+  @Mixin private ReachArgument reach = new ReachArgument();
   @Mixin private GasArguments gas = new GasArguments();
 
   @Option(
@@ -91,6 +94,7 @@ public final class SettlementArguments {
             "--l1-provider",
             "--sequencer-mnemonic",
             "--sequencer-url",
+            "--stake-urls",
             "--batch-interval",
             "--gas-per-day",
             "--max-gas-price")) {
@@ -108,9 +112,11 @@ public final class SettlementArguments {
    * Returns the settings, or empty if the node does not settle on L1.
    *
    * @param inbox the inbox that the node follows, which also needs a provider
+   * @param table the stake table that it follows, whose URLs a node that posts states uses
    * @throws ProgramException if an option lacks another that it needs
    */
-  public Optional<SettlementSettings> settings(Optional<String> inbox) {
+  public Optional<SettlementSettings> settings(
+      Optional<String> inbox, Optional<EthereumAddress> table) {
     Optional<String> account = l1.mnemonic();
     boolean finalizes = finalized == Finalized.SETTLED;
     if (lightClient == null) {
@@ -132,7 +138,10 @@ public final class SettlementArguments {
             account,
             members,
             finalizes,
-            inbox));
+            inbox,
+            table
+                .filter(any -> account.isPresent())
+                .map(it -> new TableSettings(it, l1.providers(), reach.get(), interval))));
   }
 
   private static void refuseWithoutLightClient(boolean given, String option) {

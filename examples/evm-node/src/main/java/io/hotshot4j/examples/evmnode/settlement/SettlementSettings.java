@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
+import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param members API URLs of the nodes that are asked for missing signatures
  * @param finalizes whether the execution client's finalized block follows L1
  * @param inbox the inbox whose deliveries the paying account confirms
+ * @param table the stake table whose URLs are asked after the {@code members}
  */
 public record SettlementSettings(
     EthereumAddress lightClient,
@@ -24,7 +26,8 @@ public record SettlementSettings(
     Optional<String> mnemonic,
     List<URI> members,
     boolean finalizes,
-    Optional<String> inbox) {
+    Optional<String> inbox,
+    Optional<TableSettings> table) {
   /** Copies the lists. */
   public SettlementSettings {
     providers = List.copyOf(providers);

@@ -159,6 +159,6 @@ class SettlementOptionsTest {
       Map<String, String> environment, String... options) {
     SettlementArguments arguments = new SettlementArguments();
     Programs.commandLine(arguments, SettlementArguments.VARIABLES, environment).parseArgs(options);
-    return arguments.settings(Optional.empty());
+    return arguments.settings(Optional.empty(), Optional.empty());
   }
 }

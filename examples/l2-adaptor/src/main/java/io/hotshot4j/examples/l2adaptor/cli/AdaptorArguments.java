@@ -148,6 +148,17 @@ final class AdaptorArguments {
               + "have been delivered, so that it does not become overdue. [default: none]")
   @Nullable EthereumAddress inbox;
 
+  @Option(
+      names = "--stake-table",
+      paramLabel = "ADDRESS",
+      converter = Values.Address.class,
+      description =
+          "Address of the network's stake table on L1, whose seats' URLs are used in addition to "
+              + "--sequencer-url. They never get the submission token. [default: none]")
+  @Nullable EthereumAddress stakeTable;
+
+  @Mixin ReachArgument reach = new ReachArgument();
+
   @Mixin GasArguments gas = new GasArguments();
 
   @Option(

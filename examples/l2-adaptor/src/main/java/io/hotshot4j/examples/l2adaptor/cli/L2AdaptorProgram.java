@@ -6,6 +6,7 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
+import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.settlement.internal.l1.WriterSettings;
@@ -133,7 +134,15 @@ public final class L2AdaptorProgram extends Program {
         Optional.ofNullable(arguments.contract)
             .map(address -> new ContractSettings(address, l1.providers, arguments.interval)),
         Optional.ofNullable(arguments.firstHeight),
-        opening.terms(l1.key().map(EthereumKey::address).orElse(EthereumAddress.ZERO)));
+        opening.terms(l1.key().map(EthereumKey::address).orElse(EthereumAddress.ZERO)),
+        Optional.ofNullable(arguments.stakeTable).map(this::table));
+  }
+
+  private TableSettings table(EthereumAddress address) {
+    if (l1.providers.isEmpty()) {
+      throw new ProgramException("--stake-table requires --l1-provider, the JSON-RPC URL of L1");
+    }
+    return new TableSettings(address, l1.providers, arguments.reach.get(), arguments.interval);
   }
 
   private Optional<WriterSettings> writer() {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Asks the nodes in turn, so that a faulty one costs only a round of the writer. */
 public final class NodeBlocks implements Confirmations.Chain {
@@ -19,17 +20,20 @@ public final class NodeBlocks implements Confirmations.Chain {
   private static final int MAX_ANSWER = 4 << 20;
 
   private final Http http = new Http("hotshot-confirm-http", MAX_ANSWER);
-  private final List<URI> nodes;
-  private int turn;
+  private final Supplier<List<URI>> nodes;
+  private URI node;
 
   /** Creates a source for the API URLs of one or more nodes. */
-  public NodeBlocks(List<URI> nodes) {
-    this.nodes = List.copyOf(nodes);
+  public NodeBlocks(Supplier<List<URI>> nodes) {
+    this.nodes = nodes;
+    this.node = nodes.get().get(0);
   }
 
   @Override
   public void begin() {
-    turn = (turn + 1) % nodes.size();
+    // The list may rotate, and its order must not decide whose turn it is.
+    List<URI> all = nodes.get().stream().distinct().sorted().toList();
+    node = all.get((all.indexOf(node) + 1) % all.size());
   }
 
   @Override
@@ -55,10 +59,10 @@ public final class NodeBlocks implements Confirmations.Chain {
   }
 
   private CanonicalReader get(String path) throws IOException {
-    return new CanonicalReader(Bytes.wrap(http.getBinary(nodes.get(turn), path, TIMEOUT)));
+    return new CanonicalReader(Bytes.wrap(http.getBinary(node, path, TIMEOUT)));
   }
 
   private IOException malformed(DecodeException e) {
-    return new IOException(Http.origin(nodes.get(turn)) + " sent a malformed answer", e);
+    return new IOException(Http.origin(node) + " sent a malformed answer", e);
   }
 }

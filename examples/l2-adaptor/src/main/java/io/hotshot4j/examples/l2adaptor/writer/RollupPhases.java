@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A rollup contract, which takes the batches of phase 1 if it has an operator. */
 public final class RollupPhases implements Destination {
@@ -45,7 +46,7 @@ public final class RollupPhases implements Destination {
       Rules rules,
       Progress progress,
       TransactionBatches phase1,
-      List<URI> nodes) {
+      Supplier<List<URI>> nodes) {
     Batches phase2 =
         new StateBatches(
             hotshot::height,

@@ -47,6 +47,8 @@ class AdaptorOptionsTest {
           Map.entry("--rollup-address", ADDRESS),
           Map.entry("--sequencer-mnemonic", "some words"),
           Map.entry("--sequencer-url", "https://a:1,http://b:2"),
+          Map.entry("--stake-table", ADDRESS),
+          Map.entry("--stake-urls", "private"),
           Map.entry("--storage", "a"),
           Map.entry("--submit-token-file", "a"),
           Map.entry("--trusted-proxies", "10.0.0.0/8,127.0.0.1"));

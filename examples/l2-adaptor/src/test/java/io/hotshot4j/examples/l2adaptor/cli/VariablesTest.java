@@ -36,6 +36,8 @@ class VariablesTest {
         --rollup-address=ESPRESSO_ZKEVM_ROLLUP_ADDRESS
         --sequencer-mnemonic=ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC
         --sequencer-url=ESPRESSO_SEQUENCER_URL
+        --stake-table=ESPRESSO_ZKEVM_STAKE_TABLE
+        --stake-urls=ESPRESSO_ZKEVM_STAKE_URLS
         --storage=ESPRESSO_ZKEVM_STORAGE
         --submit-token-file=ESPRESSO_ZKEVM_SUBMIT_TOKEN_FILE
         --trusted-proxies=ESPRESSO_ZKEVM_TRUSTED_PROXIES

@@ -43,7 +43,8 @@ final class Adaptors {
             key,
             writer.map(it -> new ContractSettings(it.contract(), it.providers(), it.interval())),
             Optional.empty(),
-            new Terms(recipient, Terms.DEFAULT_BLOCK_SECONDS)),
+            new Terms(recipient, Terms.DEFAULT_BLOCK_SECONDS),
+            Optional.empty()),
         Optional.empty());
   }
 }

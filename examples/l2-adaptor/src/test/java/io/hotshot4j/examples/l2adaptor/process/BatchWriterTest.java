@@ -111,7 +111,7 @@ class BatchWriterTest {
             Optional.empty()),
         TransactionBatches.of(
             client, id, () -> client.height() + 1, () -> Optional.of(Stage.USED), false),
-        hotshot.addresses(0));
+        () -> hotshot.addresses(0));
   }
 
   /** One that can be executed, and one that cannot and is left out on L1, too. */

@@ -17,6 +17,7 @@ import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.writer.NodeBlocks;
+import io.hotshot4j.examples.sequencer.node.L1Settings;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.L1Follower;
@@ -93,7 +94,11 @@ class ForcedTransactionTest {
 
     for (int i = 0; i < 4; i++) {
       hotshot.follow(
-          i, L1Follower.builder(inbox, l1.address()).pollInterval(Duration.ofMillis(250)));
+          i,
+          new L1Settings(
+              L1Follower.builder(inbox, l1.address()).pollInterval(Duration.ofMillis(250)),
+              l1.address(),
+              Optional.empty()));
     }
     Eventually.until("a batch", () -> hotshot.node(0).gateway().l1Position().isPresent());
     Eventually.retryUntil(
@@ -178,7 +183,7 @@ class ForcedTransactionTest {
     }
 
     // The writer needs a path only if the state's own header has no position.
-    NodeBlocks blocks = new NodeBlocks(hotshot.addresses(0));
+    NodeBlocks blocks = new NodeBlocks(() -> hotshot.addresses(0));
     Eventually.retryUntil(
         "a path",
         () -> {

@@ -387,7 +387,8 @@ class SetupTest {
                 key,
                 Optional.of(new ContractSettings(rollup, providers, INTERVAL)),
                 Optional.empty(),
-                new Terms(EthereumAddress.ZERO, 1)),
+                new Terms(EthereumAddress.ZERO, 1),
+                Optional.empty()),
             Optional.empty()));
   }
 

@@ -9,6 +9,7 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
@@ -170,6 +171,19 @@ public final class NodeConverters {
           .filter(url -> !value.matches("(?s).*,\\s*https?://.*"))
           .orElseThrow(
               () -> new TypeConversionException("expected one URL such as https://HOST/PATH"));
+    }
+  }
+
+  /** The message omits the value, which may be a provider's URL given to the wrong option. */
+  static final class ContractAddress implements ITypeConverter<EthereumAddress> {
+    @Override
+    public EthereumAddress convert(String value) {
+      try {
+        return EthereumAddress.parse(value.strip());
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(
+            String.valueOf(e.getMessage()).replace("'" + value.strip() + "'", "it"));
+      }
     }
   }
 }

@@ -9,12 +9,14 @@ import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.sequencer.node.EpochOptions;
+import io.hotshot4j.examples.sequencer.node.L1Settings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryServer;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -122,7 +124,7 @@ public abstract class NodeProgram extends Program {
             Optional.ofNullable(arguments.commitVotes),
             arguments.changePatience,
             Optional.ofNullable(arguments.checkpoint)),
-        Optional.ofNullable(arguments.l1Inbox).map(this::follower));
+        l1());
   }
 
   /** Returns the URL from {@code --l1-provider}, which each program declares itself. */
@@ -133,7 +135,22 @@ public abstract class NodeProgram extends Program {
     return Optional.ofNullable(arguments.l1Inbox).map(String::strip);
   }
 
-  private L1Follower.Builder follower(String inbox) {
+  /** Returns the address from {@code --stake-table}. */
+  protected final Optional<EthereumAddress> stakeTable() {
+    return Optional.ofNullable(arguments.stakeTable);
+  }
+
+  private Optional<L1Settings> l1() {
+    if (arguments.stakeTable != null && arguments.l1Inbox == null) {
+      throw new ParameterException(
+          program(),
+          "--stake-table requires --l1-inbox and --l1-provider: members act on a seal once the"
+              + " chain has followed L1 up to it");
+    }
+    return l1Inbox().map(this::following);
+  }
+
+  private L1Settings following(String inbox) {
     URI provider =
         l1Provider()
             .orElseThrow(
@@ -143,10 +160,10 @@ public abstract class NodeProgram extends Program {
                         "--l1-inbox requires --l1-provider, the JSON-RPC URL of L1. A node that"
                             + " only follows the chain needs neither"));
     try {
-      return L1Follower.builder(inbox.strip(), provider);
+      return new L1Settings(L1Follower.builder(inbox, provider), provider, stakeTable());
     } catch (IllegalArgumentException e) {
       // The value may be the provider's URL, given to the wrong option.
-      String reason = String.valueOf(e.getMessage()).replace("'" + inbox.strip() + "'", "it");
+      String reason = String.valueOf(e.getMessage()).replace("'" + inbox + "'", "it");
       throw new ParameterException(program(), "Invalid value for option '--l1-inbox': " + reason);
     }
   }

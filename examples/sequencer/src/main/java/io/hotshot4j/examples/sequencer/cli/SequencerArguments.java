@@ -9,6 +9,7 @@ import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.query.Retention;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -279,6 +280,16 @@ final class SequencerArguments {
               + " --l1-provider and signs. Once a quorum does, the chain follows that inbox"
               + " permanently, and nodes of earlier releases stop. [default: none]")
   @Nullable String l1Inbox;
+
+  @Option(
+      names = "--stake-table",
+      paramLabel = "ADDRESS",
+      converter = NodeConverters.ContractAddress.class,
+      description =
+          "Address of the stake table on L1. As a member, this node approves the changes that lead"
+              + " to the table's seats. A node that has registered a seat needs it to become a"
+              + " member. Requires --l1-inbox. [default: none]")
+  @Nullable EthereumAddress stakeTable;
 
   /** Where the state is kept; absent if in memory. */
   Optional<Path> storageDirectory() {

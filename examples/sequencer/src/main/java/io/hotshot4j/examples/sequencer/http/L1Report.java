@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Status;
+import io.hotshot4j.settlement.StakeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param missingSigners members that have signed none of this member's recent batches
  * @param dropped malformed answers of the provider, malformed frames and invalid signatures
  * @param problem why this node cannot read or sign
+ * @param stakeTable null unless the node follows a stake table
  */
 public record L1Report(
     boolean following,
@@ -27,15 +29,42 @@ public record L1Report(
     long undelivered,
     List<String> missingSigners,
     long dropped,
-    @Nullable String problem) {
-  /** Returns the current report of a node. */
-  public static L1Report of(NodeGateway node) {
-    return of(node.l1Position(), node.l1Follower().map(L1Follower::status), Instant.now());
+    @Nullable String problem,
+    @Nullable Stakes stakeTable) {
+  /** The fields of a {@link StakeStatus}. */
+  public record Stakes(
+      @Nullable Long seal,
+      int seats,
+      List<String> notReady,
+      boolean current,
+      String detail,
+      @Nullable String problem) {
+    private static Stakes of(StakeStatus status) {
+      return new Stakes(
+          status.seal().isPresent() ? status.seal().getAsLong() : null,
+          status.seats(),
+          status.notReady().stream().map(key -> "0x" + key).toList(),
+          status.isCurrent(),
+          status.detail(),
+          status.problem().orElse(null));
+    }
   }
 
-  /** Returns the report for a position, and the follower's status if the node has one. */
+  /** Returns the current report of a node. */
+  public static L1Report of(NodeGateway node) {
+    return of(
+        node.l1Position(),
+        node.l1Follower().map(L1Follower::status),
+        node.stakeStatus(),
+        Instant.now());
+  }
+
+  /** Returns the report for a position, and the statuses that the node has. */
   public static L1Report of(
-      Optional<L1Position> position, Optional<L1Status> follower, Instant now) {
+      Optional<L1Position> position,
+      Optional<L1Status> follower,
+      Optional<StakeStatus> stakes,
+      Instant now) {
     return new L1Report(
         follower.isPresent(),
         position.map(L1PositionBody::of).orElse(null),
@@ -48,6 +77,7 @@ public record L1Report(
             .map(key -> "0x" + key)
             .toList(),
         follower.map(L1Status::dropped).orElse(0L),
-        follower.flatMap(L1Status::problem).orElse(null));
+        follower.flatMap(L1Status::problem).orElse(null),
+        stakes.map(Stakes::of).orElse(null));
   }
 }

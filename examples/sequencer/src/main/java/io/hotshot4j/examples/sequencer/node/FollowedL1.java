@@ -5,6 +5,9 @@ import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.settlement.StakeStatus;
+import io.hotshot4j.settlement.StakedMembers;
 import java.util.Optional;
 
 /**
@@ -12,6 +15,7 @@ import java.util.Optional;
  */
 final class FollowedL1 implements L1Source {
   private volatile Optional<L1Follower> follower = Optional.empty();
+  private volatile Optional<StakedMembers> stakes = Optional.empty();
   private volatile Optional<L1Position> position = Optional.empty();
 
   /** Sets the follower, before the first run. */
@@ -21,6 +25,22 @@ final class FollowedL1 implements L1Source {
 
   Optional<L1Follower> follower() {
     return follower;
+  }
+
+  /** Creates the extension that follows the stake table, if the node has one. Call it once. */
+  Optional<StakedMembers> followStakes(L1Settings l1, Members members) {
+    stakes =
+        l1.stakeTable()
+            .map(
+                table ->
+                    StakedMembers.builder(
+                            table.toString(), l1.provider(), members, follower.orElseThrow())
+                        .build());
+    return stakes;
+  }
+
+  Optional<StakeStatus> stakeStatus() {
+    return stakes.map(StakedMembers::status);
   }
 
   Optional<L1Position> position() {

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.examples.sequencer.http.L1Report;
+import io.hotshot4j.examples.sequencer.http.L1Report.Stakes;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -53,11 +54,41 @@ record L1Meters(Supplier<L1Report> report) implements MeterBinder {
         "failing",
         "1 while this node cannot read L1 or sign its batches.",
         it -> it.problem() == null ? 0 : 1);
+    stakes(
+        registry,
+        "seal",
+        "Number of the stake table's seal that this node follows.",
+        it -> Objects.requireNonNullElse(it.seal(), 0L));
+    stakes(registry, "seats", "Number of valid seats in that seal.", Stakes::seats);
+    stakes(
+        registry,
+        "unready",
+        "Number of those seats whose nodes are not known to be ready.",
+        it -> it.notReady().size());
+    stakes(
+        registry,
+        "pending",
+        "1 while the members or their stakes differ from that seal.",
+        it -> it.seal() == null || it.current() ? 0 : 1);
+    stakes(
+        registry,
+        "failing",
+        "1 while this node cannot read the stake table or refuses it.",
+        it -> it.problem() == null ? 0 : 1);
     // A counter holds its object weakly, and the gauges keep this one alive.
     FunctionCounter.builder("hotshot.l1.dropped", this, self -> self.report.get().dropped())
         .description(
             "Malformed answers of the L1 provider, malformed frames and invalid signatures.")
         .register(registry);
+  }
+
+  private void stakes(
+      MeterRegistry registry, String name, String description, ToLongFunction<Stakes> value) {
+    gauge(
+        registry,
+        "stake." + name,
+        description,
+        it -> it.stakeTable() == null ? 0 : value.applyAsLong(it.stakeTable()));
   }
 
   private void gauge(

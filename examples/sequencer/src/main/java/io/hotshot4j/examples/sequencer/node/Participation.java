@@ -112,6 +112,7 @@ final class Participation implements NodeExtension {
     execution.ifPresent(it -> it.settleWith(settlement));
     gateway.settlesWith(settlement, this::trustsTree);
     gateway.l1Follower().map(NodeExtension::following).ifPresent(node::with);
+    settings.l1().flatMap(l1 -> gateway.l1().followStakes(l1, members)).ifPresent(node::with);
     return node.key(identity.key())
         .transport(this::connect)
         .application(this::application)

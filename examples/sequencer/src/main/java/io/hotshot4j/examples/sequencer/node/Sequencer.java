@@ -46,8 +46,8 @@ public final class Sequencer implements AutoCloseable {
               PoolLimits.defaults(),
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()::deriveSecret));
-      settings.l1().ifPresent(follower -> execution.ifPresent(it -> it.configure(follower)));
-      settings.l1().ifPresent(follower -> gateway.l1().use(follower.build()));
+      settings.l1().ifPresent(l1 -> execution.ifPresent(it -> it.configure(l1.follower())));
+      settings.l1().ifPresent(l1 -> gateway.l1().use(l1.follower().build()));
       execution.ifPresent(it -> it.follow(gateway.l1()));
       Optional<LogPayloads> payloads =
           state

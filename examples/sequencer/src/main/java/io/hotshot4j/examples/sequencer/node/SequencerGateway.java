@@ -27,6 +27,7 @@ import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.transport.tcp.MeshStatus;
@@ -86,6 +87,11 @@ public final class SequencerGateway implements NodeGateway {
   @Override
   public Optional<L1Follower> l1Follower() {
     return l1.follower();
+  }
+
+  @Override
+  public Optional<StakeStatus> stakeStatus() {
+    return l1.stakeStatus();
   }
 
   @Override

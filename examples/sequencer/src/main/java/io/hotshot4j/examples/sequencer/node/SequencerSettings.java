@@ -5,7 +5,6 @@ import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.store.QueryServer;
 import java.nio.file.Path;
@@ -36,7 +35,7 @@ import java.util.OptionalLong;
  * @param version the program's version
  * @param queryServer an external query database; empty for one in the storage directory
  * @param epochs the settings for changes of members and protocol version
- * @param l1 the inbox and the provider of a node that reads L1
+ * @param l1 the contracts and the provider of a node that reads L1
  */
 public record SequencerSettings(
     OptionalLong chainId,
@@ -59,7 +58,7 @@ public record SequencerSettings(
     String version,
     Optional<QueryServer> queryServer,
     EpochOptions epochs,
-    Optional<L1Follower.Builder> l1) {
+    Optional<L1Settings> l1) {
 
   /** Returns the settings of the HTTP API. */
   ApiSettings api() {

@@ -148,6 +148,21 @@ class SequencerProgramTest {
     assertFalse(run.err().contains("SECRET"), run.err());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "0x1111111111111111111111111111111111111111, --stake-table requires --l1-inbox",
+    "0x12, 40 hex digits",
+    "http://127.0.0.1:1/SECRET, 40 hex digits"
+  })
+  void aStakeTableNeedsAnAddressAndAnInbox(String table, String message) {
+    Map<String, String> environment = environment();
+    environment.put("ESPRESSO_SEQUENCER_STAKE_TABLE", table);
+    Run run = Run.of(SequencerProgram.commandLine(environment));
+    assertEquals(2, run.exitCode(), run.err());
+    assertOneLine(run, message);
+    assertFalse(run.err().contains("SECRET"), run.err());
+  }
+
   /** With another code systemd would start it again for ever. */
   @Test
   void aCertificateWithoutItsKeyIsAWrongCommand() {

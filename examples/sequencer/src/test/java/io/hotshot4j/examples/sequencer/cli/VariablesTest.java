@@ -56,6 +56,7 @@ class VariablesTest {
         --retrieval=ESPRESSO_SEQUENCER_RETRIEVAL
         --round-start-delay=ESPRESSO_SEQUENCER_ROUND_START_DELAY
         --spin-wait=ESPRESSO_SEQUENCER_SPIN_WAIT
+        --stake-table=ESPRESSO_SEQUENCER_STAKE_TABLE
         --storage=ESPRESSO_SEQUENCER_STORAGE
         --submit-tokens=ESPRESSO_SEQUENCER_SUBMIT_TOKENS
         --timeout-ratio=ESPRESSO_SEQUENCER_TIMEOUT_RATIO

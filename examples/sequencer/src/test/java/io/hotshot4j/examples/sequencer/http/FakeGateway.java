@@ -26,6 +26,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.time.Clock;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 /** A node that answers what a test tells it to. */
 final class FakeGateway implements NodeGateway {
   volatile Optional<L1Position> l1Position = Optional.empty();
+  volatile Optional<StakeStatus> stakeStatus = Optional.empty();
   final List<Transaction> submitted = new CopyOnWriteArrayList<>();
   final List<String> submitters = new CopyOnWriteArrayList<>();
   volatile SubmitResult result = SubmitResult.ACCEPTED;
@@ -95,6 +97,11 @@ final class FakeGateway implements NodeGateway {
     running = true;
     refilling = false;
     member = OptionalInt.of(0);
+  }
+
+  @Override
+  public Optional<StakeStatus> stakeStatus() {
+    return stakeStatus;
   }
 
   @Override

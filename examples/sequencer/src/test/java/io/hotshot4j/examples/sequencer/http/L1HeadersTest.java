@@ -20,6 +20,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.SampleEndings;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.settlement.StakeStatus;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -104,13 +106,25 @@ class L1HeadersTest {
         MAPPER.readTree(
             """
             {"following": false, "position": null, "age_seconds": null, "undelivered": 0,
-             "missing_signers": [], "dropped": 0, "problem": null}"""),
+             "missing_signers": [], "dropped": 0, "problem": null, "stake_table": null}"""),
         api.get("/v0/status/l1"));
 
     api.node.l1Position = Optional.of(position(12));
 
     assertEquals(12, api.get("/v0/status/l1").at("/position/number").longValue());
     assertEquals(INBOX, api.get("/live/state").at("/l1/position/inbox").textValue());
+
+    api.node.stakeStatus =
+        Optional.of(
+            new StakeStatus(OptionalLong.of(2), 5, List.of(), true, "done", Optional.empty()));
+
+    assertEquals(
+        MAPPER.readTree(
+            """
+            {"seal": 2, "seats": 5, "not_ready": [], "current": true, "detail": "done",
+             "problem": null}"""),
+        api.get("/v0/status/l1").path("stake_table"));
+    assertEquals("done", api.get("/live/state").at("/l1/stake_table/detail").textValue());
   }
 
   @Test

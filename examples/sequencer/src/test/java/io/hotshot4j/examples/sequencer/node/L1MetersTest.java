@@ -12,9 +12,11 @@ import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.settlement.StakeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -45,15 +47,39 @@ class L1MetersTest {
     requireMetrics(
         "active 1.0, age_seconds 60.0, block 12.0, delivered 5.0, dropped_total 7.0, failing 1.0,"
             + " following 1.0, missing_signers 2.0, undelivered 3.0",
-        L1Report.of(status.position(), Optional.of(status), Instant.ofEpochSecond(1_060)));
+        L1Report.of(
+            status.position(),
+            Optional.of(status),
+            Optional.empty(),
+            Instant.ofEpochSecond(1_060)));
+  }
+
+  @Test
+  void aStakeTableReportsHowFarTheMembersAreFromItsSeal() {
+    List<PublicKey> absent = Ed25519.publicKeys(SampleChain.keys(0, 2));
+    requireStakes(
+        "stake_failing 1.0, stake_pending 1.0, stake_seal 3.0, stake_seats 5.0, stake_unready 2.0",
+        new StakeStatus(OptionalLong.of(3), 5, absent, false, "", Optional.of("down")));
+    requireStakes(
+        "stake_seal 3.0, stake_seats 5.0",
+        new StakeStatus(OptionalLong.of(3), 5, List.of(), true, "", Optional.empty()));
+    requireStakes(
+        "", new StakeStatus(OptionalLong.empty(), 0, List.of(), false, "", Optional.empty()));
+  }
+
+  private static void requireStakes(String expected, StakeStatus status) {
+    requireMetrics(
+        expected,
+        L1Report.of(Optional.empty(), Optional.empty(), Optional.of(status), Instant.EPOCH));
   }
 
   @Test
   void otherNodesReportOnlyThePosition() {
-    requireMetrics("", L1Report.of(Optional.empty(), Optional.empty(), Instant.EPOCH));
+    requireMetrics(
+        "", L1Report.of(Optional.empty(), Optional.empty(), Optional.empty(), Instant.EPOCH));
     // A clock that is behind L1's gives no negative age.
     requireMetrics(
         "active 1.0, block 12.0, delivered 5.0",
-        L1Report.of(Optional.of(POSITION), Optional.empty(), Instant.EPOCH));
+        L1Report.of(Optional.of(POSITION), Optional.empty(), Optional.empty(), Instant.EPOCH));
   }
 }

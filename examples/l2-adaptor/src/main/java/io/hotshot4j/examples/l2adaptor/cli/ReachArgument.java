@@ -1,0 +1,39 @@
+package io.hotshot4j.examples.l2adaptor.cli;
+
+import io.hotshot4j.examples.l2adaptor.seats.Reach;
+import java.util.stream.Stream;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The option that limits where the URLs of a stake table may lead. */
+public final class ReachArgument {
+  @Option(
+      names = "--stake-urls",
+      defaultValue = "public",
+      paramLabel = "KIND",
+      converter = Value.class,
+      description =
+          "The addresses at which URLs from --stake-table may be called: public, private (also"
+              + " those of private networks) or loopback (also this machine). Anyone who can"
+              + " register a seat chooses a URL. [default: public]")
+  private Reach reach = Reach.PUBLIC;
+
+  /** Returns the option's value. */
+  public Reach get() {
+    return reach;
+  }
+
+  private static final class Value implements ITypeConverter<Reach> {
+    @Override
+    public Reach convert(String value) {
+      return Stream.of(Reach.values())
+          .filter(it -> it.toString().equals(value.strip()))
+          .findAny()
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "'" + value + "' is not public, private or loopback"));
+    }
+  }
+}
