@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -20,21 +21,24 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.Withdrawal;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * B-15, B-19, B-28, B-34: the canonical encodings of hotshot-api, and L1 entries. The first byte
- * selects one.
+ * B-15, B-19, B-28, B-34: the canonical encodings of hotshot-api, L1 entries and claims. The first
+ * byte selects one.
  */
 public final class TypesFuzz {
   private TypesFuzz() {}
@@ -57,6 +61,8 @@ public final class TypesFuzz {
       case 8 -> signers(body);
       case 9 -> end(body);
       case 10 -> canonical(body, 32, L1Entry::decode, L1Entry::encoded);
+      case 11 -> canonical(body, 32, whole(Withdrawal::read), Withdrawal::encoded);
+      case 12 -> canonical(body, 32, Claim::decode, Claim::encoded);
       default -> {}
     }
   }
@@ -183,6 +189,9 @@ public final class TypesFuzz {
     seeds.put("end", Samples.selected(9, EndSamples.END.encoded()));
     seeds.put("header-closing", Samples.selected(2, Samples.written(Samples.ZEROS::write)));
     seeds.put("l1-entry", Samples.selected(10, l1Entry().encoded()));
+    Withdrawal refund = new Withdrawal(1, Bytes.wrap(new byte[20]), 2, OptionalLong.of(3));
+    seeds.put("withdrawal", Samples.selected(11, refund.encoded()));
+    seeds.put("claim", Samples.selected(12, new Claim(refund, 2, List.of(Hash.ZERO)).encoded()));
     return seeds;
   }
 

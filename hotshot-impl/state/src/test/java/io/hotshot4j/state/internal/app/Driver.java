@@ -147,7 +147,7 @@ public final class Driver {
   }
 
   /** Returns a quorum's approvals of the next switch. */
-  Transaction[] approvals() {
+  public Transaction[] approvals() {
     long approved = Declaration.APPROVED.sequence(application.regime());
     long expiry = Declaration.expiry(millis);
     return IntStream.range(0, 3)

@@ -72,6 +72,11 @@ public final class Script implements StateMachine<String> {
     }
   }
 
+  /** Returns the address on L1 that the command "pay" means by a number from 0 to 255. */
+  public static Bytes address(int number) {
+    return Bytes.ofHex("%02x".formatted(number).repeat(20));
+  }
+
   private static long recurse(int depth) {
     return depth == 0 ? 0 : 1 + recurse(depth - 1);
   }
@@ -111,6 +116,7 @@ public final class Script implements StateMachine<String> {
       case "info" ->
           List.of(block.height(), block.time(), block.proposer().index(), block.client());
       case "l1" -> state.add("l1", state.l1Position().orElseThrow().next());
+      case "pay" -> state.withdraw(address(Integer.parseInt(words[1])), Long.parseLong(words[2]));
       case "approve" -> state.approveCommittee(Driver.committee(Integer.parseInt(words[1])));
       case "name" -> {
         state.nameCommittee(Driver.committee(Integer.parseInt(words[1])));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -11,17 +12,21 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.app.Driver;
+import io.hotshot4j.state.internal.app.LocalInbox;
 import io.hotshot4j.state.internal.trie.Node;
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,6 +42,7 @@ final class Chain {
   private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
 
   final Genesis genesis;
+  final LocalInbox inbox;
   StateMachine<Object> machine;
   Trie state;
 
@@ -47,6 +53,7 @@ final class Chain {
 
   Chain(Genesis genesis, StateMachine<Object> machine) {
     this.genesis = genesis;
+    this.inbox = new LocalInbox(genesis, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
     this.machine = machine;
     this.state = BlockRun.genesis(machine, KEYS, genesis, this::load);
   }
@@ -78,6 +85,9 @@ final class Chain {
 
   Layer<Object> block(Envelope... requests) {
     BlockRun<Object> run = begin(() -> false);
+    inbox
+        .entry(L1Table.position(state), genesis.committee())
+        .ifPresent(entry -> assertEquals(Optional.empty(), run.deliver(entry)));
     for (Envelope request : requests) {
       assertEquals(Optional.empty(), run.add(request, call -> false));
     }
@@ -92,7 +102,16 @@ final class Chain {
     return block(request(calls)).executed().get(0).results();
   }
 
+  /** Queues a deposit for the next block. */
+  void deposit(Bytes sender, long gwei, String data) {
+    inbox.send(index -> new L1Message(index, sender, 0, gwei, Bytes.ofUtf8(data)));
+  }
+
+  <T> T read(Function<StateView, T> query) {
+    return Reading.run(state, height, query);
+  }
+
   long get(String key) {
-    return Reading.run(state, height, view -> view.getLong(key));
+    return read(view -> view.getLong(key));
   }
 }

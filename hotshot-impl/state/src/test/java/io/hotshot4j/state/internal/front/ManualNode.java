@@ -144,7 +144,7 @@ final class ManualNode implements HotShotNode, Scheduler {
 
   @Override
   public Optional<DecidedBlock> decided(BlockHeight height) {
-    throw new UnsupportedOperationException();
+    return Optional.empty();
   }
 
   @Override

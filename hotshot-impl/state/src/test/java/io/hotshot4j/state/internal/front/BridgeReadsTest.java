@@ -1,0 +1,122 @@
+package io.hotshot4j.state.internal.front;
+
+import static io.hotshot4j.state.internal.app.Script.address;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.state.StateRules;
+import io.hotshot4j.state.internal.app.Driver;
+import io.hotshot4j.state.internal.app.LocalInbox;
+import io.hotshot4j.state.internal.app.TestBackend;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Proofs and claims in a migration, after a restore and on a node that lags, in virtual time. */
+class BridgeReadsTest {
+  private static final Genesis GENESIS = StateRules.second(Driver.GENESIS);
+
+  private final LocalInbox inbox =
+      new LocalInbox(GENESIS, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
+  private final Driver node = new Driver(0, new TestBackend(), GENESIS);
+  private final ManualNode engine = new ManualNode();
+  private final BridgeAccess access =
+      new BridgeReads(
+          Frontend.start(
+                  new Setting<>(
+                      GENESIS,
+                      Driver.signer(0),
+                      node.application,
+                      engine,
+                      engine,
+                      Duration.ofMillis(Driver.EXPIRY),
+                      PoolLimits.defaults()))
+              .reads());
+
+  private void withdrawFourTimes(Driver leader) {
+    leader.application.l1().follow(inbox);
+    Bytes script = Bytes.ofUtf8("pay 1 1; pay 2 1; pay 1 1; pay 1 1");
+    inbox.send(index -> new L1Message(index, address(7), 0, 10, script));
+    leader.next();
+  }
+
+  private <T> T now(CompletableFuture<T> answer) {
+    engine.advance(0);
+    assertTrue(answer.isDone());
+    return answer.join();
+  }
+
+  private List<Long> indices(long fromIndex, long count, int limit) {
+    return now(access.claims(address(1), fromIndex, count, limit)).stream()
+        .map(claim -> claim.withdrawal().index())
+        .toList();
+  }
+
+  @Test
+  void aPageHasOnlyTheRecipientsClaimsBelowTheCount() {
+    withdrawFourTimes(node);
+    assertEquals(List.of(0L, 2L, 3L), indices(0, 4, 9));
+    assertEquals(List.of(0L, 2L), indices(0, 3, 9));
+    assertEquals(List.of(2L), indices(1, 4, 1));
+    assertEquals(List.of(), indices(0, 0, 9));
+    assertEquals(address(2), now(access.claim(1, 2)).orElseThrow().withdrawal().to());
+    assertEquals(Optional.empty(), now(access.claim(2, 2)));
+    assertEquals(Optional.empty(), now(access.claim(-1, 2)));
+  }
+
+  @Test
+  void aNodeThatLagsSaysSo() {
+    withdrawFourTimes(node);
+    var answers = List.of(access.claims(address(1), 0, 5, 9), access.claim(0, 5));
+    engine.advance(0);
+    answers.forEach(answer -> Driver.failure(answer, "has 4 of 5 withdrawals"));
+  }
+
+  @Test
+  void aChainWithoutBlocksGetsOneAndProvesAbsence() {
+    var latest = access.proveLatest();
+    node.next(engine.sent());
+    BridgeAccess.Account account = now(latest);
+    assertEquals(node.tip, account.block());
+    assertEquals(Optional.empty(), account.position());
+    assertEquals(0, account.withdrawals());
+  }
+
+  @Test
+  void aRestoredNodeHasAllClaimsAndProvesTheNextBlock() {
+    Driver source = new Driver(1, new TestBackend(), GENESIS);
+    withdrawFourTimes(source);
+    node.restore(source);
+    assertEquals(List.of(0L, 2L), indices(0, 3, 9));
+    var latest = access.proveLatest();
+    node.next(engine.sent());
+    assertEquals(node.tip, now(latest).block());
+    assertEquals(4, now(latest).withdrawals());
+  }
+
+  @Test
+  void aMigrationHoldsProofsBackButNotClaims() {
+    withdrawFourTimes(node);
+    node.machine.version = 2;
+    node.next(node.approvals());
+    var latest = access.proveLatest();
+    var exact = access.proveAt(node.tip.height());
+    assertEquals(List.of(0L, 2L, 3L), indices(0, 4, 9));
+    Driver.failure(exact, "half migrated");
+    while (node.application.regime().isMigrating()) {
+      assertFalse(latest.isDone());
+      node.next();
+      engine.advance(0);
+    }
+    assertEquals(node.tip, now(latest).block());
+  }
+}
