@@ -50,6 +50,9 @@ final class ScriptedL1 implements AutoCloseable {
   volatile boolean losesSendResponse;
   volatile boolean reverts;
 
+  /** How many transactions a reorganization has returned to the pool. */
+  volatile int returned;
+
   private final Map<String, String> views = new ConcurrentHashMap<>();
   private final HttpServer server;
 
@@ -122,7 +125,8 @@ final class ScriptedL1 implements AutoCloseable {
     SignedTransaction waiting = pooled;
     return switch (method) {
       case "eth_chainId" -> hex(1);
-      case "eth_getTransactionCount" -> hex(mined.size());
+      case "eth_getTransactionCount" ->
+          hex(mined.size() + (block.equals("pending") ? returned : 0));
       case "eth_getBalance" -> hex(balance);
       case "eth_maxPriorityFeePerGas" -> hex(tip);
       case "eth_gasPrice" -> hex(baseFee + tip);

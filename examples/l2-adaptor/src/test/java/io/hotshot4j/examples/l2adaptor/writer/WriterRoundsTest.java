@@ -44,6 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the writer round by round, against a scripted provider and with a virtual clock. */
 class WriterRoundsTest {
@@ -181,6 +182,23 @@ class WriterRoundsTest {
     written(1);
     assertBatchesAfterRound(2);
     assertEquals(GAS_USED, writer.gasUsedToday(), "the lost transaction cost nothing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aTransactionWhosePredecessorWasRemovedIsGivenUp(int returned) throws Exception {
+    decideTransfer();
+    assertBatchesAfterRound(1);
+    l1.minesAtOnce = false;
+    l1.returned = returned;
+    l1.before.put("eth_sendRawTransaction", l1.mined::clear);
+    assertProblemAfterRound("reorganization");
+    assertEquals(returned * PATIENCE.toNanos(), nanos, "it waits only for one in the pool");
+
+    l1.pooled = null;
+    l1.minesAtOnce = true;
+    assertBatchesAfterRound(2);
+    assertEquals(0, l1.mined.get(0).transaction().nonce());
   }
 
   @Test

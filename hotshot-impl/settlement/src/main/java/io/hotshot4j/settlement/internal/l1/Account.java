@@ -153,7 +153,7 @@ public final class Account {
    */
   Json send(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei, long gas)
       throws IOException, InterruptedException {
-    long nonce = nextNonce(provider);
+    long nonce = nextNonce(provider, "latest");
     if (!budget.allows(nonce, gas)) {
       throw new OverBudgetException(budget.limit());
     }
@@ -184,9 +184,9 @@ public final class Account {
     throw attempt.failure();
   }
 
-  private long nextNonce(JsonRpc provider) throws IOException {
+  private long nextNonce(JsonRpc provider, String block) throws IOException {
     return provider
-        .call("eth_getTransactionCount", address().toString(), "latest")
+        .call("eth_getTransactionCount", address().toString(), block)
         .quantity()
         .longValue();
   }
@@ -267,12 +267,22 @@ public final class Account {
       long begin = nanoClock.getAsLong();
       Backoff pauses = new Backoff(50, 1_000);
       while (true) {
-        boolean used = nextNonce(provider) > nonce;
+        long next = nextNonce(provider, "latest");
+        boolean used = next > nonce;
         Optional<Json> receipt = used ? receipt() : Optional.empty();
         if (receipt.isPresent()) {
           return receipt;
         }
-        if (!accepted || nanoClock.getAsLong() - begin >= patience.toNanos()) {
+        boolean isOver = !accepted || nanoClock.getAsLong() - begin >= patience.toNanos();
+        // No fee gets a transaction past a gap. Earlier ones that are back in the pool may close
+        // it.
+        if (next < nonce && (isOver || nextNonce(provider, "pending") < nonce)) {
+          throw new IOException(
+              ("the L1 transaction with nonce %d waits for an earlier one that %s no longer shows as"
+                      + " mined, as after a reorganization; it may still be mined once that nonce is used again")
+                  .formatted(nonce, provider.server()));
+        }
+        if (isOver) {
           if (used) {
             throw new IOException(
                 provider.server()
