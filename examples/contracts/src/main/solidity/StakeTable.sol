@@ -110,9 +110,9 @@ contract StakeTable {
 
     /// @param period the least time between two seals, in seconds
     /// @param minimum the least stake of a seat, in gwei
-    /// @param floor the sealed stake below which the founders stay, in gwei; only members use it
+    /// @param floor the least total stake with which members approve a change, in gwei; only they use it
     /// @param admitter sets the limits; zero admits anyone
-    /// @param claimDelay seconds from a seal until its change expires, and until the stakes that it omits are free
+    /// @param claimDelay seconds from a seal until the stakes that it omits are due; also the longest life of a change
     constructor(
         LightClient lightClient_,
         uint64 period,

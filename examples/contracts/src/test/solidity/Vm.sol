@@ -11,6 +11,7 @@ interface Vm {
     function prank(address sender) external;
     function warp(uint256 time) external;
     function roll(uint256 number) external;
+    function chainId(uint256 id) external;
     function deal(address account, uint256 amount) external;
     function etch(address account, bytes calldata code) external;
     function assume(bool condition) external pure;

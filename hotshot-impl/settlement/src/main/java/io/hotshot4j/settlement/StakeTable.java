@@ -3,6 +3,7 @@ package io.hotshot4j.settlement;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -72,10 +73,9 @@ public final class StakeTable implements AutoCloseable {
    * A seal.
    *
    * @param number counts from 1
-   * @param keys those of the seats that count
-   * @param gwei the sum of their stakes
+   * @param members the seats that count, with their stakes in gwei
    */
-  public record Sealed(long number, long l1Block, Instant time, List<PublicKey> keys, long gwei) {}
+  public record Sealed(long number, long l1Block, Instant time, List<Member> members) {}
 
   private StakeTable(Builder builder, Http http) throws IOException {
     this.http = http;
@@ -194,8 +194,7 @@ public final class StakeTable implements AutoCloseable {
         seal.number(),
         seal.l1Block(),
         seal.time(),
-        seal.seats().stream().map(it -> it.seat().key()).toList(),
-        seal.seats().stream().mapToLong(it -> it.seat().member().stake()).sum());
+        seal.seats().stream().map(it -> it.seat().member()).toList());
   }
 
   /**
@@ -319,7 +318,7 @@ public final class StakeTable implements AutoCloseable {
       require(
           !CommitteeSearch.contains(committee, address),
           "%s is still a member according to the light client %s. The network must remove it, which"
-              + " takes a seal with 4 other seats that are ready, and a writer must post that"
+              + " takes a seal with 4 other seats that are ready and reach the floor, and a writer must post that"
               + " epoch's end. From %s on, the stake can be claimed in any case",
           address,
           terms.lightClient(),

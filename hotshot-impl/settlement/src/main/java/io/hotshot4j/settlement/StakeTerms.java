@@ -11,10 +11,10 @@ import java.util.Optional;
  *
  * @param admitter the account that limits each staker's stakes; empty if anyone may register
  * @param minimumGwei the least stake of a seat
- * @param floorGwei the sealed stake below which the founders stay
+ * @param floorGwei the least total stake of the seats with which members approve a change
  * @param period the least time between two seals
- * @param claimDelay the time from a seal until its change of members expires, and until the stakes
- *     that it omits can be claimed
+ * @param claimDelay the time from a seal until the stakes that it omits can be claimed, and the
+ *     longest lifetime of a change of members
  */
 public record StakeTerms(
     Optional<String> admitter,

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An L1 in memory with one inbox, and any number of JSON-RPC providers. Blocks are mined and
- * finalized only when the test says so. Addresses and hashes are hexadecimal, with or without
- * {@code 0x}. Thread-safe.
+ * An L1 in memory with one inbox, one stake table, and any number of JSON-RPC providers. Blocks are
+ * mined and finalized only when the test says so. Addresses and hashes are hexadecimal, with or
+ * without {@code 0x}. Thread-safe.
  *
  * <pre>{@code
  * try (FakeL1 l1 = new FakeL1()) {
@@ -43,12 +43,18 @@ public final class FakeL1 implements AutoCloseable {
       String address, long block, String genesis, long step, String exit, String lightClient) {}
 
   /** The chain at one moment. Messages and the inbox may be in the block after the last. */
-  record Chain(List<Block> blocks, long finalized, Optional<Inbox> inbox, List<Message> messages) {}
+  record Chain(
+      List<Block> blocks,
+      long finalized,
+      Optional<Inbox> inbox,
+      List<Message> messages,
+      Optional<FakeStakeTable> table) {}
 
   private final List<Block> blocks = new ArrayList<>();
   private final List<Message> messages = new ArrayList<>();
   private final List<FakeL1Provider> providers = new ArrayList<>();
   private Optional<Inbox> inbox = Optional.empty();
+  private Optional<FakeStakeTable> table = Optional.empty();
   private long finalized;
   private long reorganizations;
   private Duration age = Duration.ZERO;
@@ -88,6 +94,23 @@ public final class FakeL1 implements AutoCloseable {
                 step,
                 exit,
                 lightClient));
+  }
+
+  /**
+   * Deploys a stake table, of which providers answer {@code terms} and {@code sealAt}.
+   *
+   * @param terms the seven words that {@code terms} returns
+   */
+  public synchronized void deployTable(String address, String terms) {
+    String name = "0x" + digits(address, ADDRESS_BYTES);
+    table = Optional.of(new FakeStakeTable(name, digits(terms, 7 * 32), List.of()));
+  }
+
+  /** Mines a block with a seal of these encoded seats, and returns its number. */
+  public synchronized long seal(List<byte[]> seats) {
+    Block block = block(mine());
+    table = Optional.of(table.orElseThrow().sealed(block, seats));
+    return block.number();
   }
 
   /** Puts a message from {@link #SENDER} into the next block, and returns its index. */
@@ -154,6 +177,7 @@ public final class FakeL1 implements AutoCloseable {
     blocks.subList(Math.toIntExact(from), length).clear();
     messages.removeIf(message -> message.block() >= from);
     inbox = inbox.filter(deployed -> deployed.block() < from);
+    table = table.map(it -> it.before(from));
     reorganizations++;
     while (blocks.size() < length) {
       mine();
@@ -182,7 +206,7 @@ public final class FakeL1 implements AutoCloseable {
   }
 
   private synchronized Chain chain() {
-    return new Chain(List.copyOf(blocks), finalized, inbox, List.copyOf(messages));
+    return new Chain(List.copyOf(blocks), finalized, inbox, List.copyOf(messages), table);
   }
 
   private static String digits(String hex, int bytes) {

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 /**
  * A JSON-RPC provider of a {@link FakeL1}. It answers {@code eth_getBlockByNumber} and {@code
  * eth_call} of the inbox's {@code genesis}, {@code step}, {@code count}, {@code next}, {@code
- * window}, {@code exit}, {@code lightClient} and {@code read}. It shares no code with the follower,
- * so that it checks the follower's encoding. Thread-safe.
+ * window}, {@code exit}, {@code lightClient} and {@code read}, and of the stake table. It shares no
+ * code with the follower, so that it checks the follower's encoding. Thread-safe.
  */
 public final class FakeL1Provider {
   /** The API key in every provider's URL, which must never be printed. */
@@ -27,6 +27,7 @@ public final class FakeL1Provider {
 
   private static final int BATCH = 16;
   private static final int WORD_DIGITS = 64;
+  private static final String REVERTED = error(3, "execution reverted");
 
   /** How a provider answers. */
   public enum Behavior {
@@ -130,6 +131,10 @@ public final class FakeL1Provider {
       case "eth_call" -> {
         String to = find(request, "\"to\"\\s*:\\s*\"(\\w+)\"");
         String data = find(request, "\"(?:data|input)\"\\s*:\\s*\"0x(\\w*)\"");
+        Optional<FakeStakeTable> table = at.table().filter(it -> to.equalsIgnoreCase(it.address()));
+        if (table.isPresent()) {
+          yield table.get().call(head, data).map(FakeL1Provider::result).orElse(REVERTED);
+        }
         Optional<FakeL1.Inbox> inbox =
             at.inbox().filter(it -> to.equalsIgnoreCase(it.address()) && it.block() <= head);
         yield inbox.map(it -> call(it, at.messages(), head, data, now)).orElse(result(""));
@@ -147,7 +152,6 @@ public final class FakeL1Provider {
 
   private static String call(
       FakeL1.Inbox inbox, List<FakeL1.Message> messages, long head, String data, Behavior now) {
-    String reverted = error(3, "execution reverted");
     return switch (data.substring(0, 8)) {
       case "a7f0b3de" -> result(inbox.genesis());
       case "e25fe175" -> result(word(inbox.step()));
@@ -161,9 +165,9 @@ public final class FakeL1Provider {
         long until = Long.parseLong(data.substring(8 + WORD_DIGITS), 16);
         List<FakeL1.Message> batch =
             messages.stream().skip(first).filter(it -> it.block() <= until).limit(BATCH).toList();
-        yield until > head || until < inbox.block() ? reverted : result(read(batch, now));
+        yield until > head || until < inbox.block() ? REVERTED : result(read(batch, now));
       }
-      default -> reverted;
+      default -> REVERTED;
     };
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Durations;
@@ -197,22 +198,26 @@ final class StakeCommands {
         say(describe(seal));
         long floor = client.terms().floorGwei();
         tell(
-            seal.keys().size() < 4 || seal.gwei() < floor
-                ? "Replacing the founders takes 4 seats and %s, and any later change 4 seats."
+            seal.members().size() < 4 || total(seal) < floor
+                ? "The members stay until a seal has at least 4 seats and %s."
                     .formatted(ether(floor))
                 : "The members act on it once its L1 block is final.");
       }
     }
   }
 
+  private static long total(StakeTable.Sealed seal) {
+    return seal.members().stream().mapToLong(Member::stake).sum();
+  }
+
   private static String describe(StakeTable.Sealed seal) {
-    return "seal %s at %s in L1 block %s: %s seats with %s"
+    return "seal %s at %s in L1 block %s: seats %s, stake %s"
         .formatted(
             seal.number(),
             seal.time(),
             seal.l1Block(),
-            seal.keys().size(),
-            StakeCommand.ether(seal.gwei()));
+            seal.members().size(),
+            StakeCommand.ether(total(seal)));
   }
 
   @Command(
@@ -260,7 +265,9 @@ final class StakeCommands {
         Optional<StakeTable.Sealed> seal = client.lastSeal();
         say(seal.map(StakeCommands::describe).orElse("seal none"));
         for (StakeTable.Entry seat : client.list()) {
-          boolean sealed = seal.filter(it -> it.keys().contains(seat.key())).isPresent();
+          boolean sealed =
+              seal.filter(it -> it.members().contains(new Member(seat.key(), seat.gwei())))
+                  .isPresent();
           say(
               "seat %s member %s owner %s %s %s %s"
                   .formatted(

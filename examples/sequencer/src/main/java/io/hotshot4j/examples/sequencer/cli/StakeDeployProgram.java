@@ -60,7 +60,7 @@ final class StakeDeployProgram extends StakeCommand {
       required = true,
       paramLabel = "ETHER",
       converter = Ether.class,
-      description = "Sealed stake below which the founders stay. Required.")
+      description = "Least total stake of the seats with which members approve a change. Required.")
   private long floor;
 
   @Option(
@@ -74,9 +74,7 @@ final class StakeDeployProgram extends StakeCommand {
       names = "--claim-delay",
       paramLabel = "TIME",
       converter = Days.class,
-      description =
-          "Time from a seal until its change of members expires, and until the stakes that it omits"
-              + " can be claimed. [default: 7d]")
+      description = "Time from a seal until the stakes that it omits can be claimed. [default: 7d]")
   private @Nullable Duration claimDelay;
 
   @Override

@@ -42,7 +42,7 @@ public final class StakeProgram extends Program {
   }
 
   /** Runs the command that the first argument names, and returns its exit code. */
-  static int run(
+  public static int run(
       List<String> arguments, Map<String, String> environment, UnaryOperator<CommandLine> streams) {
     Optional<CommandLine> named =
         arguments.stream().findFirst().flatMap(name -> commandLine(name, environment));

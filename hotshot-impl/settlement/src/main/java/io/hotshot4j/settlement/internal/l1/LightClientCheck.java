@@ -56,8 +56,11 @@ public record LightClientCheck(
       }
       if (current.isEmpty()) {
         doubts.add(
-            "that it has the true members of epoch %s (give the URL of a node that you trust)%s"
-                .formatted(epoch, problems.isEmpty() ? "" : ": " + String.join(", ", problems)));
+            "that it has the true members of epoch %s (give %s)%s"
+                .formatted(
+                    epoch,
+                    epoch == 1 ? "the genesis" : "the URL of a node that you trust",
+                    problems.isEmpty() ? "" : ": " + String.join(", ", problems)));
       }
     }
     return doubts.isEmpty()

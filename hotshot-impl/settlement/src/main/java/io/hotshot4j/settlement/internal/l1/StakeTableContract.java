@@ -41,9 +41,9 @@ public final class StakeTableContract {
    *
    * @param period the least time between two seals
    * @param minimum the least stake of a seat
-   * @param floor the sealed stake below which the founders stay
+   * @param floor the least total stake with which members approve a change
    * @param admitter zero for an open table
-   * @param delay the time from a seal until its change expires and the stakes that it omits are due
+   * @param delay the time from a seal until the stakes that it omits are due
    * @param isGenuine whether the address proves the code and these values
    */
   public record Terms(

@@ -1,0 +1,98 @@
+package io.hotshot4j.examples.l2adaptor.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.examples.sequencer.cli.StakeProgram;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.LightClient;
+import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.StakeTable;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A staker with a home and a provider goes through all {@code stake} commands, on anvil. */
+@Tag("slow")
+class StakeCommandsTest {
+  private static final String PAYER = "test ".repeat(11) + "junk";
+  private static final String ACCOUNT = StakeTable.accountOf(PAYER);
+
+  private final Map<String, String> environment = new HashMap<>();
+
+  @Test
+  void eachCommandSaysWhatComesNext(@TempDir Path directory) throws Exception {
+    assumeTrue(Programs.present(), Programs.MISSING);
+    Genesis genesis = Settlement.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
+    NodeHome node = NodeHome.of(directory.resolve("node"));
+    String member = StakeTable.addressOf(node.key());
+    node.store(genesis);
+    String[] home = {"--home", node.path().toString()};
+    try (Anvil l1 = Anvil.with()) {
+      String deploy =
+          "deploy --minimum 1 --floor 4 --claim-delay 2d --light-client "
+              + LightClient.deploy(l1.address(), PAYER, genesis);
+      environment.put("ESPRESSO_SEQUENCER_L1_PROVIDER", l1.address().toString());
+      run(1, "together with a bridge", deploy);
+      run(1, "give either", deploy + " --open --admitter " + ACCOUNT);
+      run(1, "--payer-file or ESPRESSO_STAKE_PAYER", deploy + " --open");
+      Path secret = Files.writeString(directory.resolve("payer"), PAYER + "\n");
+      run(0, "together with a bridge", deploy + " --open --payer-file", secret.toString());
+      environment.put("ESPRESSO_STAKE_PAYER", PAYER);
+      String created = run(0, "stake admit", deploy + " --admitter " + ACCOUNT);
+      environment.put("ESPRESSO_SEQUENCER_STAKE_TABLE", created.strip().split(" ")[1]);
+
+      run(0, "may stake 1.5 ether", "admit --limit 1.5 --account " + ACCOUNT);
+      run(2, "not an amount of ether", "register --stake 1e9", home);
+      run(1, "give the member's key", "register --stake 1.5 --home", directory.toString());
+      run(1, "add --trust-light-client", "register --stake 1.5", home);
+      run(0, "registered " + member, "register --stake 1.5 --trust-light-client", home);
+      run(0, "1.5 ether new", "list");
+      run(0, "at least 4 seats and 4 ether", "seal");
+      run(0, "1.5 ether sealed", "list");
+      run(0, "can be claimed 48h after the next seal", "leave", home);
+      pass(l1);
+      run(0, "seats 0", "seal");
+      run(0, "can be claimed from", "list --member " + member);
+      run(1, "try again then", "claim", home);
+      pass(l1);
+      run(0, "paid 1.5 ether to " + ACCOUNT, "claim", home);
+    }
+  }
+
+  private static void pass(Anvil l1) throws Exception {
+    l1.call("evm_increaseTime", 3 * 86_400);
+    l1.call("evm_mine");
+  }
+
+  /** Returns the standard output. */
+  private String run(int status, String expected, String command, String... more) {
+    List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+    arguments.addAll(List.of(more));
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int code =
+        StakeProgram.run(
+            arguments,
+            environment,
+            it -> it.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)));
+    String said = out + "" + err;
+    assertEquals(status, code, said);
+    assertTrue(said.contains(expected), said);
+    assertFalse(said.contains("junk") || said.contains("\tat "), said);
+    return out.toString();
+  }
+}
