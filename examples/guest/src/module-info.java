@@ -3,6 +3,7 @@ module guest {
   requires com.google.protobuf;
   requires io.hotshot4j;
   requires io.hotshot4j.engine;
+  requires io.hotshot4j.rollup;
   requires io.hotshot4j.settlement;
   requires io.hotshot4j.transport.cdn;
   requires io.hotshot4j.transport.tcp;

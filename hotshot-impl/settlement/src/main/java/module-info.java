@@ -1,7 +1,5 @@
 /** Settles a network's decisions on Ethereum. */
-@SuppressWarnings({
-  "module", "exports"
-}) // The rollup is built later, and requires what those types need.
+@SuppressWarnings("module") // The rollup is built after this module.
 module io.hotshot4j.settlement {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.node;

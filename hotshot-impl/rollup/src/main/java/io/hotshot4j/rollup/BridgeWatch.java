@@ -1,8 +1,8 @@
 package io.hotshot4j.rollup;
 
 import io.hotshot4j.l1.L1Status;
-import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls the bridge for the number of confirmed withdrawals. Once the chain follows the bridge, it
- * starts the light client and the writer: a quorum has then checked both contracts, so the payer
- * never pays for calls of a forged one. Thread-safe.
+ * starts to follow the light client, and the writer: a quorum has then checked both contracts, so
+ * the payer never pays for calls of a forged one. Thread-safe.
  */
 final class BridgeWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BridgeWatch.class);
@@ -32,7 +32,7 @@ final class BridgeWatch implements AutoCloseable {
   private volatile long withdrawals;
 
   /** What runs for the light client. */
-  record Settling(LightClient lightClient, Optional<BatchWriter> writer) {}
+  record Settling(FinalityPoller finality, Optional<BatchWriter> writer) {}
 
   BridgeWatch(
       StateBridgeContract bridge,
@@ -88,12 +88,12 @@ final class BridgeWatch implements AutoCloseable {
   }
 
   long settledHeight() {
-    return settling.map(it -> it.lightClient().settledHeight()).orElse(0L);
+    return settling.map(it -> it.finality().finalizedUntil()).orElse(0L);
   }
 
   Optional<String> problem() {
     return problem
-        .or(() -> settling.flatMap(it -> it.lightClient().problem()))
+        .or(() -> settling.map(it -> it.finality().problem()).filter(text -> !text.isEmpty()))
         .or(() -> settling.flatMap(Settling::writer).map(BatchWriter::problem))
         .filter(text -> !text.isEmpty());
   }
@@ -102,6 +102,6 @@ final class BridgeWatch implements AutoCloseable {
   public void close() {
     worker.close();
     settling.flatMap(Settling::writer).ifPresent(BatchWriter::close);
-    settling.ifPresent(it -> it.lightClient().close());
+    settling.ifPresent(it -> it.finality().close());
   }
 }

@@ -71,8 +71,8 @@ public final class L1Wallet implements AutoCloseable {
 
   /**
    * Checks that only the network with this genesis can withdraw from the bridge. Call it before the
-   * first deposit, unless you trust the source of the bridge's address. The address proves the
-   * result, so a provider cannot make a wrong bridge pass.
+   * first deposit, unless you trust the source of the bridge's address. The address proves the code
+   * and the members; the provider is trusted only for the chain id and the contract's existence.
    *
    * @throws IOException if the bridge is not that network's, or the provider fails
    */

@@ -14,7 +14,6 @@ import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakedMembers;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
@@ -22,9 +21,12 @@ import io.hotshot4j.settlement.internal.l1.Account;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.FinalityPoller;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.SettledHeights;
+import io.hotshot4j.settlement.internal.l1.SigningExtension;
 import io.hotshot4j.settlement.internal.l1.WriterSettings;
-import io.hotshot4j.settlement.internal.signing.SettlementAccess;
+import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
@@ -67,7 +69,7 @@ public final class Rollup<R> implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Members members = Members.create();
-  private final Settlement settlement;
+  private final SigningExtension signing;
   private final Optional<StakedMembers> staked;
   private final Http http;
   private final StateBridgeContract bridge;
@@ -79,9 +81,8 @@ public final class Rollup<R> implements AutoCloseable {
     bridge =
         new StateBridgeContract(new JsonRpc(http, settings.provider, TIMEOUT), settings.bridge);
     members.keepAddresses(() -> true);
-    Settlement.Builder signing = Settlement.builder().members(members);
-    settings.key.ifPresent(signing::key);
-    settlement = signing.build();
+    signing =
+        new SigningExtension(Optional.of(members), settings.key, SigningExtension::stateCommitment);
     Activation activation = new Activation(bridge, members, settings.trusted);
     L1Follower follower = settings.follower.requireBridge(activation::objectionTo).build();
     staked =
@@ -90,7 +91,7 @@ public final class Rollup<R> implements AutoCloseable {
                 StakedMembers.builder(table.toString(), settings.provider, members, follower)
                     .pollInterval(settings.pollInterval)
                     .build());
-    BridgeAccess.follow(settings.node.with(members).with(settlement), follower);
+    BridgeAccess.follow(settings.node.with(members).with(signing), follower);
     staked.ifPresent(settings.node::with);
     state = settings.node.start();
     Function<EthereumAddress, WriterSettings> writing = settings.writing();
@@ -101,13 +102,19 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   private BridgeWatch.Settling settle(WriterSettings l1, Optional<EthereumKey> payer) {
-    LightClient.Builder following = LightClient.builder(l1.contract().toString(), l1.providers());
-    BridgeWriter calls =
-        new BridgeWriter(
-            bridge, BridgeAccess.of(state), () -> SettlementAccess.exchange(settlement));
+    SettledHeights heights =
+        new SettledHeights(
+            l1.contract(), () -> signing.exchange().requireRunning().chain(), height -> {});
+    FinalityPoller finality = new FinalityPoller(l1.providers(), l1.interval(), heights);
+    finality.start();
+    BridgeWriter calls = newWriter();
     return new BridgeWatch.Settling(
-        following.interval(l1.interval()).start(settlement),
+        finality,
         payer.map(key -> new BatchWriter(l1, l1.account(key), calls).confirming(calls).start()));
+  }
+
+  BridgeWriter newWriter() {
+    return new BridgeWriter(bridge, BridgeAccess.of(state), signing::exchange);
   }
 
   /** Once the chain follows the bridge, a provider that contradicts it must not stop a start. */
@@ -299,7 +306,7 @@ public final class Rollup<R> implements AutoCloseable {
    * too many members stop earlier, no further withdrawal can be confirmed.
    */
   public Optional<String> reasonToStay() {
-    return settlement.reasonToStay();
+    return signing.latest().flatMap(SignatureExchange::obstacle);
   }
 
   /** Stops the node. A transaction that has been sent to L1 may still be mined. Idempotent. */

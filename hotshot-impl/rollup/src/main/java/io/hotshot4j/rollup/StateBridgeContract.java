@@ -14,7 +14,9 @@ import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
 import java.io.IOException;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@code StateBridge} in the latest L1 block, and builds its calls. Thread-safe. */
@@ -90,6 +92,17 @@ final class StateBridgeContract {
 
   private Terms readTerms() throws IOException {
     requireCode();
+    try {
+      return readConstants();
+    } catch (RpcErrorException e) {
+      // The genuine contract's getters never revert.
+      throw e.reason().toLowerCase(Locale.ROOT).contains("revert")
+          ? new NotGenuineException(address())
+          : e;
+    }
+  }
+
+  private Terms readConstants() throws IOException {
     Hash genesis = queue.genesis();
     Bytes lightClient = queue.lightClient().orElse(EthereumAddress.ZERO).bytes();
     Bytes own = address().bytes();

@@ -1,7 +1,6 @@
 package io.hotshot4j.settlement;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -9,10 +8,8 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Bridge;
-import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
@@ -22,27 +19,17 @@ import io.hotshot4j.settlement.internal.l1.BridgeCheck;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
-import io.hotshot4j.settlement.internal.signing.OwnChain;
-import io.hotshot4j.settlement.internal.signing.SettlementAccess;
-import io.hotshot4j.settlement.internal.signing.SharedTransport;
+import io.hotshot4j.settlement.internal.l1.SigningExtension;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
-import io.hotshot4j.settlement.internal.signing.SignatureFile;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a node sign {@linkplain FinalizedState finalized states} for contracts, and keep each
@@ -51,25 +38,14 @@ import org.jspecify.annotations.Nullable;
  * In a network with a DA committee it signs nothing. Thread-safe.
  */
 public final class Settlement implements NodeExtension {
-  static {
-    SettlementAccess.provide(extension -> ((Settlement) extension).exchange());
-  }
-
   private final Optional<Members> members;
-  private final Optional<KeyPair> key;
-  private final Function<Block, Optional<Hash>> roots;
+  private final SigningExtension signing;
   private final BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths;
   private final boolean hasBlockTree;
-  private final Map<Epoch, EthereumCommittee> committees = new ConcurrentHashMap<>();
-  private volatile @Nullable Function<OwnChain, SignatureExchange> prepared;
-
-  /** That of the latest run, which may have ended. */
-  private volatile Optional<SignatureExchange> exchange = Optional.empty();
 
   private Settlement(Builder builder) {
     members = builder.members;
-    key = builder.key;
-    roots = builder.roots;
+    signing = new SigningExtension(members, builder.key, builder.roots);
     paths = builder.paths;
     hasBlockTree = builder.hasRoot && builder.hasPaths;
   }
@@ -92,69 +68,22 @@ public final class Settlement implements NodeExtension {
 
   /** Returns the seat of a member whose Ethereum key is derived from {@link Builder#key}. */
   public static Seat seat(Member member, KeyPair source) {
-    return new Seat(member, Optional.of(address(member.key(), source)));
-  }
-
-  private static Bytes address(PublicKey member, KeyPair source) {
-    return MemberAddress.of(member, source::deriveSecret).encoded();
+    return new Seat(member, Optional.of(SigningExtension.address(member.key(), source)));
   }
 
   @Override
   public Bytes memberData(NodeRun run) {
-    return address(run.crypto().signer().publicKey(), key(run));
+    return signing.memberData(run);
   }
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport inner) {
-    // The key and the file are read now, so that a failure comes before the engine starts.
-    EthereumKey own = EthereumKey.ofMember(key(run)::deriveSecret);
-    SignatureFile file = read(run.file("end-signatures"));
-    SharedTransport shared = new SharedTransport(inner);
-    prepared = chain -> new SignatureExchange(chain, own, file, shared);
-    return shared;
-  }
-
-  private static SignatureFile read(Optional<Path> file) {
-    try {
-      return new SignatureFile(file);
-    } catch (IOException e) {
-      throw new NodeException("cannot read " + file.orElseThrow() + ": " + e, e);
-    }
+    return signing.wrapTransport(run, inner);
   }
 
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
-    if (run.genesis().availability().isDispersed()) {
-      return;
-    }
-    OwnChain chain =
-        new OwnChain(
-            engine.epochs(),
-            () -> engine.status().decidedHeight().value(),
-            height -> engine.decided(new BlockHeight(height)).map(DecidedBlock::block),
-            epoch -> committee(run.genesis(), epoch),
-            roots);
-    exchange = Optional.of(run.own(Objects.requireNonNull(prepared).apply(chain)));
-  }
-
-  private KeyPair key(NodeRun run) {
-    return key.or(run::key)
-        .orElseThrow(
-            () ->
-                new NodeException(
-                    "Settlement derives its Ethereum key from the node's key, but this node has a"
-                        + " CryptoSuite instead; set Settlement.Builder.key"));
-  }
-
-  private Optional<EthereumCommittee> committee(Genesis genesis, Epoch epoch) {
-    if (!committees.containsKey(epoch)) {
-      Optional<Roster> roster =
-          epoch.equals(Epoch.FIRST)
-              ? Optional.of(Roster.of(genesis))
-              : members.flatMap(it -> it.roster(epoch));
-      roster.ifPresent(known -> committees.put(epoch, Committees.of(known)));
-    }
-    return Optional.ofNullable(committees.get(epoch));
+    signing.attach(run, engine);
   }
 
   /**
@@ -190,7 +119,7 @@ public final class Settlement implements NodeExtension {
 
   /** Returns the signatures that this node has for the end of an epoch. */
   public Optional<EndSignatures> endSignatures(Epoch epoch) {
-    return exchange.flatMap(it -> it.signatures(epoch));
+    return signing.latest().flatMap(it -> it.signatures(epoch));
   }
 
   /**
@@ -198,7 +127,7 @@ public final class Settlement implements NodeExtension {
    * many members stop earlier, no contract can follow the change.
    */
   public Optional<String> reasonToStay() {
-    return exchange.flatMap(SignatureExchange::obstacle);
+    return signing.latest().flatMap(SignatureExchange::obstacle);
   }
 
   /** Returns the blocks of whichever run is the latest. */
@@ -229,18 +158,14 @@ public final class Settlement implements NodeExtension {
 
   /** Returns the latest run, which may have ended. */
   SignatureExchange exchange() {
-    return exchange.orElseThrow(
-        () ->
-            new IllegalStateException(
-                "Start the node with this Settlement first. Its network must have no DA committee"));
+    return signing.exchange();
   }
 
   /** Configures the extension. Not thread-safe. */
   public static final class Builder {
     private Optional<Members> members = Optional.empty();
     private Optional<KeyPair> key = Optional.empty();
-    private Function<Block, Optional<Hash>> roots =
-        block -> Optional.of(block.header().stateCommitment());
+    private Function<Block, Optional<Hash>> roots = SigningExtension::stateCommitment;
 
     private BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths =
         (height, until) -> Optional.empty();

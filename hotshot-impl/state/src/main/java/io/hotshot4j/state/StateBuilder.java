@@ -154,6 +154,10 @@ public final class StateBuilder<R> {
     if (extension instanceof BridgeAccess.Following following) {
       return l1Source(following.follower());
     }
+    if (extension instanceof Members && runs.members.isPresent()) {
+      throw new IllegalStateException(
+          "a node can have only one Members, and a Rollup adds its own");
+    }
     node.with(extension);
     if (extension instanceof Members members) {
       runs.members = Optional.of(members);

@@ -21,7 +21,7 @@ class DependenciesTest {
 
   /** Each library is a version that an embedder has to reconcile with its own. */
   @ParameterizedTest
-  @EnumSource(names = {"SUPPORT", "L1", "NODE", "SETTLEMENT"})
+  @EnumSource(names = {"SUPPORT", "L1", "NODE", "SETTLEMENT", "ROLLUP"})
   void needsOnlySlf4jBouncyCastleAndOurModules(Part part) {
     Set<String> libraries = declared(POMS.getOrDefault(part.artifact(), ""));
     libraries.removeAll(POMS.keySet());
@@ -35,6 +35,16 @@ class DependenciesTest {
     Set<String> needed = needed(Part.NODE.artifact(), POMS);
     assertTrue(needed.contains(Part.CORE.artifact()), needed::toString);
     needed.removeIf(name -> !name.matches(".*(query|settlement|nats|netty|sqlite|Hikari).*"));
+    assertEquals(Set.of(), needed);
+  }
+
+  @Test
+  void theStarterBringsNoSettlement() {
+    Map<String, String> poms = new TreeMap<>(POMS);
+    poms.put("starter", SourceTree.text(SourceTree.root().resolve("hotshot-impl/starter/pom.xml")));
+    Set<String> needed = needed("starter", poms);
+    assertTrue(needed.contains(Part.NODE.artifact()), needed::toString);
+    needed.removeIf(name -> !name.matches(".*(settlement|rollup)"));
     assertEquals(Set.of(), needed);
   }
 

@@ -88,6 +88,11 @@ enum Part {
       "state..",
       List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY, SUPPORT, NODE, L1, LIGHT),
       List.of("org.slf4j..")),
+  ROLLUP(
+      "hotshot-impl/rollup",
+      "rollup..",
+      List.of(API, CRYPTO, LIGHT, NODE, L1, SETTLEMENT, STATE, SUPPORT),
+      List.of("org.slf4j..")),
   SPRING(
       "hotshot-impl/spring",
       "spring..",
