@@ -59,7 +59,17 @@ public final class L1Wallet implements AutoCloseable {
 
   /** Returns the account's balance on L1, rounded down, and at most {@link Long#MAX_VALUE}. */
   public long balanceGwei() throws IOException {
-    BigInteger wei = bridge.provider().call("eth_getBalance", address(), "latest").quantity();
+    return gweiOf(address);
+  }
+
+  /** Returns the bridge's balance, like {@link #balanceGwei}. */
+  public long bridgeGwei() throws IOException {
+    return gweiOf(bridge.address());
+  }
+
+  private long gweiOf(EthereumAddress owner) throws IOException {
+    BigInteger wei =
+        bridge.provider().call("eth_getBalance", owner.toString(), "latest").quantity();
     return wei.divide(GWEI).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
   }
 
