@@ -9,13 +9,16 @@ import java.util.regex.Pattern;
 
 /**
  * Code in a Markdown file that is shown to compile: a block behind the comment {@code snippet: FILE
- * NAME} is what stands in FILE between the lines {@code snippet:NAME} and {@code end:NAME}.
+ * NAME} is what stands in FILE between the lines {@code snippet:NAME} and {@code end:NAME}. Two
+ * kinds of name need no markers: {@code METHOD()} is a method of the top-level class with its
+ * comment, and {@code *} is the whole file without its package declaration and markers.
  */
 final class Snippets {
   private static final Pattern BLOCK =
       Pattern.compile(
           "<!-- snippet: (\\S+) (\\S+) -->\\n```(?:java|xml)\\n(.*?)```", Pattern.DOTALL);
   private static final Pattern JAVA = Pattern.compile("(?m)^```java$");
+  private static final String METHOD = "(?m)(^  [/ @][*A-Z].*\n)*^  \\w.* %s\\((?s:.*?)^  }";
 
   private Snippets() {}
 
@@ -43,6 +46,13 @@ final class Snippets {
 
   /** The lines between the markers, moved to the left margin. */
   static String cut(String source, String name) {
+    if (name.equals("*")) {
+      return source.replaceAll("(?m)\\Apackage .*\n\n|^ *// (snippet|end):.*\n", "");
+    }
+    if (name.endsWith("()")) {
+      Matcher method = Pattern.compile(METHOD.formatted(name.replace("()", ""))).matcher(source);
+      return method.find() ? method.group().stripIndent() + "\n" : "";
+    }
     List<String> lines = source.lines().toList();
     int from = index(lines, "snippet:" + name);
     int to = index(lines, "end:" + name);

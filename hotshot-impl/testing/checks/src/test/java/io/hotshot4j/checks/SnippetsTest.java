@@ -30,6 +30,16 @@ class SnippetsTest {
   }
 
   @Test
+  void aMethodAndAFileNeedNoMarkers() {
+    String first = "class A {\n  void b() {\n    a();\n  }\n\n";
+    String second = "/** A. */\n@Deprecated\nvoid a() {\n  {}\n}\n";
+    String source = "package p;\n\n// snippet:x\n" + first + second.indent(2) + "}\n";
+    assertEquals(second, Snippets.cut(source, "a()"));
+    assertEquals("", Snippets.cut(source, "c()"));
+    assertEquals(first + second.indent(2) + "}\n", Snippets.cut(source, "*"));
+  }
+
+  @Test
   void aDifferenceIsFound() throws IOException {
     Files.writeString(
         tree.resolve("A.java"),
