@@ -38,11 +38,16 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-micrometer</artifactId>
     </dependency>
+    <!-- end:micrometer -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-rollup</artifactId>
     </dependency>
-    <!-- end:micrometer -->
+    <dependency>
+      <!-- Installs anvil for the demo. -->
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-contracts</artifactId>
+    </dependency>
     <!-- snippet:pkcs11 -->
     <dependency>
       <groupId>org.xipki</groupId>
@@ -72,7 +77,38 @@
   </dependencies>
 
   <build>
+    <finalName>hotshot-hello-consensus</finalName>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifest>
+              <addClasspath>true</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
+              <useUniqueVersions>false</useUniqueVersions>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- What examples/demo runs for the exchange. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>launcher-classpath</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

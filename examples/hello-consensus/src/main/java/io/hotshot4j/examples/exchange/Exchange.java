@@ -3,6 +3,8 @@ package io.hotshot4j.examples.exchange;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
@@ -14,31 +16,43 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Trades gold for cash. The account "book" holds what open orders offer. */
-record Exchange(PublicKey bank, int machineVersion) implements StateMachine<String> {
+/** Trades gold for cash, in gwei. The account "book" holds what open orders offer. */
+record Exchange(PublicKey bank, long playCash, int machineVersion) implements StateMachine<String> {
+  // N has up to 9 digits, so that a quantity times a price fits a long. An AMOUNT has up to 18.
   private static final Pattern CALL =
       Pattern.compile(
-          "N (send (cash|gold) [0-9a-f]{64} N|(buy|sell) N at N|cancel (buy|sell)/[\\d/]{29})"
+          ("N (send (cash|gold) [0-9a-f]{64} AMOUNT|withdraw AMOUNT to 0x[0-9a-fA-F]{40}"
+                  + "|(buy|sell) N at N|cancel (buy|sell)/[\\d/]{29})")
+              .replace("AMOUNT", "[1-9]\\d{0,17}")
               .replace("N", "[1-9]\\d{0,8}"));
 
+  /** With a bridge, playCash must be 0, or the bank could withdraw others' deposits. */
   @Override
   public void genesis(Store state) {
-    state.putLong("cash/" + bank, 1_000_000_000);
+    state.putLong("cash/" + bank, playCash);
     state.putLong("gold/" + bank, 1_000_000);
   }
 
-  // snippet:check
+  /** Credits a deposit to the key in its data. If this throws, the library refunds the deposit. */
+  @Override
+  public void onL1Message(Store state, L1Message deposit, BlockInfo block) {
+    var wallet = new PublicKey(deposit.data());
+    if (!Ed25519.verifier().isValidKey(wallet)) {
+      throw new IllegalArgumentException("expected the key of a wallet");
+    }
+    state.add("cash/" + wallet, deposit.gwei());
+    state.emit("deposit", Bytes.ofUtf8(deposit.gwei() + " for " + wallet));
+  }
+
   @Override
   public Admission check(StateView state, Transaction call, PublicKey client) {
     if (!CALL.matcher(call.utf8()).matches()) {
-      return Admission.refuse("expected a fee, and then send, buy, sell or cancel");
+      return Admission.refuse("expected a fee, and then send, withdraw, buy, sell or cancel");
     }
     long fee = Long.parseLong(call.utf8().split(" ")[0]);
     boolean canPay = state.getLong("cash/" + client) >= fee;
     return canPay ? Admission.accept(fee) : Admission.refuse("too little cash for the fee");
   }
-
-  // end:check
 
   @Override
   public Outcome<String> execute(Store state, Transaction call, BlockInfo block) {
@@ -56,12 +70,14 @@ record Exchange(PublicKey bank, int machineVersion) implements StateMachine<Stri
       move(state, words[2], wallet, words[3], Long.parseLong(words[4]));
       return Outcome.done("sent");
     }
+    if (words[1].equals("withdraw")) {
+      long gwei = Long.parseLong(words[2]);
+      move(state, "cash", wallet, "withdrawn", gwei);
+      return Outcome.done("withdrawal " + state.withdraw(Bytes.ofHex(words[4]), gwei));
+    }
     if (words[1].equals("cancel")) {
       var own =
-          state
-              .get(words[2])
-              .map(it -> Order.of(Map.entry(Bytes.ofUtf8(words[2]), it)))
-              .filter(it -> it.owner.equals(wallet));
+          state.scan(words[2]).findFirst().map(Order::of).filter(it -> it.owner.equals(wallet));
       own.ifPresent(order -> order.cancel(state));
       return own.isPresent() ? Outcome.done("cancelled") : Outcome.never("not your open order");
     }
@@ -79,7 +95,6 @@ record Exchange(PublicKey bank, int machineVersion) implements StateMachine<Stri
     return Outcome.done(key);
   }
 
-  // snippet:hook
   /** Matches the best orders at the seller's price, up to 1,000 times in a block. */
   @Override
   public void endBlock(Store state, BlockInfo block) {
@@ -99,9 +114,6 @@ record Exchange(PublicKey bank, int machineVersion) implements StateMachine<Stri
     }
   }
 
-  // end:hook
-
-  // snippet:migrate
   /** Version 2 has a price step of 5, and starts with an empty book. */
   @Override
   public boolean migrate(Store state, BlockInfo block) {
@@ -109,8 +121,6 @@ record Exchange(PublicKey bank, int machineVersion) implements StateMachine<Stri
     orders.forEach(entry -> Order.of(entry).cancel(state));
     return orders.isEmpty();
   }
-
-  // end:migrate
 
   private static void move(Store state, String asset, String from, String to, long amount) {
     if (state.add(asset + "/" + from, -amount) < 0) {

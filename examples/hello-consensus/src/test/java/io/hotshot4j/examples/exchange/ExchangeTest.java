@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.machine.StateView;
@@ -19,20 +21,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class ExchangeTest {
   private static final KeyPair BANK = Ed25519.insecureKeyPair(10);
   private static final KeyPair ALICE = Ed25519.insecureKeyPair(11);
   private static final KeyPair BOB = Ed25519.insecureKeyPair(12);
+  private static final Bytes SENDER = Bytes.ofHex("11".repeat(20));
+  private static final String RECIPIENT = "0x" + "aB".repeat(20);
 
-  private LocalCluster<String> cluster = LocalCluster.start(1, new Exchange(BANK.publicKey(), 1));
+  private LocalCluster<String> cluster =
+      LocalCluster.start(1, new Exchange(BANK.publicKey(), 1_000_000_000, 1));
   private long sequence;
 
   @AfterEach
@@ -40,17 +48,60 @@ class ExchangeTest {
     cluster.close();
   }
 
-  @Test
-  void hasAtMost300LinesAndUsesNoInternalPackage() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"350, Main.java", "300, Operator.java Wallet.java"})
+  void withAndWithoutL1ItIsShortAndUsesNoInternalPackage(int limit, String otherFiles)
+      throws IOException {
     int lines = 0;
     try (Stream<Path> files = Files.list(Path.of("src/main/java/io/hotshot4j/examples/exchange"))) {
-      for (Path file : files.toList()) {
+      for (Path file : files.filter(it -> !otherFiles.contains("" + it.getFileName())).toList()) {
         lines += Files.readAllLines(file).size();
         String text = Files.readString(file).replace("io.hotshot4j.examples.exchange;", "");
         assertFalse(text.contains(".internal.") || text.contains(".examples."), file.toString());
       }
     }
-    assertTrue(lines > 0 && lines <= 300, lines + " lines");
+    assertTrue(lines > 0 && lines <= limit, lines + " lines");
+  }
+
+  @Test
+  void aRollupsCashComesFromDepositsAndLeavesOnce() {
+    startRollup();
+    assertEquals(0, total("cash/"));
+    long amount = 999_999_999_999_999_999L;
+    cluster.deposit(SENDER, amount + 10, ALICE.publicKey().encoded());
+    fails(BANK, "1 withdraw 1 to " + RECIPIENT, "for the fee");
+    assertEquals("withdrawal 0", call(ALICE, "1 withdraw " + amount + " to " + RECIPIENT));
+    fails(ALICE, "1 withdraw 9 to " + RECIPIENT, "too little cash");
+
+    assertEquals(8, get("cash", ALICE));
+    assertEquals(10L, (long) read(StateView::bridgedGwei));
+    Bytes to = Bytes.ofHex(RECIPIENT);
+    assertEquals(
+        List.of(new Withdrawal(0, to, amount, OptionalLong.empty())),
+        read(state -> state.withdrawals(to, 0).toList()));
+  }
+
+  @Test
+  void aDepositWithoutAValidKeyIsRefunded() {
+    startRollup();
+    Bytes key = ALICE.publicKey().encoded();
+    List<Bytes> malformed =
+        List.of(
+            SENDER,
+            Bytes.ofUtf8(key.toHex()),
+            Bytes.wrap(new byte[32]),
+            Bytes.wrap(new byte[4096]));
+    malformed.forEach(data -> cluster.deposit(SENDER, 5, data));
+    assertEquals(0, total("cash/"));
+    assertEquals(
+        List.of(0L, 1L, 2L, 3L),
+        read(state -> state.withdrawals(SENDER, 0).map(it -> it.refundOf().orElse(-1)).toList()));
+  }
+
+  @Test
+  void playCashCannotBeWithdrawn() {
+    assertThrows(CompletionException.class, () -> call(BANK, "1 withdraw 5 to " + RECIPIENT));
+    assertEquals(1_000_000_000 - 1, get("cash", BANK));
   }
 
   @Test
@@ -97,6 +148,9 @@ class ExchangeTest {
             "1 buy 1 at 0",
             "1 send cash book 1",
             "1 cancel orders",
+            "1 withdraw 0 to " + RECIPIENT,
+            "1 withdraw 1 to " + RECIPIENT + "0",
+            "1 withdraw " + Long.MAX_VALUE + " to " + RECIPIENT,
             "1 buy 1000000000 at 1")) {
       fails(BANK, call, "expected a fee");
     }
@@ -119,9 +173,14 @@ class ExchangeTest {
   void version2HasAPriceStep() {
     call(BANK, "1 buy 1 at 7");
     cluster.close();
-    cluster = LocalCluster.start(1, new Exchange(BANK.publicKey(), 2));
+    cluster = LocalCluster.start(1, new Exchange(BANK.publicKey(), 1_000_000_000, 2));
     call(BANK, "1 buy 1 at 5");
     fails(BANK, "1 buy 1 at 7", "a multiple of 5");
+  }
+
+  private void startRollup() {
+    cluster.close();
+    cluster = LocalCluster.start(1, new Exchange(BANK.publicKey(), 0, 1));
   }
 
   private void fund(KeyPair... wallets) {

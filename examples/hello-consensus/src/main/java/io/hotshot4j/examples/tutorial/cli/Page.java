@@ -1,0 +1,54 @@
+package io.hotshot4j.examples.tutorial.cli;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a tutorial tells its reader to do.
+ *
+ * @param files the content of each file that the reader creates, by path
+ * @param steps the shell blocks
+ */
+record Page(Map<String, String> files, List<Step> steps) {
+  private static final Pattern PART =
+      Pattern.compile(
+          "(?m)^## (?<heading>.*)"
+              + "|^Create `(?<path>.*)`:\n\n<!--.*\n```.*\n(?<content>(?s:.*?))^```"
+              + "|^```sh\n(?<commands>(?s:.*?))^```");
+
+  /** A shell block, in which lines that start with {@code #>} are the expected output. */
+  record Step(String heading, String commands) {
+    /** Throws unless the output has the expected lines in order. It may have others. */
+    void check(List<String> output) {
+      var rest = output.iterator();
+      for (String line : commands.lines().filter(it -> it.startsWith("#> ")).toList()) {
+        String quoted = Pattern.quote(line.substring(3));
+        String form = quoted.replace("...", "\\E.+\\Q").replace("?", "\\E\\d\\Q");
+        do {
+          if (!rest.hasNext()) {
+            throw new IllegalStateException("expected the line '" + line.substring(3) + "'");
+          }
+        } while (!rest.next().matches(form));
+      }
+    }
+  }
+
+  static Page parse(String markdown) {
+    Page page = new Page(new LinkedHashMap<>(), new ArrayList<>());
+    String heading = "";
+    for (Matcher part = PART.matcher(markdown); part.find(); ) {
+      if (part.group("heading") != null) {
+        heading = part.group("heading");
+      } else if (part.group("path") != null) {
+        page.files.put(part.group("path"), part.group("content"));
+      } else {
+        page.steps.add(new Step(heading, part.group("commands")));
+      }
+    }
+    return page;
+  }
+}

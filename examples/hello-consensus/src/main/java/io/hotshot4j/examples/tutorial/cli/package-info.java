@@ -1,0 +1,5 @@
+/** Follows {@code doc/guide/tutorial.md}, for {@code examples/demo --exchange}. One thread. */
+@NullMarked
+package io.hotshot4j.examples.tutorial.cli;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package io.hotshot4j.examples.tutorial.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.hotshot4j.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class TutorialTest {
+  private static final Path ROOT = Path.of("../..");
+
+  /** This is also {@code examples/demo --exchange}. */
+  @Test
+  @Tag("slow")
+  void theCommandsPrintWhatThePageShows() throws Exception {
+    int first = FreePorts.next();
+    for (int last = first; last - first + 1 < TutorialProgram.PORTS; ) {
+      int next = FreePorts.next();
+      first = next == last + 1 ? first : next;
+      last = next;
+    }
+    TutorialProgram.follow(ROOT, Path.of("target"), first);
+  }
+
+  @Test
+  void noBlockOfThePageIsSkipped() throws IOException {
+    String text = Files.readString(ROOT.resolve("doc/guide/tutorial.md"));
+    Page page = Page.parse(text);
+    assertEquals(
+        text.lines().filter("```"::equals).count(), page.files().size() + page.steps().size());
+  }
+
+  @Test
+  void missingAlteredAndReorderedOutputIsFound() {
+    Page.Step step = new Page.Step("", "run\n#> a 1? at ...\n#> b.\n");
+    step.check(List.of("noise", "a 12 at x", "b."));
+    for (List<String> output :
+        List.of(
+            List.of("a 12 at x"),
+            List.of("a 123 at x", "b."),
+            List.of("a 12 at x", "bb"),
+            List.of("b.", "a 12 at x"))) {
+      assertThrows(IllegalStateException.class, () -> step.check(output), output::toString);
+    }
+  }
+}
