@@ -3,6 +3,7 @@ package io.hotshot4j.settlement;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.l1.L1Follower;
@@ -172,10 +173,11 @@ public final class StakedMembers implements NodeExtension {
     @Override
     public Duration run() throws InterruptedException {
       TableReader.Result read = reader.result();
-      read.sealed().ifPresent(transport::admit);
+      long now = System.currentTimeMillis();
+      EpochHistory epochs = engine.epochs();
+      transport.admit(read.sealed(), epochs.latest(), epochs::membership, now);
       Optional<ChangeStatus> chain = members.status();
       if (chain.isPresent()) {
-        long now = System.currentTimeMillis();
         report(agreement.round(chain.get(), read.sealed(), read.problem(), now));
       }
       return pollInterval.compareTo(LONGEST_ROUND) < 0 ? pollInterval : LONGEST_ROUND;

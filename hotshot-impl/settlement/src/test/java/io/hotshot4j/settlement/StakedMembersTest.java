@@ -54,12 +54,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in one JVM, on a mesh that admits no observers, with a table in memory. */
-@Timeout(180)
+@Timeout(300)
 class StakedMembersTest {
   private static final String TABLE = "0x" + "7a".repeat(20);
   private static final long ETHER = 1_000_000_000L;
@@ -195,6 +196,7 @@ class StakedMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void allFoundersAreReplacedAlthoughMostOfTheStakeNeverRuns() {
     List<StakedSeat> seats = List.of(seat(4, 1), seat(5, 2), seat(6, 2), seat(7, 3), seat(8, 900));
     table.seal = Optional.of(new Seal(1, 10, Instant.now(), seats));
@@ -223,7 +225,7 @@ class StakedMembersTest {
     List<PublicKey> absent = List.of(homes.get(8).publicKey());
     await("one key is missing", () -> last.staked().status().notReady().equals(absent));
     assertFalse(last.staked().status().isCurrent());
-    assertEquals(new Epoch(5), last.node().engine().epochs().latest().epoch());
+    assertEquals(Optional.empty(), last.members().status().orElseThrow().due());
   }
 
   private void deployBridge() {

@@ -2,6 +2,7 @@ package io.hotshot4j.settlement.internal.seats;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -115,7 +116,7 @@ public final class Agreement {
     Set<PublicKey> keys = new HashSet<>(Plan.stakes(in.committee()).keySet());
     sealed.ifPresent(it -> keys.addAll(it.keys()));
     Mail.Batch batch = mail.take(in.committee(), keys);
-    readiness.begin(in, keys, host.awaited(), now);
+    readiness.begin(in, keys, awaited(chain), now);
     batch.ready().forEach(each -> readiness.learn(List.of(each)));
     batch.offers().values().forEach(offer -> readiness.learn(offer.ready()));
     Optional<String> obstacle = chain.staleReason().or(host::obstacle);
@@ -149,6 +150,15 @@ public final class Agreement {
         isCurrent,
         detail,
         problem);
+  }
+
+  private List<PublicKey> awaited(ChangeStatus chain) {
+    Committee now = chain.membership().committee();
+    return chain
+        .due()
+        .map(next -> Plan.gains(now, next.committee()).keySet())
+        .map(gaining -> host.awaited().stream().filter(gaining::contains).toList())
+        .orElse(List.of());
   }
 
   private void announce(Membership in, long now) throws InterruptedException {

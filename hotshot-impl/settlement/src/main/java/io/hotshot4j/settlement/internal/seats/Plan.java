@@ -67,9 +67,12 @@ record Plan(Optional<Roster> next, String reason) {
     }
     Map<PublicKey, Seat> all = new LinkedHashMap<>();
     current.seats().forEach(seat -> all.put(seat.key(), seat));
+    // A leaver that is down goes at once, because the engine would wait for it in each step.
+    all.keySet().removeIf(key -> !ready.contains(key) && !seats.containsKey(key));
+    Map<PublicKey, Long> start = target(now, all.values(), ready);
     all.putAll(seats);
     for (long parts = 1; parts < LARGEST_TOTAL; parts = parts < 4 ? parts + 1 : parts * 2) {
-      Map<PublicKey, Long> stakes = parts == 1 ? target : between(now, target, parts, ready);
+      Map<PublicKey, Long> stakes = parts == 1 ? target : between(start, target, parts, ready);
       Roster next = roster(all.values(), stakes);
       if (isSafe(now, next.committee(), ready)) {
         return new Plan(Optional.of(next), "");
@@ -144,14 +147,13 @@ record Plan(Optional<Roster> next, String reason) {
 
   /** Moves every share by one of so many equal parts of its way to the target. */
   private static Map<PublicKey, Long> between(
-      Committee now, Map<PublicKey, Long> target, long parts, Set<PublicKey> ready) {
-    BigInteger from = big(now.totalStake());
+      Map<PublicKey, Long> start, Map<PublicKey, Long> target, long parts, Set<PublicKey> ready) {
+    BigInteger from = sum(start.values());
     BigInteger to = sum(target.values());
     BigInteger total = from.max(to).max(big(FINE_TOTAL)).min(big(LARGEST_TOTAL));
     Map<PublicKey, BigInteger> weights = new LinkedHashMap<>();
-    stakes(now)
-        .forEach(
-            (key, stake) -> weights.put(key, big(stake).multiply(to).multiply(big(parts - 1))));
+    start.forEach(
+        (key, stake) -> weights.put(key, big(stake).multiply(to).multiply(big(parts - 1))));
     target.forEach((key, stake) -> weights.merge(key, big(stake).multiply(from), BigInteger::add));
     BigInteger whole = from.multiply(to).multiply(big(parts));
     Map<PublicKey, Long> stakes = new LinkedHashMap<>();
@@ -171,16 +173,23 @@ record Plan(Optional<Roster> next, String reason) {
    * quorum even if all its newcomers stopped.
    */
   private static boolean isSafe(Committee now, Committee next, Set<PublicKey> ready) {
+    BigInteger moved = gains(now, next).values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+    BigInteger whole = big(now.totalStake()).multiply(big(next.totalStake()));
+    return moved.multiply(big(3)).compareTo(whole) < 0
+        && weight(next, key -> ready.contains(key) && now.indexOf(key).isPresent())
+            >= next.quorum();
+  }
+
+  /** Returns the keys whose share rises, and by how much, times the product of both totals. */
+  static Map<PublicKey, BigInteger> gains(Committee now, Committee next) {
     Map<PublicKey, Long> before = stakes(now);
-    BigInteger from = big(now.totalStake());
-    BigInteger to = big(next.totalStake());
-    BigInteger moved = BigInteger.ZERO;
+    Map<PublicKey, BigInteger> gains = new HashMap<>();
     for (Member member : next.members()) {
-      BigInteger had = big(before.getOrDefault(member.key(), 0L)).multiply(to);
-      moved = moved.add(big(member.stake()).multiply(from).subtract(had).max(BigInteger.ZERO));
+      BigInteger had = big(before.getOrDefault(member.key(), 0L)).multiply(big(next.totalStake()));
+      gains.put(member.key(), big(member.stake()).multiply(big(now.totalStake())).subtract(had));
     }
-    return moved.multiply(big(3)).compareTo(from.multiply(to)) < 0
-        && weight(next, key -> ready.contains(key) && before.containsKey(key)) >= next.quorum();
+    gains.values().removeIf(gain -> gain.signum() <= 0);
+    return gains;
   }
 
   private static Roster roster(Collection<Seat> order, Map<PublicKey, Long> stakes) {

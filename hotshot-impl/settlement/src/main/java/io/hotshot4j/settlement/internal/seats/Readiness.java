@@ -30,7 +30,7 @@ final class Readiness {
   static final long OFFERED_MILLIS = 25_000;
   static final long ACCEPTED_MILLIS = 35_000;
 
-  /** How long a due change may wait for a newcomer, and how long the newcomer then stays out. */
+  /** How long a due change may wait for a key that gains, and how long that key is then ignored. */
   static final long WAIT_MILLIS = 60_000;
 
   static final long PAUSE_MILLIS = 600_000;
@@ -58,7 +58,7 @@ final class Readiness {
    * Begins a round.
    *
    * @param concerned the members and the sealed keys
-   * @param awaited the keys of the due change that the engine has not heard to be ready
+   * @param awaited the keys that gain by the due change, and that the engine has not heard
    */
   void begin(Membership in, Set<PublicKey> concerned, Collection<PublicKey> awaited, long time) {
     if (!in.epoch().equals(membership.epoch())) {
@@ -76,7 +76,6 @@ final class Readiness {
       }
     }
     pausedSince.values().removeIf(since -> distance(since) >= PAUSE_MILLIS);
-    pausedSince.keySet().removeIf(key -> in.committee().indexOf(key).isPresent());
     Set<PublicKey> offered = keysOf(offered());
     rounds.keySet().retainAll(offered);
     offered.forEach(key -> rounds.merge(key, 1, (sum, one) -> Math.min(sum + one, SPREAD_ROUNDS)));

@@ -2,16 +2,20 @@ package io.hotshot4j.settlement.internal.seats;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.support.internal.transport.SideChannel;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /**
  * Carries the frames of an {@link Agreement} over the engine's transport. It also names the sealed
@@ -21,11 +25,14 @@ public final class SeatChannel extends SideChannel {
   /** Nodes without a stake table do not subscribe to it. */
   private static final Topic TOPIC = new Topic("staked-members");
 
+  /** For this long, members take the transactions that a former member still has. */
+  private static final long HANDOVER_MILLIS = 600_000;
+
   private final Mail mail = new Mail();
 
   // Guarded by this.
   private Set<PeerId> named = Set.of();
-  private Set<PeerId> sealed = Set.of();
+  private Set<PeerId> admitted = Set.of();
 
   /** Wraps a transport. */
   public SeatChannel(Transport transport) {
@@ -49,11 +56,32 @@ public final class SeatChannel extends SideChannel {
     return new Agreement(table, crypto, in, host, mail, peers);
   }
 
-  /** Admits the keys of this seal instead of the previous one. */
-  public synchronized void admit(Sealed seal) {
-    Set<PeerId> peers = seal.keys().stream().map(PublicKey::toPeerId).collect(Collectors.toSet());
-    if (!peers.equals(sealed)) {
-      sealed = peers;
+  /**
+   * Admits the keys of a seal, and those that have just left. The mesh by itself admits those for
+   * one more epoch, which may last only seconds.
+   *
+   * @param history finds the members of an earlier epoch
+   */
+  public synchronized void admit(
+      Optional<Sealed> seal,
+      Membership latest,
+      Function<Epoch, Optional<Membership>> history,
+      long now) {
+    Set<PeerId> peers = new HashSet<>();
+    Membership in = latest;
+    while (!in.epoch().equals(Epoch.FIRST)
+        && now - in.root().header().timestampMillis() < HANDOVER_MILLIS) {
+      in = history.apply(new Epoch(in.epoch().value() - 1)).orElseThrow();
+      for (Member member : in.committee().members()) {
+        if (latest.committee().indexOf(member.key()).isEmpty()
+            && peers.size() < StakeTableContract.MAX_SEATS) {
+          peers.add(member.key().toPeerId());
+        }
+      }
+    }
+    seal.ifPresent(it -> it.keys().forEach(key -> peers.add(key.toPeerId())));
+    if (!peers.equals(admitted)) {
+      admitted = peers;
       onMembersNamed(named);
     }
   }
@@ -62,7 +90,7 @@ public final class SeatChannel extends SideChannel {
   public synchronized void onMembersNamed(Set<PeerId> members) {
     named = Set.copyOf(members);
     Set<PeerId> all = new HashSet<>(members);
-    all.addAll(sealed);
+    all.addAll(admitted);
     super.onMembersNamed(all);
   }
 
@@ -70,8 +98,9 @@ public final class SeatChannel extends SideChannel {
   @Override
   public synchronized void onEpochEnd(ByteBuffer end) {
     super.onEpochEnd(end);
-    if (!sealed.isEmpty()) {
-      onMembersNamed(Set.of());
+    named = Set.of();
+    if (!admitted.isEmpty()) {
+      onMembersNamed(named);
     }
   }
 
