@@ -20,8 +20,7 @@ module io.hotshot4j.state {
   exports io.hotshot4j.state.internal.app to
       io.hotshot4j.runtimesim;
   exports io.hotshot4j.state.internal.bridge to
-      io.hotshot4j.rollup,
-      io.hotshot4j.runtimesim;
+      io.hotshot4j.rollup;
   exports io.hotshot4j.state.internal.front to
       io.hotshot4j.runtimesim;
 }

@@ -14,7 +14,7 @@ import java.util.List;
  * @param sender the 20 bytes of the account or contract that called the inbox
  * @param namespace the namespace that the sender named, unsigned
  * @param gwei the ether that was deposited with it; 0 unless the inbox is a bridge
- * @param data 1 to 4,096 bytes; for a deposit, the recipient's address
+ * @param data 1 to 4,096 bytes; for a deposit to an EVM chain, the recipient's address
  */
 public record L1Message(long index, Bytes sender, long namespace, long gwei, Bytes data) {
   /** The maximum length of a message's data. */

@@ -59,6 +59,9 @@ public interface StateMachine<R> {
    * transactions. It has the work limit of a call. Adding this method to the machine of a network
    * that already follows L1 needs a new {@linkplain #machineVersion version}.
    *
+   * <p>A {@linkplain L1Message#gwei deposit} is refunded if its message fails. Otherwise the
+   * machine {@linkplain StateView#bridgedGwei holds} it, even if it has credited nobody.
+   *
    * <p>An {@link Error}, such as a stack overflow or a failed assertion, is no outcome. Blocks
    * continue, but messages wait until the members run code that returns or throws an exception.
    *

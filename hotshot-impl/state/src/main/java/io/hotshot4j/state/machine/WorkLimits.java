@@ -3,8 +3,8 @@ package io.hotshot4j.state.machine;
 /**
  * The limits on work, whose unit is meant to be about a microsecond. A call costs 10 units. A read,
  * the start of a scan and each entry of it cost 10, plus 1 for every 256 bytes. A write, deletion
- * or event costs 50, plus 1 for every 32 bytes. A machine adds its own computation with {@link
- * Store#charge}.
+ * or event costs 50, plus 1 for every 32 bytes. A withdrawal costs 500. A machine adds its own
+ * computation with {@link Store#charge}.
  */
 public final class WorkLimits {
   /** 250,000 units for a call, and 2,000,000 for a block. */

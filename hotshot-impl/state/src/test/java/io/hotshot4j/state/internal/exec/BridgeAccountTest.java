@@ -147,7 +147,7 @@ class BridgeAccountTest {
   @Test
   void aDepositThatTheMachineCannotHoldIsRefunded() {
     deposit(Long.MAX_VALUE - 1, "-");
-    deposit(2, "pay 1 5");
+    deposit(2, "-");
     deposit(1, "-");
     assertAccount(Long.MAX_VALUE, 1);
     assertEquals(List.of(refund(0, 2, 1)), to(7, 0));

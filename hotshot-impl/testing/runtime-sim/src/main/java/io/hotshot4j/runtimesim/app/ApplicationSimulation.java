@@ -132,7 +132,8 @@ public final class ApplicationSimulation<A extends Application> {
 
   /**
    * Sets the function that creates messages for {@link StateMachine#onL1Message}, given their index
-   * from 0. They are delivered without any L1. All must arrive, and at least one must succeed.
+   * from 0. They are delivered without any L1. All must arrive, and at least one must succeed. A
+   * message with an amount is a deposit.
    *
    * @throws IllegalStateException unless this simulates a state machine
    */
