@@ -22,7 +22,7 @@ class VaultTest {
   private static final Bytes SENDER = Bytes.ofHex("11".repeat(20));
 
   // snippet:machine
-  /** Keeps deposits for their senders. A transaction is an address, to which all are sent back. */
+  /** Credits each deposit to its sender. A transaction names an address, and pays its balance. */
   record Vault() implements StateMachine<Long> {
     private static final long FEE = 10;
 
