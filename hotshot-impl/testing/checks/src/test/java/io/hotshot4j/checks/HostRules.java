@@ -109,6 +109,8 @@ final class HostRules {
         || name.equals(root + ".l1.Signing")
         // Nor is the approval of a stake table's change, of which at most one takes each number.
         || name.equals(root + ".settlement.internal.seats.Agreement")
+        // Nor is a staker's registration, whose hash has a tag of its own.
+        || name.equals(root + ".settlement.internal.l1.Registration")
         || name.equals(root + ".state.internal.app.LocalInbox")
         || name.equals(root + ".transport.nats.internal.Identity")
         || name.equals(root + ".transport.tcp.internal.mesh.Identity")
@@ -129,6 +131,8 @@ final class HostRules {
             settlement + "signing.EndCollector",
             // The statement that a member has stored the certificates of ends.
             settlement + "signing.Receipts",
+            // A registration in a stake table, whose digest has a tag of its own.
+            settlement + "l1.Registration",
             // L1 transactions, with the payer's key.
             ethereum + "EthereumTransaction",
             settlement + "l1.Account");
