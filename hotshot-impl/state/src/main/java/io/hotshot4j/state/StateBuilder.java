@@ -16,7 +16,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.state.internal.backend.JdbcBackend;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.internal.front.Following;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
@@ -151,7 +151,7 @@ public final class StateBuilder<R> {
 
   /** Adds an extension, as {@link Node.Builder#with} does. */
   public StateBuilder<R> with(NodeExtension extension) {
-    if (extension instanceof BridgeAccess.Following following) {
+    if (extension instanceof Following following) {
       return l1Source(following.follower());
     }
     if (extension instanceof Members && runs.members.isPresent()) {

@@ -7,17 +7,14 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.state.internal.app.GenesisCheck;
 import io.hotshot4j.state.internal.app.L1Entries;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Regime;
-import io.hotshot4j.state.internal.front.BridgeReads;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Reads;
 import io.hotshot4j.state.internal.store.Version;
@@ -27,7 +24,6 @@ import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** Passes calls to the latest run of a node. */
-final class StateNode<R> implements ReplicatedState<R>, BridgeAccess {
+final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
   private final Node node;
   private final StateRuns<R> runs;
   private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -100,27 +96,8 @@ final class StateNode<R> implements ReplicatedState<R>, BridgeAccess {
   }
 
   @Override
-  public CompletableFuture<Account> proveLatest() {
-    return bridge().proveLatest();
-  }
-
-  @Override
-  public CompletableFuture<Account> proveAt(BlockHeight height) {
-    return bridge().proveAt(height);
-  }
-
-  @Override
-  public CompletableFuture<List<Claim>> claims(Bytes to, long fromIndex, long count, int limit) {
-    return bridge().claims(to, fromIndex, count, limit);
-  }
-
-  @Override
-  public CompletableFuture<Optional<Claim>> claim(long index, long count) {
-    return bridge().claim(index, count);
-  }
-
-  private BridgeAccess bridge() {
-    return new BridgeReads(frontend().reads());
+  public Reads reads() {
+    return frontend().reads();
   }
 
   @Override

@@ -6,9 +6,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
-import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.internal.front.Following;
+import io.hotshot4j.state.internal.front.Reads;
 import io.hotshot4j.state.request.RequestException;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +34,10 @@ public interface BridgeAccess {
       Bytes positionProof,
       Bytes accountProof) {}
 
-  /** Carries a follower through {@link StateBuilder#with}, which has no public method for it. */
-  record Following(L1Follower follower) implements NodeExtension {}
-
   /** Returns the access to a node that a {@link StateBuilder} has started. */
   static BridgeAccess of(ReplicatedState<?> node) {
-    if (node instanceof BridgeAccess access) {
-      return access;
+    if (node instanceof Reads.Source source) {
+      return new BridgeReads(source);
     }
     throw new IllegalArgumentException("the node must be one that StateBuilder.start returned");
   }

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
@@ -9,10 +10,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.StateProof;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
-import io.hotshot4j.state.internal.exec.BridgeAccount;
 import io.hotshot4j.state.internal.exec.KeyProofs;
-import io.hotshot4j.state.internal.exec.L1Table;
 import io.hotshot4j.state.internal.store.Decision;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -52,15 +50,12 @@ record Proving(Versions.Pin pin, HotShotNode engine) {
     return new CertifiedStateProof(ends, decision.block(), finality, links, state);
   }
 
-  /** The light client on L1 vouches for this block, so it needs no commit proof. */
-  BridgeAccess.Account account() {
-    Trie state = pin.version().trie();
-    return new BridgeAccess.Account(
-        decision(pin.version().height().value()).block(),
-        L1Table.position(state),
-        BridgeAccount.of(state).count(),
-        KeyProofs.position(state),
-        KeyProofs.account(state));
+  Block block() {
+    return decision(pin.version().height().value()).block();
+  }
+
+  Trie state() {
+    return pin.version().trie();
   }
 
   /** The state lacks the decisions of the heights at which this node started or restored it. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.light.CertifiedStateProof;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,6 +29,11 @@ public final class Reads {
   private final Capacity capacity;
   private final Frontend<?> frontend;
   private final Set<Read<?>> pending = ConcurrentHashMap.newKeySet();
+
+  /** A node, whose reads are those of its latest run. */
+  public interface Source {
+    Reads reads();
+  }
 
   /** Signals that the state at a height is in the middle of a migration. */
   private static final class Migrating extends RuntimeException {
@@ -69,24 +76,28 @@ public final class Reads {
 
   /** Proves a key as {@link #atLeast} would read it. */
   public CompletableFuture<CertifiedStateProof> proveAtLeast(BlockHeight height, Bytes key) {
-    return proveAtLeast(height, it -> it.prove(key));
-  }
-
-  <T> CompletableFuture<T> proveAtLeast(BlockHeight height, Function<Proving, T> proof) {
-    return read(() -> reach(height), () -> prove(Optional.empty(), proof));
+    return read(() -> reach(height), () -> prove(Optional.empty(), it -> it.prove(key)));
   }
 
   /** Proves a key as {@link #at} would read it. */
   public CompletableFuture<CertifiedStateProof> proveAt(BlockHeight height, Bytes key) {
-    return proveAt(height, it -> it.prove(key));
+    return exactly(height, () -> prove(Optional.of(height), it -> it.prove(key)));
   }
 
-  <T> CompletableFuture<T> proveAt(BlockHeight height, Function<Proving, T> proof) {
-    return exactly(height, () -> prove(Optional.of(height), proof));
+  /**
+   * Builds a proof from a block and the state after it, for somebody who knows that block. It is
+   * the one at a height, or else the latest that can be proved.
+   */
+  public <T> CompletableFuture<T> withBlock(
+      Optional<BlockHeight> height, BiFunction<Block, Trie, T> proof) {
+    Supplier<T> work = () -> prove(height, it -> proof.apply(it.block(), it.state()));
+    return height.isPresent()
+        ? exactly(height.get(), work)
+        : read(() -> reach(BlockHeight.GENESIS), work);
   }
 
   /** Reads the library's own keys, which no migration changes, in the latest state. */
-  <T> CompletableFuture<T> latest(Function<Trie, T> query) {
+  public <T> CompletableFuture<T> latest(Function<Trie, T> query) {
     return read(
         () -> reach(BlockHeight.GENESIS),
         () -> {

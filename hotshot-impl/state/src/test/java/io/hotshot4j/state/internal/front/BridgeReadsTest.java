@@ -14,6 +14,7 @@ import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.LocalInbox;
 import io.hotshot4j.state.internal.app.TestBackend;
 import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.internal.bridge.BridgeReads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ class BridgeReadsTest {
                       engine,
                       Duration.ofMillis(Driver.EXPIRY),
                       PoolLimits.defaults()))
-              .reads());
+              ::reads);
 
   private void withdrawFourTimes(Driver leader) {
     leader.application.l1().follow(inbox);

@@ -1,0 +1,74 @@
+package io.hotshot4j.state.internal.bridge;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.state.internal.exec.BridgeAccount;
+import io.hotshot4j.state.internal.exec.KeyProofs;
+import io.hotshot4j.state.internal.exec.L1Table;
+import io.hotshot4j.state.internal.front.Reads;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.request.RequestException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Reads the account of a node. */
+public record BridgeReads(Reads.Source node) implements BridgeAccess {
+  @Override
+  public CompletableFuture<Account> proveLatest() {
+    return node.reads().withBlock(Optional.empty(), BridgeReads::prove);
+  }
+
+  @Override
+  public CompletableFuture<Account> proveAt(BlockHeight height) {
+    return node.reads().withBlock(Optional.of(height), BridgeReads::prove);
+  }
+
+  private static Account prove(Block block, Trie state) {
+    return new Account(
+        block,
+        L1Table.position(state),
+        BridgeAccount.of(state).count(),
+        KeyProofs.position(state),
+        KeyProofs.account(state));
+  }
+
+  @Override
+  public CompletableFuture<List<Claim>> claims(Bytes to, long fromIndex, long count, int limit) {
+    return read(
+        count,
+        account ->
+            account
+                .withdrawals(to, fromIndex)
+                .takeWhile(each -> each.index() < count)
+                .limit(limit)
+                .map(each -> account.claim(each.index(), count))
+                .toList());
+  }
+
+  @Override
+  public CompletableFuture<Optional<Claim>> claim(long index, long count) {
+    return index < 0 || index >= count
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : read(count, account -> Optional.of(account.claim(index, count)));
+  }
+
+  private <T> CompletableFuture<T> read(long count, Function<BridgeAccount, T> query) {
+    return node.reads()
+        .latest(
+            state -> {
+              BridgeAccount account = BridgeAccount.of(state);
+              if (account.count() < count) {
+                throw new RequestException(
+                    RequestException.Reason.UNAVAILABLE,
+                    false,
+                    "this node has %d of %d withdrawals; wait until it has caught up, or ask another"
+                        .formatted(account.count(), count));
+              }
+              return query.apply(account);
+            });
+  }
+}
