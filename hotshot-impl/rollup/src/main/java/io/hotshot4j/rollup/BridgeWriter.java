@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Gives a writer the states to post and the calls of {@code confirm}. It proves the latest state
@@ -80,11 +81,11 @@ final class BridgeWriter implements Destination, ConfirmCalls {
   @Override
   public Optional<Bytes> next(JsonRpc provider) throws IOException, InterruptedException {
     Confirmed confirmed = Confirmed.read(bridge);
-    Optional<BridgeAccess.Account> newest = latest.isDone() ? ifProved(latest) : Optional.empty();
+    Optional<BridgeAccess.Account> proved = latest.isDone() ? ifProved(latest) : Optional.empty();
     Optional<Bytes> call = Optional.empty();
     // If the latest state adds nothing, no earlier one does.
-    if (newest.map(confirmed::lacks).orElse(true)) {
-      call = call(provider, confirmed);
+    if (proved.map(confirmed::lacks).orElse(true)) {
+      call = call(provider, confirmed, proved);
     }
     if (call.isEmpty() && bridge.queue().isOverdue()) {
       throw new IOException(
@@ -95,7 +96,8 @@ final class BridgeWriter implements Destination, ConfirmCalls {
     return call;
   }
 
-  private Optional<Bytes> call(JsonRpc provider, Confirmed confirmed)
+  private Optional<Bytes> call(
+      JsonRpc provider, Confirmed confirmed, Optional<BridgeAccess.Account> proved)
       throws IOException, InterruptedException {
     StateBridgeContract.Terms terms = bridge.terms();
     // The requests must see one L1 block.
@@ -107,7 +109,10 @@ final class BridgeWriter implements Destination, ConfirmCalls {
     }
     long height = accepted.get().height();
     // The newest state may be another writer's, or this one's from before a restart.
-    Optional<BridgeAccess.Account> atNewest = offered.filter(it -> heightOf(it) == height);
+    Optional<BridgeAccess.Account> atNewest =
+        Stream.concat(offered.stream(), proved.stream())
+            .filter(it -> heightOf(it) == height)
+            .findFirst();
     if (atNewest.isEmpty() && height <= run.get().chain().decidedHeight().getAsLong()) {
       atNewest = ifProved(node.proveAt(new BlockHeight(height)));
     }

@@ -107,14 +107,14 @@ public final class Rollup<R> implements AutoCloseable {
             l1.contract(), () -> signing.exchange().requireRunning().chain(), height -> {});
     FinalityPoller finality = new FinalityPoller(l1.providers(), l1.interval(), heights);
     finality.start();
-    BridgeWriter calls = newWriter();
+    BridgeWriter calls = newWriter(BridgeAccess.of(state));
     return new BridgeWatch.Settling(
         finality,
         payer.map(key -> new BatchWriter(l1, l1.account(key), calls).confirming(calls).start()));
   }
 
-  BridgeWriter newWriter() {
-    return new BridgeWriter(bridge, BridgeAccess.of(state), signing::exchange);
+  BridgeWriter newWriter(BridgeAccess proofs) {
+    return new BridgeWriter(bridge, proofs, signing::exchange);
   }
 
   /** Once the chain follows the bridge, a provider that contradicts it must not stop a start. */

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -19,20 +22,28 @@ import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.Withdrawal;
+import io.hotshot4j.light.StateProof;
 import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.rollup.L1Wallet;
 import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.rollup.SettledProof;
+import io.hotshot4j.settlement.LightClient;
+import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.Account;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.StateSummary;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.testkit.FreePorts;
@@ -72,7 +83,7 @@ class StateRollupTest {
   private URI l1;
   private JsonRpc rpc;
 
-  /** Credits a deposit to the name in its data. A transaction is {@code NAME ADDRESS GWEI}. */
+  /** Credits a deposit to the name in its data. A withdrawal is an address and an amount. */
   private static final class Bank implements StateMachine<Long> {
     // snippet:machine
     @Override
@@ -225,10 +236,8 @@ class StateRollupTest {
     String payer = funded(1);
     String secret = funded(2);
     List<Seat> seats = keys.subList(0, 3).stream().map(Seat::of).toList();
-    // snippet:deploy
     Genesis genesis = Rollup.genesis(seats);
     String bridge = Rollup.deploy(l1, payer, genesis);
-    // end:deploy
     long deployedIn = rpc.call("eth_blockNumber").counter();
     assertEquals(bridge, Rollup.deploy(l1, payer, genesis));
     assertEquals(deployedIn, rpc.call("eth_blockNumber").counter());
@@ -294,6 +303,118 @@ class StateRollupTest {
     assertEquals(OptionalLong.of(failed), refund.withdrawal().refundOf());
     assertTrue(wallet.isPaid(refund));
     assertEquals(500, gweiOf(bridge));
+  }
+
+  @Test
+  void aSettledNetworkGetsABridgeInItsSecondEpoch() throws Exception {
+    String payer = funded(1);
+    Genesis genesis = genesis(1);
+    Membership second = settleWithoutABridge(genesis, payer);
+    String bridge = Rollup.deploy(l1, payer, second, 1, Duration.ofHours(1));
+    L1Wallet wallet = own(L1Wallet.connect(l1, bridge, funded(2)));
+    wallet.verify(second);
+    assertRefused("members of epoch 1", () -> wallet.verify(genesis));
+    try (Rollup<Long> stale = rollup(0, genesis, Rollup.deploy(l1, payer, genesis)).start()) {
+      Eventually.until(
+          "the first epoch's bridge is refused",
+          () -> stale.problem().orElse("").contains("trustedEpoch(new Epoch(1))"),
+          stale::problem);
+    }
+
+    StateBuilder<Long> node = node(0, genesis).history(1_000, 1 << 20);
+    Rollup<Long> rollup =
+        own(
+            Rollup.builder(node, bridge, l1)
+                .key(keys.get(0))
+                .payer(payer)
+                .pollInterval(POLL)
+                .interval(POLL)
+                .start());
+    awaitOpen(wallet, rollup);
+    credit(wallet, rollup, 1_000);
+    long credited = rollup.state().summary().height().value();
+    Eventually.retryUntil("posted", () -> rollup.proveSettled(ALICE).state().height() >= credited);
+    SettledProof settled = rollup.proveSettled(ALICE);
+    LightClientContract lightClient =
+        LightClientContract.usedBy(rpc, EthereumAddress.parse(bridge));
+    assertTrue(lightClient.has(settled.state(), settled.slot(), "latest"));
+    BlockHeight height = new BlockHeight(settled.state().height());
+    Block block = rollup.state().prove(Consistency.at(height), ALICE).join().block();
+    assertEquals(block.header().stateCommitment(), settled.state().blocks());
+    StateProof proof = StateProof.read(new CanonicalReader(settled.proof()));
+    assertEquals(Optional.of(Bytes.ofLong(1_000)), proof.verify(block.header(), ALICE));
+    finalizeL1();
+    Eventually.until("settled", () -> rollup.settledHeight() >= credited, rollup::problem);
+  }
+
+  /** Settles a state machine with the plain light client, and returns its second epoch. */
+  private Membership settleWithoutABridge(Genesis genesis, String payer) throws Exception {
+    Members members = Members.create();
+    Settlement settlement = Settlement.builder().members(members).key(keys.get(0)).build();
+    String address = LightClient.deploy(l1, payer, genesis);
+    LightClient.Builder writer = LightClient.builder(address, List.of(l1)).payer(payer);
+    try (ReplicatedState<Long> state = node(0, genesis).with(members).with(settlement).start();
+        LightClient lightClient = writer.interval(POLL).start(settlement)) {
+      state.execute(Transaction.ofUtf8("load")).join();
+      Change change =
+          members.propose(Duration.ofHours(1), next -> next.stake(keys.get(0).publicKey(), 2));
+      assertTrue(members.submit(change.approvedBy(Ed25519.signer(keys.get(0)))));
+      LightClientContract contract = new LightClientContract(rpc, EthereumAddress.parse(address));
+      Eventually.retryUntil("the end", () -> contract.newest("latest").orElseThrow().epoch() == 2);
+      state.execute(Transaction.ofUtf8("load")).join();
+      StateSummary now = state.summary();
+      Eventually.retryUntil(
+          "the state's commitment is on L1",
+          () ->
+              contract
+                  .newest("latest")
+                  .orElseThrow()
+                  .blocks()
+                  .equals(state.summary().commitment()));
+      finalizeL1();
+      Eventually.until(
+          "settled",
+          () -> lightClient.settledHeight() >= now.height().value(),
+          lightClient::problem);
+      return state.engine().epochs().latest();
+    }
+  }
+
+  @Test
+  void theWriterSurvivesAStuckTransactionAndAReorganization() throws Exception {
+    String payer = funded(1);
+    Genesis genesis = genesis(1);
+    String bridge = Rollup.deploy(l1, payer, genesis);
+    L1Wallet wallet = own(L1Wallet.connect(l1, bridge, funded(2)));
+    String bob = "0x" + "b0".repeat(20);
+    try (Rollup<Long> before = rollup(0, genesis, bridge).payer(payer).start()) {
+      awaitOpen(wallet, before);
+      credit(wallet, before, 1_000);
+      rpc.call("evm_setAutomine", false);
+      withdraw(before, bob, 300);
+      Eventually.retryUntil(
+          "stuck", () -> rpc.call("txpool_status").field("pending").counter() > 0);
+    }
+    String snapshot = rpc.call("evm_snapshot").text();
+    try (Rollup<Long> after = rollup(0, genesis, bridge).payer(payer).start()) {
+      withdraw(after, bob, 200);
+      Eventually.retryUntil(
+          "confirmed",
+          () -> {
+            rpc.call("evm_mine");
+            Eventually.pause(POLL.toMillis());
+            return after.claims(bob, 0).size() == 2;
+          });
+    }
+    assertTrue(rpc.call("evm_revert", snapshot).isTrue());
+    rpc.call("evm_setAutomine", true);
+    Rollup<Long> rollup = own(rollup(0, genesis, bridge).payer(payer).start());
+    List<Claim> claims = awaitClaims(rollup, bob, 2);
+    rpc.call("anvil_setCode", bob, "0x60006000fd"); // It reverts.
+    assertRefused("refuses ether", () -> wallet.claim(claims.get(0)));
+    rpc.call("anvil_setCode", bob, "0x");
+    assertTrue(wallet.claim(claims.get(0)) && wallet.claim(claims.get(1)));
+    assertEquals(500, gweiOf(bob));
   }
 
   private static void assertRefused(String reason, Executable call) {

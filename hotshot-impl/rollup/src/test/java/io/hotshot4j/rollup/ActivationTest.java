@@ -1,0 +1,196 @@
+package io.hotshot4j.rollup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.FakeL1;
+import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.node.members.ChangeException;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.state.StateBuilder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which contracts a member follows, and a wallet trusts. */
+class ActivationTest {
+  private static final String SECRET = "%064x".formatted(1);
+
+  private Path home;
+  private Genesis genesis;
+
+  @BeforeEach
+  void createNetwork(@TempDir Path directory) {
+    home = directory;
+    genesis = OneMember.genesis(home);
+  }
+
+  private static void assertFails(Class<? extends Exception> type, String text, Executable call) {
+    String message = String.valueOf(assertThrows(type, call).getMessage());
+    assertTrue(message.contains(text), message);
+    assertFalse(message.contains(FakeL1Provider.SECRET), message);
+  }
+
+  private static void awaitRefusal(Rollup<?> rollup, String text) {
+    Eventually.until(text, () -> rollup.problem().orElse("").contains(text), rollup::problem);
+    assertFalse(rollup.problem().orElse("").contains(FakeL1Provider.SECRET));
+    rollup.state().execute(OneMember.OTHER).join();
+    assertEquals(Optional.empty(), rollup.state().l1Status().position());
+  }
+
+  private static L1Wallet wallet(FakeBridge bridge) {
+    return L1Wallet.connect(bridge.url(), bridge.address.toString(), SECRET);
+  }
+
+  @Test
+  void startsWithoutAProviderAndBeginsWhenItReturns() throws Exception {
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
+        L1Wallet wallet = wallet(bridge)) {
+      bridge.behave(FakeL1Provider.Behavior.DEAD);
+      try (Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
+        awaitRefusal(rollup, "127.0.0.1");
+        Eventually.until("ready", () -> rollup.state().readiness().isReady());
+        bridge.behave(FakeL1Provider.Behavior.CORRECT);
+        OneMember.awaitDelivered(rollup, 1);
+        Eventually.until("following", () -> bridge.calls.contains("newest()"), rollup::problem);
+        wallet.verify(genesis);
+      }
+    }
+  }
+
+  @Test
+  void refusesALightClientWithOtherMembers() throws Exception {
+    BridgeCreation backDoor =
+        new BridgeCreation(
+            new StateBridgeCode(FakeBridge.CHAIN_ID),
+            genesis.hash(),
+            Epoch.FIRST,
+            Hash.ZERO,
+            1,
+            FakeBridge.WINDOW);
+    try (FakeBridge bridge = new FakeBridge(backDoor);
+        L1Wallet wallet = wallet(bridge);
+        Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).payer(SECRET).start()) {
+      awaitRefusal(rollup, "use a bridge from Rollup.deploy");
+      assertFalse(bridge.calls.contains("newest()"), "the payer has called the light client");
+      assertFails(
+          IOException.class, "the light client of the bridge", () -> wallet.verify(genesis));
+    }
+  }
+
+  @Test
+  void refusesTheBridgeOfAnEvmChain() throws Exception {
+    Hash committee = FakeBridge.genuine(genesis).committee();
+    try (FakeBridge bridge =
+        new FakeBridge(
+            new BridgeCreation(genesis.hash(), Epoch.FIRST, committee, 1, FakeBridge.WINDOW))) {
+      assertForged(bridge);
+    }
+  }
+
+  @Test
+  void refusesTheBridgeOfAnotherL1() throws Exception {
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis))) {
+      bridge.chainId = 1;
+      assertForged(bridge);
+    }
+  }
+
+  private void assertForged(FakeBridge bridge) {
+    String forged = "is not a StateBridge";
+    assertFails(HotShotException.class, forged, OneMember.rollup(home, genesis, bridge)::start);
+    try (L1Wallet wallet = wallet(bridge)) {
+      assertFails(IOException.class, forged, () -> wallet.deposit(1, Bytes.ofUtf8("alice")));
+    }
+    // The failed start has released the home, and a late answer is checked too.
+    bridge.behave(FakeL1Provider.Behavior.DEAD);
+    try (Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
+      bridge.behave(FakeL1Provider.Behavior.CORRECT);
+      awaitRefusal(rollup, forged);
+    }
+  }
+
+  @Test
+  void refusesTheBridgeOfAnotherNetwork() throws Exception {
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(OneMember.genesis(home)))) {
+      assertFails(
+          HotShotException.class,
+          "belongs to the genesis",
+          OneMember.rollup(home, genesis, bridge)::start);
+    }
+  }
+
+  @Test
+  void refusesAPlainInbox() {
+    try (FakeL1 l1 = new FakeL1()) {
+      l1.deploy(genesis.hash().toString(), 1);
+      var rollup = Rollup.builder(OneMember.node(home, genesis), FakeL1.INBOX, l1.provider().url());
+      assertFails(HotShotException.class, "is not a bridge", rollup::start);
+    }
+  }
+
+  @Test
+  void refusesABridgeThatAnotherChainOfItsGenesisHasOpened() throws Exception {
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis))) {
+      bridge.isOpen = true;
+      try (Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
+        awaitRefusal(rollup, "started again from its genesis");
+      }
+    }
+  }
+
+  @Test
+  void everyMemberNeedsAnAddress() throws Exception {
+    Seat without = Seat.of(new Member(Ed25519.insecureKeyPair(1).publicKey(), 1));
+    assertFails(
+        IllegalArgumentException.class, "Seat.of(KeyPair)", () -> Rollup.genesis(List.of(without)));
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
+        Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
+      assertFails(
+          ChangeException.class,
+          "needs an Ethereum address",
+          () -> rollup.members().propose(Duration.ofHours(1), next -> next.add(without)));
+    }
+  }
+
+  @Test
+  void refusesBadArgumentsWithoutARequest() throws Exception {
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
+        L1Wallet wallet = wallet(bridge)) {
+      Class<IllegalArgumentException> bad = IllegalArgumentException.class;
+      Duration window = FakeBridge.WINDOW;
+      assertFails(bad, "at least 1 gwei", () -> wallet.deposit(0, Bytes.ofUtf8("alice")));
+      assertFails(bad, "1 to 4,096 bytes", () -> wallet.deposit(1, Bytes.EMPTY));
+      assertFails(bad, "1 to 4,096 bytes", () -> wallet.deposit(1, Bytes.wrap(new byte[4097])));
+      assertFails(bad, "step", () -> Rollup.deploy(bridge.url(), SECRET, genesis, 0, window));
+      assertFails(
+          bad, "window", () -> Rollup.deploy(bridge.url(), SECRET, genesis, 1, Duration.ZERO));
+      StateBuilder<Long> node = OneMember.node(home, genesis).with(Members.create());
+      var twice = Rollup.builder(node, bridge.address.toString(), bridge.url());
+      assertFails(IllegalStateException.class, "a Rollup adds its own", twice::start);
+      assertEquals(List.of(), bridge.calls);
+      assertFails(
+          IOException.class,
+          "deployment proxy",
+          () -> Rollup.deploy(bridge.url(), SECRET, genesis));
+    }
+  }
+}

@@ -1,0 +1,207 @@
+package io.hotshot4j.rollup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.settlement.internal.l1.Batches;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Drives the writer of a node without history, round by round. */
+class BridgeWriterTest {
+  private FakeBridge bridge;
+  private Rollup<Long> rollup;
+  private BridgeWriter writer;
+  private JsonRpc provider;
+  private final Http http = new Http("test", JsonRpc.MAX_RESPONSE_BYTES);
+
+  private record Confirm(long height, long slot) {}
+
+  @BeforeEach
+  void start(@TempDir Path home) throws IOException {
+    Genesis genesis = OneMember.genesis(home);
+    bridge = new FakeBridge(FakeBridge.genuine(genesis));
+    bridge.l1.deposit(OneMember.BOB, 100);
+    bridge.l1.finalizeAll();
+    provider = new JsonRpc(http, bridge.url(), Duration.ofSeconds(20));
+    rollup = OneMember.rollup(home, genesis, bridge).start();
+    OneMember.awaitDelivered(rollup, 2);
+    writer = newWriter();
+  }
+
+  @AfterEach
+  void stop() {
+    rollup.close();
+    bridge.close();
+    http.close();
+  }
+
+  private BridgeWriter newWriter() {
+    return rollup.newWriter(BridgeAccess.of(rollup.state()));
+  }
+
+  private void execute(Transaction transaction) {
+    rollup.state().execute(transaction).join();
+  }
+
+  private Optional<Bytes> update(BridgeWriter of) throws Exception {
+    return of.next(new Contract(provider, bridge.lightClient)).map(Batches.Batch::call);
+  }
+
+  /** Decides a block, has a writer post its state, and returns the height. */
+  private long post(BridgeWriter of, Transaction transaction) throws Exception {
+    execute(transaction);
+    return bridge.accept(update(of).orElseThrow());
+  }
+
+  private Optional<Confirm> confirm() throws Exception {
+    Optional<Bytes> call = writer.next(provider).map(it -> it.slice(4, it.length() - 4));
+    return call.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Confirm(Contract.number(call.get(), 1), Contract.number(call.get(), 7)));
+  }
+
+  @Test
+  void confirmsOnlyToOpenForWithdrawalsAndForLateMessages() throws Exception {
+    assertEquals(Optional.of(new Confirm(post(writer, OneMember.OTHER), 0)), confirm());
+    bridge.isOpen = true;
+    post(writer, OneMember.OTHER);
+    assertEquals(Optional.empty(), confirm());
+    assertEquals(Optional.of(new Confirm(post(writer, OneMember.WITHDRAW), 2)), confirm());
+    bridge.withdrawals = 1;
+    bridge.age = Duration.ofHours(6);
+    assertEquals(Optional.empty(), confirm());
+    bridge.age = Duration.ofHours(6).plusSeconds(1);
+    assertTrue(confirm().isPresent());
+    bridge.next = 2;
+    assertEquals(Optional.empty(), confirm());
+    bridge.age = Duration.ofHours(13);
+    String message = String.valueOf(assertThrows(IOException.class, this::confirm).getMessage());
+    assertTrue(message.contains("message 2 is overdue"), message);
+  }
+
+  @Test
+  void confirmsItsOwnStateBehindThoseOfAnotherWriter() throws Exception {
+    BridgeWriter other = newWriter();
+    post(other, OneMember.OTHER);
+    long own = post(writer, OneMember.WITHDRAW);
+    post(other, OneMember.OTHER);
+    post(other, OneMember.OTHER);
+    execute(OneMember.OTHER);
+    assertEquals(Optional.of(new Confirm(own, 1)), confirm());
+  }
+
+  @Test
+  void searchesOnlyOnceForAStateThatCameTooLate() throws Exception {
+    execute(OneMember.WITHDRAW);
+    update(writer).orElseThrow();
+    post(newWriter(), OneMember.OTHER);
+    execute(OneMember.OTHER);
+    assertEquals(Optional.empty(), confirm());
+    bridge.calls.clear();
+    assertEquals(Optional.empty(), confirm());
+    assertFalse(bridge.calls.toString().contains("isFinalized"));
+    assertEquals(Optional.of(new Confirm(post(writer, OneMember.OTHER), 1)), confirm());
+  }
+
+  @Test
+  void confirmsAfterARestartWhetherOrNotTheChainHasGrown() throws Exception {
+    long posted = post(writer, OneMember.WITHDRAW);
+    writer = newWriter();
+    // The block after a decided one may be decided too, and then needs a state of its own.
+    Optional<Bytes> again = update(writer);
+    long newest = again.isEmpty() ? posted : bridge.accept(again.get());
+    assertEquals(newest, confirm().orElseThrow().height());
+    writer = newWriter();
+    assertEquals(post(writer, OneMember.OTHER), confirm().orElseThrow().height());
+  }
+
+  @Test
+  void repeatsWhatL1HasReorganizedAway() throws Exception {
+    bridge.isOpen = true;
+    long height = post(writer, OneMember.WITHDRAW);
+    bridge.withdrawals = 1;
+    assertEquals(Optional.empty(), confirm());
+    bridge.withdrawals = 0;
+    assertEquals(Optional.of(new Confirm(height, 0)), confirm());
+    bridge.states.clear();
+    assertEquals(Optional.empty(), confirm());
+    assertEquals(
+        Optional.of(new Confirm(bridge.accept(update(writer).orElseThrow()), 0)), confirm());
+  }
+
+  @Test
+  void postsStatesWhileNothingCanBeProved() throws Exception {
+    AtomicBoolean isMigrating = new AtomicBoolean(true);
+    BridgeAccess node = BridgeAccess.of(rollup.state());
+    var refusal = new RequestException(RequestException.Reason.UNAVAILABLE, false, "migrating");
+    Object proofs =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {BridgeAccess.class},
+            (self, method, arguments) ->
+                isMigrating.get()
+                    ? CompletableFuture.failedFuture(refusal)
+                    : method.invoke(node, arguments));
+    writer = rollup.newWriter((BridgeAccess) proofs);
+    post(writer, OneMember.WITHDRAW);
+    assertEquals(Optional.empty(), confirm());
+    isMigrating.set(false);
+    assertEquals(Optional.of(new Confirm(post(writer, OneMember.OTHER), 1)), confirm());
+  }
+
+  @Test
+  void claimsFollowTheBridgeAndCauseNoRequests() {
+    for (int i = 0; i < 3; i++) {
+      execute(OneMember.WITHDRAW);
+    }
+    assertEquals(List.of(), rollup.claims(OneMember.BOB, 0));
+    for (long confirmed : List.of(3, 1)) {
+      bridge.withdrawals = confirmed;
+      Eventually.until("the poll", () -> rollup.claims(OneMember.BOB, 0).size() == confirmed);
+      assertEquals(confirmed, rollup.claims(OneMember.BOB, 0).get(0).count());
+    }
+    bridge.behave(FakeL1Provider.Behavior.DEAD);
+    Eventually.until("the outage", () -> rollup.problem().isPresent());
+    assertEquals(1, rollup.claims(OneMember.BOB, 0).size());
+    assertEquals(List.of(), rollup.claims(OneMember.BOB, Long.MAX_VALUE));
+    assertThrows(IllegalArgumentException.class, () -> rollup.claims(OneMember.BOB, -1));
+    assertThrows(IllegalArgumentException.class, () -> rollup.claims("bob", 0));
+  }
+
+  @Test
+  void saysWhyASettledKeyCannotBeProved() throws Exception {
+    Bytes key = Bytes.ofUtf8("last");
+    assertTrue(
+        assertThrows(IOException.class, () -> rollup.proveSettled(key))
+            .toString()
+            .contains("payer"));
+    post(writer, OneMember.OTHER);
+    execute(OneMember.WITHDRAW);
+    RequestException gone = assertThrows(RequestException.class, () -> rollup.proveSettled(key));
+    assertEquals(RequestException.Reason.NOT_RETAINED, gone.reason());
+    assertTrue(gone.toString().contains("StateBuilder.history"), gone::toString);
+  }
+}

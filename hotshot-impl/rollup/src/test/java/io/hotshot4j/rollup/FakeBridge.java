@@ -1,0 +1,163 @@
+package io.hotshot4j.rollup;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.harness.FakeL1;
+import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.harness.FakeL1Provider.Behavior;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** A provider that adds the getters of a bridge and a light client to a {@link FakeL1}. */
+final class FakeBridge implements AutoCloseable {
+  static final long CHAIN_ID = 31_337;
+  static final Duration WINDOW = Duration.ofHours(12);
+  private static final int STATE_BYTES = 7 * 32;
+
+  final FakeL1 l1 = new FakeL1();
+  final EthereumAddress address;
+  final EthereumAddress lightClient;
+
+  /** The states that the light client has accepted, in the order of their slots. */
+  final List<Bytes> states = new CopyOnWriteArrayList<>();
+
+  /** The names of the functions that have been called. */
+  final List<String> calls = new CopyOnWriteArrayList<>();
+
+  volatile long chainId = CHAIN_ID;
+  volatile boolean isOpen;
+  volatile long withdrawals;
+  volatile long next;
+  volatile Duration age = Duration.ZERO;
+
+  private final Hash genesis;
+  private final Hash committee;
+  private final FakeL1Provider provider = l1.provider();
+  private final Http http = new Http("fake-bridge", JsonRpc.MAX_RESPONSE_BYTES);
+  private final HttpServer server;
+
+  /** Serves contracts at the addresses of a creation. Message 0 deposits 1 gwei. */
+  FakeBridge(BridgeCreation contracts) throws IOException {
+    address = contracts.bridge();
+    lightClient = contracts.lightClient();
+    genesis = contracts.genesis();
+    committee = contracts.committee();
+    String own = address.toString();
+    l1.deployBridge(own, lightClient.toString(), genesis.toString(), contracts.step(), own);
+    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext("/", this::serve);
+    server.start();
+  }
+
+  static BridgeCreation genuine(Genesis genesis) {
+    return new StateBridgeCode(CHAIN_ID).startingWith(Membership.of(genesis), 1, WINDOW);
+  }
+
+  URI url() {
+    int port = server.getAddress().getPort();
+    return URI.create("http://127.0.0.1:" + port + "/" + FakeL1Provider.SECRET);
+  }
+
+  void behave(Behavior behavior) {
+    provider.behave(behavior);
+  }
+
+  /** Accepts the state in a call of {@code update}, and returns its height. */
+  long accept(Bytes update) throws IOException {
+    Bytes state = update.slice(4, STATE_BYTES);
+    states.add(state);
+    return Contract.number(state, 1);
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      Json request = Json.parse("the request", body);
+      JsonRpc inner = new JsonRpc(http, provider.url(), Duration.ofSeconds(20));
+      byte[] forwarded = inner.post(body).body(); // It fails while the provider is down.
+      Optional<String> own = result(request.field("method").text(), request.field("params"));
+      byte[] response =
+          own.isEmpty()
+              ? forwarded
+              : Json.write(Map.of("id", request.field("id").integer(), "result", own.get()));
+      exchange.getResponseHeaders().set("Connection", "close");
+      exchange.sendResponseHeaders(Http.OK, response.length);
+      exchange.getResponseBody().write(response);
+    }
+  }
+
+  private Optional<String> result(String method, Json parameters) throws IOException {
+    return switch (method) {
+      case "eth_chainId" -> Optional.of(Json.quantity(chainId));
+      case "eth_blockNumber" -> Optional.of("0x1");
+      case "eth_getCode" ->
+          Optional.of(parameters.items().get(0).bytes().equals(address.bytes()) ? "0x60" : "0x");
+      case "eth_getStorageAt" -> Optional.of("0x%x%s".formatted(states.size(), "0".repeat(48)));
+      case "eth_call" ->
+          call(parameters.items().get(0).field("data").bytes())
+              .map(words -> "0x" + words.toBytes().toHex());
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<AbiWriter> call(Bytes data) throws IOException {
+    String finalized = "isFinalized(" + LightClientContract.STATE + ",uint256)";
+    String names = "genesis() committee() newest() isOpen() withdrawals() age() overdue() next() ";
+    String name =
+        Stream.of((names + finalized).split(" ", -1))
+            .filter(each -> AbiWriter.selector(each).equals(data.slice(0, 4)))
+            .findFirst()
+            .orElse("");
+    calls.add(name);
+    AbiWriter out = new AbiWriter();
+    return Optional.ofNullable(
+        switch (name) {
+          case "" -> null;
+          case "genesis()" -> out.word(genesis);
+          case "committee()" -> out.word(committee);
+          case "newest()" -> newest();
+          case "isOpen()" -> out.number(isOpen ? 1 : 0);
+          case "withdrawals()" -> out.number(withdrawals);
+          case "next()" -> out.number(next);
+          case "age()" -> out.number(age.toSeconds());
+          case "overdue()" -> out.number(age.compareTo(WINDOW) > 0 ? 1 : 0);
+          default -> {
+            long slot = Contract.number(data.slice(4 + STATE_BYTES, 32), 0);
+            yield out.number(states.indexOf(data.slice(4, STATE_BYTES)) == slot ? 1 : 0);
+          }
+        });
+  }
+
+  private AbiWriter newest() throws IOException {
+    List<Bytes> now = List.copyOf(states);
+    Bytes state = now.isEmpty() ? Bytes.wrap(new byte[STATE_BYTES]) : now.get(now.size() - 1);
+    AbiWriter words = new AbiWriter().number(1).number(Contract.number(state, 1));
+    return words.number(Contract.number(state, 4)).word(Hash.of(state.slice(96, 32).toByteArray()));
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    http.close();
+    l1.close();
+  }
+}
