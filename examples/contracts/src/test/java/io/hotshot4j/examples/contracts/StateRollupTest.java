@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -23,6 +24,7 @@ import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.light.StateProof;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
@@ -77,8 +79,7 @@ class StateRollupTest {
 
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<AutoCloseable> started = new ArrayList<>();
-  private final List<KeyPair> keys =
-      IntStream.range(0, 5).mapToObj(Ed25519::insecureKeyPair).toList();
+  private final List<KeyPair> keys = new ArrayList<>();
   private Path directory;
   private URI l1;
   private JsonRpc rpc;
@@ -127,6 +128,7 @@ class StateRollupTest {
   void startAnvil(@TempDir Path temporary) throws Exception {
     assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
     directory = temporary;
+    IntStream.range(0, 4).forEach(i -> keys.add(NodeHome.of(directory.resolve("node" + i)).key()));
     int port = FreePorts.next();
     l1 = URI.create("http://127.0.0.1:" + port);
     String program = Tools.anvil(Path.of("target", "tools")).toString();
@@ -165,7 +167,6 @@ class StateRollupTest {
   private StateBuilder<Long> node(int index, Genesis genesis) {
     return ReplicatedState.builder(new Bank(), Backend.memory())
         .home(directory.resolve("node" + index))
-        .crypto(Ed25519.suite(keys.get(index)))
         .genesis(genesis)
         .history(0, 0)
         .options(it -> it.withSnapshotEvery(10).withRetainedBlocks(10))
@@ -173,10 +174,7 @@ class StateRollupTest {
   }
 
   private Rollup.Builder<Long> rollup(int index, Genesis genesis, String bridge) {
-    return Rollup.builder(node(index, genesis), bridge, l1)
-        .key(keys.get(index))
-        .pollInterval(POLL)
-        .interval(POLL);
+    return Rollup.builder(node(index, genesis), bridge, l1).pollInterval(POLL).interval(POLL);
   }
 
   private Genesis genesis(int members) {
@@ -236,8 +234,10 @@ class StateRollupTest {
     String payer = funded(1);
     String secret = funded(2);
     List<Seat> seats = keys.subList(0, 3).stream().map(Seat::of).toList();
+    // snippet:deploy
     Genesis genesis = Rollup.genesis(seats);
     String bridge = Rollup.deploy(l1, payer, genesis);
+    // end:deploy
     long deployedIn = rpc.call("eth_blockNumber").counter();
     assertEquals(bridge, Rollup.deploy(l1, payer, genesis));
     assertEquals(deployedIn, rpc.call("eth_blockNumber").counter());
@@ -267,7 +267,10 @@ class StateRollupTest {
       change = change.approvedBy(Ed25519.signer(key));
     }
     Eventually.until("pruned", () -> third.state().engine().decided(new BlockHeight(2)).isEmpty());
-    Rollup<Long> joined = own(rollup(3, genesis, bridge).start());
+    // As with an HSM, this node does not have its private key.
+    StateBuilder<Long> keyless = node(3, genesis).crypto(Ed25519.suite(keys.get(3)));
+    Rollup<Long> joined =
+        own(Rollup.builder(keyless, bridge, l1).key(keys.get(3)).pollInterval(POLL).start());
     assertTrue(third.members().submit(change));
     Eventually.until(
         "the first member may leave",
@@ -322,14 +325,16 @@ class StateRollupTest {
     }
 
     StateBuilder<Long> node = node(0, genesis).history(1_000, 1 << 20);
+    Duration interval = POLL;
+    // snippet:start
     Rollup<Long> rollup =
-        own(
-            Rollup.builder(node, bridge, l1)
-                .key(keys.get(0))
-                .payer(payer)
-                .pollInterval(POLL)
-                .interval(POLL)
-                .start());
+        Rollup.builder(node, bridge, l1)
+            .payer(payer)
+            .interval(interval)
+            .pollInterval(interval)
+            .start();
+    // end:start
+    own(rollup);
     awaitOpen(wallet, rollup);
     credit(wallet, rollup, 1_000);
     long credited = rollup.state().summary().height().value();
@@ -350,14 +355,15 @@ class StateRollupTest {
   /** Settles a state machine with the plain light client, and returns its second epoch. */
   private Membership settleWithoutABridge(Genesis genesis, String payer) throws Exception {
     Members members = Members.create();
-    Settlement settlement = Settlement.builder().members(members).key(keys.get(0)).build();
+    Settlement settlement = Settlement.builder().members(members).build();
     String address = LightClient.deploy(l1, payer, genesis);
     LightClient.Builder writer = LightClient.builder(address, List.of(l1)).payer(payer);
     try (ReplicatedState<Long> state = node(0, genesis).with(members).with(settlement).start();
         LightClient lightClient = writer.interval(POLL).start(settlement)) {
       state.execute(Transaction.ofUtf8("load")).join();
       Change change =
-          members.propose(Duration.ofHours(1), next -> next.stake(keys.get(0).publicKey(), 2));
+          members.propose(
+              Duration.ofHours(1), next -> next.stake(new Member(keys.get(0).publicKey(), 2)));
       assertTrue(members.submit(change.approvedBy(Ed25519.signer(keys.get(0)))));
       LightClientContract contract = new LightClientContract(rpc, EthereumAddress.parse(address));
       Eventually.retryUntil("the end", () -> contract.newest("latest").orElseThrow().epoch() == 2);
