@@ -68,7 +68,8 @@ public interface Transport extends AutoCloseable {
   /**
    * Provides the members of a change that is due, which must be able to connect before their epoch
    * begins. The set replaces the previous one, and is empty once no change is due. Does not block.
-   * A transport that wraps another must pass this call on.
+   * A transport that wraps another must pass this call on. It may add keys that need to connect for
+   * a similar reason, such as those of a stake table.
    */
   default void onMembersNamed(Set<PeerId> members) {}
 

@@ -129,6 +129,7 @@ class ReplacedMemberTest {
     // end:submit
     // The change becomes due on an idle network, and waits for the newcomer.
     Eventually.value("the change is due", () -> members.status().flatMap(ChangeStatus::due));
+    assertEquals(Optional.of(change.expires()), members.status().flatMap(ChangeStatus::dueExpiry));
     nodes.get(1).close();
     start(homes.get(1));
     decide(nodes.get(4), "restarted");

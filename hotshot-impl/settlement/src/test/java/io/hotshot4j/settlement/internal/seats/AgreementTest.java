@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
@@ -135,6 +136,17 @@ class AgreementTest {
     net.endsEpochs = true;
     until("the change is replaced", 30, () -> !isDue(8));
     until("the others", 60, () -> sit(4, 5, 6, 7));
+  }
+
+  @Test
+  void readinessInOneEpochGivesNoGainInTheNext() {
+    net.seal(10, 10, 10, 10, 9_000);
+    net.start(0, 9);
+    until("the second epoch", 15, () -> !net.membership.epoch().equals(Epoch.FIRST));
+    net.stop(8);
+    until("the second change", 15, () -> net.due.isPresent());
+    Committee next = net.due.orElseThrow().next().committee();
+    assertFalse(Plan.gains(net.membership.committee(), next).containsKey(key(8)));
   }
 
   @Test
