@@ -12,9 +12,12 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
@@ -153,6 +156,27 @@ class ActivationTest {
       bridge.isOpen = true;
       try (Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
         awaitRefusal(rollup, "started again from its genesis");
+      }
+    }
+  }
+
+  @Test
+  void followsTheBridgeOfAnEarlierEpochOnlyIfThatIsTrusted() throws Exception {
+    KeyPair key = NodeHome.of(home).key();
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis))) {
+      bridge.behave(FakeL1Provider.Behavior.DEAD);
+      try (Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
+        Members members = rollup.members();
+        Member richer = new Member(key.publicKey(), 2);
+        Change change = members.propose(Duration.ofHours(1), next -> next.stake(richer));
+        assertTrue(members.submit(change.approvedBy(Ed25519.signer(key))));
+        Eventually.until("epoch 2", () -> members.roster(new Epoch(2)).isPresent());
+        bridge.behave(FakeL1Provider.Behavior.CORRECT);
+        awaitRefusal(rollup, "trustedEpoch(new Epoch(1))");
+      }
+      try (Rollup<Long> rollup =
+          OneMember.rollup(home, genesis, bridge).trustedEpoch(Epoch.FIRST).start()) {
+        OneMember.awaitDelivered(rollup, 1);
       }
     }
   }

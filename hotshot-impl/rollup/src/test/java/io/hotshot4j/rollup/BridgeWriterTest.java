@@ -10,8 +10,12 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.settlement.internal.l1.Account;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.Batches;
 import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.Destination;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.Http;
@@ -170,6 +174,30 @@ class BridgeWriterTest {
     assertEquals(Optional.empty(), confirm());
     isMigrating.set(false);
     assertEquals(Optional.of(new Confirm(post(writer, OneMember.OTHER), 1)), confirm());
+  }
+
+  @Test
+  void aRoundConfirmsAlsoIfMembersDoNotSign() throws Exception {
+    post(writer, OneMember.WITHDRAW);
+    Destination unsigned =
+        new Destination() {
+          @Override
+          public long writtenUntil(Contract contract) {
+            return 0;
+          }
+
+          @Override
+          public Optional<Batch> next(Contract contract) throws IOException {
+            throw new IOException("too few members have signed");
+          }
+        };
+    Duration time = Duration.ofSeconds(20);
+    var l1 = new WriterSettings(List.of(bridge.url()), bridge.lightClient, time, time, 0, 0);
+    Account payer = l1.account(Account.key("%064x".formatted(1)));
+    try (BatchWriter rounds = new BatchWriter(l1, payer, unsigned).confirming(writer)) {
+      rounds.round();
+    }
+    assertTrue(bridge.calls.toString().contains("isFinalized"));
   }
 
   @Test

@@ -88,7 +88,8 @@ class InboxContractTest {
     chain.settle();
 
     send(bridge, InboxContract.confirm(chain.prove(opening)), BigInteger.ZERO);
-    assertEquals(1, bridge.openedAt());
+    assertEquals(
+        1, Contract.number(new Contract(l1.client(), bridge.address()).read("openedAt()", 1), 0));
     Json deposited = send(bridge, InboxContract.deposit(USER.address()), ETHER);
     assertEquals(1, bridge.indexIn(deposited));
     row("`deposit`", deposited);

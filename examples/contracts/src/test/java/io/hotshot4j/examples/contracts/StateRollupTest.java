@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -33,6 +34,8 @@ import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.rollup.SettledProof;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.StakeTable;
+import io.hotshot4j.settlement.StakeTerms;
 import io.hotshot4j.settlement.internal.l1.Account;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.state.Backend;
@@ -58,6 +61,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -317,13 +321,6 @@ class StateRollupTest {
     L1Wallet wallet = own(L1Wallet.connect(l1, bridge, funded(2)));
     wallet.verify(second);
     assertRefused("members of epoch 1", () -> wallet.verify(genesis));
-    try (Rollup<Long> stale = rollup(0, genesis, Rollup.deploy(l1, payer, genesis)).start()) {
-      Eventually.until(
-          "the first epoch's bridge is refused",
-          () -> stale.problem().orElse("").contains("trustedEpoch(new Epoch(1))"),
-          stale::problem);
-    }
-
     StateBuilder<Long> node = node(0, genesis).history(1_000, 1 << 20);
     Duration interval = POLL;
     // snippet:start
@@ -350,6 +347,32 @@ class StateRollupTest {
     assertEquals(Optional.of(Bytes.ofLong(1_000)), proof.verify(block.header(), ALICE));
     finalizeL1();
     Eventually.until("settled", () -> rollup.settledHeight() >= credited, rollup::problem);
+  }
+
+  @Test
+  void refusesAnOpenStakeTableAndThatOfAnotherNetwork() throws Exception {
+    String payer = funded(1);
+    Genesis genesis = genesis(1);
+    String bridge = Rollup.deploy(l1, payer, genesis);
+    StakeTerms admitted = StakeTerms.admittedBy("0x" + "ad".repeat(20), 1, 1);
+    String foreign = Rollup.deploy(l1, payer, genesis(1));
+    Map<String, String> tables =
+        Map.of(
+            "open", StakeTable.deploy(l1, payer, bridge, StakeTerms.open(1, 1)),
+            "genesis", StakeTable.deploy(l1, payer, foreign, admitted));
+    tables.forEach(
+        (reason, table) -> {
+          Rollup.Builder<Long> builder = rollup(0, genesis, bridge).stakeTable(table);
+          String message = assertThrows(HotShotException.class, builder::start).toString();
+          assertTrue(message.contains(reason), message);
+        });
+    String table = StakeTable.deploy(l1, payer, bridge, admitted);
+    Rollup<Long> rollup = own(rollup(0, genesis, bridge).stakeTable(table).payer(payer).start());
+    L1Wallet wallet = own(L1Wallet.connect(l1, bridge, funded(2)));
+    finalizeL1();
+    Eventually.until(
+        "followed", () -> rollup.state().l1Status().position().isPresent(), rollup::problem);
+    Eventually.retryUntil("the bridge opens", wallet::isOpen);
   }
 
   /** Settles a state machine with the plain light client, and returns its second epoch. */

@@ -134,11 +134,6 @@ public final class InboxContract {
     return number("overdue()") != 0;
   }
 
-  /** Returns the HotShot height above which a bridge pays withdrawals; 0 while it is closed. */
-  public long openedAt() throws IOException {
-    return number("openedAt()");
-  }
-
   /** Returns whether a bridge has paid the transfer with this Ethereum hash. */
   public boolean isPaid(Hash transaction) throws IOException {
     AbiWriter hash = new AbiWriter().word(transaction);
