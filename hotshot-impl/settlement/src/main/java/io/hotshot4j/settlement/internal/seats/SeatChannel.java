@@ -94,16 +94,6 @@ public final class SeatChannel extends SideChannel {
     super.onMembersNamed(all);
   }
 
-  /** The mesh forgets the named keys when an epoch ends. */
-  @Override
-  public synchronized void onEpochEnd(ByteBuffer end) {
-    super.onEpochEnd(end);
-    named = Set.of();
-    if (!admitted.isEmpty()) {
-      onMembersNamed(named);
-    }
-  }
-
   @Override
   protected void receive(PeerId from, ByteBuffer frame) {
     mail.offer(from, frame);

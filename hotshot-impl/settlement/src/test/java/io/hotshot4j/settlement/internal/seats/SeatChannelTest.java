@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.memory.MemoryNetwork;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +29,6 @@ class SeatChannelTest {
             @Override
             public void onMembersNamed(Set<PeerId> members) {
               named = members;
-            }
-
-            @Override
-            public void onEpochEnd(ByteBuffer end) {
-              named = Set.of();
             }
           });
 
@@ -62,7 +56,7 @@ class SeatChannelTest {
     chain.seal(0, 1);
     admit(0);
     assertEquals(peers(5, 9), named);
-    channel.onEpochEnd(ByteBuffer.allocate(0));
+    channel.onMembersNamed(Set.of());
     assertEquals(peers(5), named);
   }
 

@@ -129,9 +129,11 @@ class MeshAdmissionTest {
     Inbox.of(network.open(network.options(5).withPeers(List.of(mesh.address()))));
     inbox.awaitPeers(1, 5);
     mesh.onEpochEnd(endNaming(0, 6));
-    inbox.awaitPeers(
-        1); // A former member stays for one epoch; a node that was only named does not.
     RawPeer.join(mesh.address(), genesis, 6, Lane.CONTROL).close();
+    assertTrue(mesh.maySubmit(peer(5)), "a key stays named until the set is replaced");
+    mesh.onMembersNamed(Set.of()); // As the engine does when the epoch begins.
+    // A former member stays for one epoch; a node that was only named does not.
+    inbox.awaitPeers(1);
     mesh.onEpochEnd(endNaming(0, 7));
     inbox.awaitPeers();
     assertEquals("only members may connect", refusal(mesh, hello(1)));

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param epoch the number of the latest epoch
  * @param committee that of the latest epoch
  * @param current its members
- * @param named the members of a change that is due
+ * @param named the members of a change that is due, and the seats of a stake table
  * @param previous the members of the epoch before, or before the last removal, which may still have
  *     things to hand over
  * @param denied the keys that may not connect, whatever else they are
@@ -34,7 +34,7 @@ record Roster(
   /** Handing over payloads may take longer than an epoch lasts while stakes keep moving. */
   Roster followedBy(Committee next, boolean handsOverPayloads) {
     boolean keeps = handsOverPayloads && peers(next).containsAll(current);
-    return new Roster(epoch + 1, next, peers(next), Set.of(), keeps ? previous : current, denied);
+    return new Roster(epoch + 1, next, peers(next), named, keeps ? previous : current, denied);
   }
 
   Roster naming(Set<PeerId> next) {
