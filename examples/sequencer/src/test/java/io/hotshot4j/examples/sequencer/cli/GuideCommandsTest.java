@@ -76,6 +76,21 @@ class GuideCommandsTest {
   }
 
   @Test
+  void stakeTakesItsOptions() throws Exception {
+    Map<String, String> environment =
+        Map.of(
+            "ESPRESSO_SEQUENCER_L1_PROVIDER",
+            "http://127.0.0.1:1",
+            "ESPRESSO_SEQUENCER_STAKE_TABLE",
+            "0x" + "1".repeat(40));
+    for (List<String> call : GuideCommands.of("stake")) {
+      parse(
+          StakeProgram.commandLine(call.get(0), environment).orElseThrow(),
+          call.subList(1, call.size()));
+    }
+  }
+
+  @Test
   void theGenesisIsRead() throws IOException {
     assertEquals(7, GenesisFile.parse(Guides.block("operator.md", "json")).chainId());
   }
