@@ -1,0 +1,126 @@
+package io.hotshot4j.examples.evmnode.settlement;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.examples.evmnode.cli.LocalChain;
+import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.settlement.LightClient;
+import io.hotshot4j.settlement.StakeTable;
+import io.hotshot4j.settlement.StakeTerms;
+import io.hotshot4j.settlement.internal.l1.Account;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An EVM chain with scripted clients takes its members from a stake table on anvil. */
+@Tag("slow")
+class StakedChainTest {
+  private static final String PAYER = "11".repeat(32);
+  private static final long ETHER = 1_000_000_000;
+
+  /** The writer is an observer that only one member admits, so it needs the table's URLs. */
+  @Test
+  void aRegisteredNodeBecomesAMemberAndSignsStates(@TempDir Path directory) throws Exception {
+    LocalL1.assumeInstallable();
+    try (LocalL1 l1 = new LocalL1(directory);
+        LocalChain chain = new LocalChain(directory, 4)) {
+      prepare(l1, chain);
+      String client = LightClient.deploy(l1.url(), PAYER, chain.genesis());
+      Bytes code =
+          InboxContract.inbox(
+              chain.genesis().hash(), EthereumAddress.ZERO, 1, InboxContract.WINDOW);
+      EthereumAddress inbox = deployer(l1).create(code, BigInteger.ZERO);
+      String table = StakeTable.deploy(l1.url(), PAYER, client, StakeTerms.open(ETHER, 4 * ETHER));
+      Node newcomer = chain.add();
+      try (StakeTable stakes = StakeTable.builder(table, l1.url()).payer(PAYER).connect()) {
+        for (Node node : chain.nodes()) {
+          stakes.register(node.key, ETHER, "http://127.0.0.1:" + node.port);
+        }
+        stakes.seal();
+      }
+      l1.mine(64); // The seal is final.
+      for (Node node : chain.nodes()) {
+        int observers = node.equals(chain.node(0)) ? 1 : 0;
+        node.start(options(l1, inbox, table, "--peer-observers=" + observers));
+      }
+      Eventually.until(
+          "the members are those of the seal",
+          () -> newcomer.get("/v0/status/l1").at("/stake_table/current").asBoolean(),
+          () -> chain.nodes().stream().map(node -> node.ask("/v0/status/l1")).toList());
+      assertTrue(newcomer.get("/v0/members/status").at("/node/member").asBoolean());
+
+      chain
+          .add()
+          .start(
+              options(
+                  l1,
+                  inbox,
+                  table,
+                  "--light-client=" + client,
+                  "--sequencer-mnemonic=" + LocalL1.MNEMONIC,
+                  "--batch-interval=1s",
+                  "--stake-urls=loopback"));
+      long first = newcomer.get("/v0/members/status").path("first_height").asLong();
+      LightClientContract settled =
+          new LightClientContract(l1.direct, EthereumAddress.parse(client));
+      Eventually.retryUntil(
+          "a state that the new members have signed",
+          () -> settled.newest("latest").orElseThrow().height() > first);
+    }
+  }
+
+  @Test
+  void anOpenTableIsRefusedTogetherWithABridge(@TempDir Path directory) throws Exception {
+    LocalL1.assumeInstallable();
+    try (LocalL1 l1 = new LocalL1(directory);
+        LocalChain chain = new LocalChain(directory, 1)) {
+      prepare(l1, chain);
+      BridgeCreation contracts = LocalChain.bridgeOf(chain.genesis());
+      contracts.create(deployer(l1));
+      String bridge = contracts.bridge().toString();
+      String table = StakeTable.deploy(l1.url(), PAYER, bridge, StakeTerms.open(ETHER, ETHER));
+
+      var ended = chain.node(0).start(options(l1, contracts.bridge(), table)).ended();
+
+      String refusal =
+          assertThrows(
+                  ExecutionException.class,
+                  () -> ended.toCompletableFuture().get(2, TimeUnit.MINUTES))
+              .toString();
+      assertTrue(refusal.contains("is open to anyone"), refusal);
+    }
+  }
+
+  private static void prepare(LocalL1 l1, LocalChain chain) throws IOException {
+    chain.await("anvil answers", l1::answers);
+    l1.direct.call("anvil_setBalance", StakeTable.accountOf(PAYER), "0x" + "f".repeat(20));
+  }
+
+  private static Deployer deployer(LocalL1 l1) {
+    return new Deployer(l1.direct, Account.key(PAYER));
+  }
+
+  private static String[] options(LocalL1 l1, EthereumAddress inbox, String table, String... more) {
+    Stream<String> usual =
+        Stream.of(
+            "--l1-inbox=" + inbox,
+            "--l1-provider=" + l1.url(),
+            "--stake-table=" + table,
+            "--block-period=500ms");
+    return Stream.concat(usual, Stream.of(more)).toArray(String[]::new);
+  }
+}
