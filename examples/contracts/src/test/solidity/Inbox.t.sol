@@ -44,7 +44,7 @@ contract InboxTest {
         inbox.send(1, "");
         VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidDataLength.selector, 4097));
         inbox.send(1, new bytes(4097));
-        (bool accepted,) = address(inbox).call{value: 1}(abi.encodeCall(Inbox.send, (1, "a")));
+        (bool accepted,) = address(inbox).call{value: 1}(abi.encodeCall(inbox.send, (1, "a")));
         VM.assertTrue(!accepted && inbox.count() == 2 && inbox.exit() == address(0), "refused");
     }
 
