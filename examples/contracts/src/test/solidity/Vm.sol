@@ -27,6 +27,12 @@ interface Vm {
     function parseJsonUint(string calldata json, string calldata key) external pure returns (uint256);
     function parseJsonUintArray(string calldata json, string calldata key) external pure returns (uint256[] memory);
     function parseJsonBytesArray(string calldata json, string calldata key) external pure returns (bytes[] memory);
+    function load(address account, bytes32 slot) external view returns (bytes32);
+    function chainId(uint256 id) external;
+    function pauseGasMetering() external;
+    function split(string calldata text, string calldata separator) external pure returns (string[] memory);
+    function parseInt(string calldata text) external pure returns (int256);
+    function parseBytes32(string calldata text) external pure returns (bytes32);
     function readLine(string calldata path) external view returns (string memory);
     function parseBytes(string calldata text) external pure returns (bytes memory);
     function keyExistsJson(string calldata json, string calldata key) external pure returns (bool);

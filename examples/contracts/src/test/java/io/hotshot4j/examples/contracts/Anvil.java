@@ -73,7 +73,12 @@ final class Anvil implements AutoCloseable {
 
   /** Calls a function in a transaction of its own and gives the receipt. */
   Json transact(String contract, Bytes data) throws IOException {
-    return send(Map.of("to", contract, "data", "0x" + data.toHex()));
+    return send(request(contract, data, 0));
+  }
+
+  Map<String, String> request(String contract, Bytes data, long wei) {
+    return Map.of(
+        "from", account, "to", contract, "data", "0x" + data.toHex(), "value", Json.quantity(wei));
   }
 
   /** Puts a word into a contract's storage. */
@@ -81,7 +86,7 @@ final class Anvil implements AutoCloseable {
     client.call("anvil_setStorageAt", contract, "0x" + slot.toHex(), "0x" + value.toHex());
   }
 
-  private Json send(Map<String, String> what) throws IOException {
+  Json send(Map<String, String> what) throws IOException {
     Map<String, String> transaction = new HashMap<>(what);
     transaction.put("from", account);
     transaction.put("gas", "0xf00000");

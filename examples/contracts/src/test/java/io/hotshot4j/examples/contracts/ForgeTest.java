@@ -38,6 +38,7 @@ class ForgeTest {
     Path forge = Tools.program(packages.modules(), "forge").orElseThrow();
 
     TransactionVectors.write(TARGET.resolve("vectors/transactions.txt"));
+    StateProofVectors.write(TARGET.resolve("vectors/state-proofs.txt"));
     run(List.of(forge.toString(), "test"));
     assertAll(
         () -> assertIsCommitted("LightClient", PUBLISHED),
@@ -45,6 +46,7 @@ class ForgeTest {
         () -> assertIsCommitted("Bridge", PUBLISHED),
         () -> assertIsCommitted("StateBridge", PUBLISHED),
         () -> assertIsCommitted("StakeTable", PUBLISHED),
+        () -> assertIsCommitted("Balances", Path.of("src/test/vectors")),
         () -> assertIsCommitted("Rollup", COMMITTED),
         () -> assertIsCommitted("ExecutionBlocks", COMMITTED));
   }
