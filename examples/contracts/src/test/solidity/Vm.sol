@@ -28,7 +28,6 @@ interface Vm {
     function parseJsonUintArray(string calldata json, string calldata key) external pure returns (uint256[] memory);
     function parseJsonBytesArray(string calldata json, string calldata key) external pure returns (bytes[] memory);
     function load(address account, bytes32 slot) external view returns (bytes32);
-    function chainId(uint256 id) external;
     function pauseGasMetering() external;
     function split(string calldata text, string calldata separator) external pure returns (string[] memory);
     function parseInt(string calldata text) external pure returns (int256);
