@@ -14,6 +14,7 @@ import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.internal.seats.Agreement;
+import io.hotshot4j.settlement.internal.seats.Sealed;
 import io.hotshot4j.settlement.internal.seats.SeatChannel;
 import io.hotshot4j.settlement.internal.seats.TableReader;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -178,7 +179,15 @@ public final class StakedMembers implements NodeExtension {
       transport.admit(read.sealed(), epochs.latest(), epochs::membership, now);
       Optional<ChangeStatus> chain = members.status();
       if (chain.isPresent()) {
-        report(agreement.round(chain.get(), read.sealed(), read.problem(), now));
+        Agreement.Report round = agreement.round(chain.get(), read.sealed(), read.problem(), now);
+        report(
+            new StakeStatus(
+                read.sealed().stream().mapToLong(Sealed::number).findAny(),
+                read.sealed().map(it -> it.seats().size()).orElse(0),
+                round.notReady(),
+                round.isCurrent(),
+                round.detail(),
+                read.problem()));
       }
       return pollInterval.compareTo(LONGEST_ROUND) < 0 ? pollInterval : LONGEST_ROUND;
     }

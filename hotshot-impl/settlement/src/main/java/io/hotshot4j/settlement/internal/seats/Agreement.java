@@ -15,7 +15,6 @@ import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.support.internal.text.UserText;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,7 +24,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +52,9 @@ public final class Agreement {
     /** See {@link Members#submit}. */
     void submit(Change change);
   }
+
+  /** The sealed keys that are not ready, whether the members are the seal's, and the reason. */
+  public record Report(List<PublicKey> notReady, boolean isCurrent, String detail) {}
 
   /** Carries the frames. */
   interface Peers {
@@ -101,7 +102,7 @@ public final class Agreement {
    * @param problem why that seal may not be the one to follow
    * @param now this node's clock, in milliseconds
    */
-  public StakeStatus round(
+  public Report round(
       ChangeStatus chain, Optional<Sealed> sealed, Optional<String> problem, long now)
       throws InterruptedException {
     Membership in = chain.membership();
@@ -143,13 +144,7 @@ public final class Agreement {
     if (obstacle.isPresent()) {
       detail += "; this node is not ready: " + obstacle.get();
     }
-    return new StakeStatus(
-        sealed.isPresent() ? OptionalLong.of(number) : OptionalLong.empty(),
-        seats.size(),
-        notReady,
-        isCurrent,
-        detail,
-        problem);
+    return new Report(notReady, isCurrent, detail);
   }
 
   private List<PublicKey> awaited(ChangeStatus chain) {

@@ -111,7 +111,7 @@ public final class TableReader {
     if (!terms.isGenuine()) {
       throw new WrongTable(
           ("the address %s does not prove that the contract is a stake table with these settings;"
-                  + " use one that StakeTable.deploy or the command for it has created")
+                  + " check the address and the provider")
               .formatted(table));
     }
     if (!terms.genesis().equals(genesis)) {

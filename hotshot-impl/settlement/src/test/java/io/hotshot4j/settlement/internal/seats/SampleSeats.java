@@ -21,7 +21,6 @@ import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.settlement.StakeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -205,7 +204,8 @@ final class SampleSeats {
 
     private void round() {
       try {
-        StakeStatus status = agreement.round(this, lagging.or(() -> sealed), problem, now + skew);
+        Agreement.Report status =
+            agreement.round(this, lagging.or(() -> sealed), problem, now + skew);
         detail = status.detail();
         isCurrent = status.isCurrent();
       } catch (InterruptedException e) {
