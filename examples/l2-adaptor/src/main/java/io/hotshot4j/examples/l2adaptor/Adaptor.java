@@ -119,6 +119,9 @@ public final class Adaptor implements AutoCloseable {
     TableUrls urls = parts.add(TableUrls.of(settings.table().get(), genesis));
     try {
       urls.poll();
+      if (urls.get().isEmpty()) {
+        urls.poll(); // The first requests of a process may time out on a busy machine.
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

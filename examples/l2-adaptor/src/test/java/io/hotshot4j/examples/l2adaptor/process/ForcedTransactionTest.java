@@ -98,7 +98,8 @@ class ForcedTransactionTest {
           new L1Settings(
               L1Follower.builder(inbox, l1.address()).pollInterval(Duration.ofMillis(250)),
               l1.address(),
-              Optional.empty()));
+              Optional.empty(),
+              Duration.ZERO));
     }
     Eventually.until("a batch", () -> hotshot.node(0).gateway().l1Position().isPresent());
     Eventually.retryUntil(

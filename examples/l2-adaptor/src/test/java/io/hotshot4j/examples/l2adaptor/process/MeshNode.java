@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,11 @@ final class MeshNode implements AutoCloseable {
     @Override
     protected Optional<URI> l1Provider() {
       return Optional.ofNullable(provider);
+    }
+
+    @Override
+    protected Duration l1Poll() {
+      return Duration.ofMillis(500);
     }
 
     Sequencer start(List<String> options) {

@@ -92,6 +92,7 @@ class ReplacedFoundersTest {
     MeshNode absent = nodes("absent", 1).get(0);
     MeshNode late = nodes("late", 1).get(0);
     Worker load = parts.add(load());
+    await("the first transfer", founders.get(0), () -> executed() > 0);
 
     for (MeshNode node : concat(founders, newcomers)) {
       register(node, 1);

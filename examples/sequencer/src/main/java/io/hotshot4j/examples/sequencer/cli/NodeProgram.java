@@ -18,6 +18,7 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryServer;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -140,6 +141,11 @@ public abstract class NodeProgram extends Program {
     return Optional.ofNullable(arguments.stakeTable);
   }
 
+  /** Returns the time between reads of L1, which all members should share. */
+  protected Duration l1Poll() {
+    return Duration.ofSeconds(4);
+  }
+
   private Optional<L1Settings> l1() {
     if (arguments.stakeTable != null && arguments.l1Inbox == null) {
       throw new ParameterException(
@@ -160,7 +166,8 @@ public abstract class NodeProgram extends Program {
                         "--l1-inbox requires --l1-provider, the JSON-RPC URL of L1. A node that"
                             + " only follows the chain needs neither"));
     try {
-      return new L1Settings(L1Follower.builder(inbox, provider), provider, stakeTable());
+      L1Follower.Builder follower = L1Follower.builder(inbox, provider).pollInterval(l1Poll());
+      return new L1Settings(follower, provider, stakeTable(), l1Poll());
     } catch (IllegalArgumentException e) {
       // The value may be the provider's URL, given to the wrong option.
       String reason = String.valueOf(e.getMessage()).replace("'" + inbox + "'", "it");

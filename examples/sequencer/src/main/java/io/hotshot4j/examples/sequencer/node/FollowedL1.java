@@ -35,6 +35,7 @@ final class FollowedL1 implements L1Source {
                 table ->
                     StakedMembers.builder(
                             table.toString(), l1.provider(), members, follower.orElseThrow())
+                        .pollInterval(l1.stakePoll())
                         .build());
     return stakes;
   }

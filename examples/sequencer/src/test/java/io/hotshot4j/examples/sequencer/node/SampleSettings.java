@@ -10,6 +10,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.transport.cdn.CdnAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,6 +71,7 @@ public final class SampleSettings {
             Optional.empty(),
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty()),
-        l1);
+        // Only a stake table uses the provider and the interval.
+        l1.map(it -> new L1Settings(it, URI.create(""), Optional.empty(), Duration.ZERO)));
   }
 }
