@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
     description =
         "Starts a CDN server and five sequencers as local processes, submits sample transactions"
             + " and runs until you press Ctrl-C.",
-    footer = {"", "Other demos, each with its own --help: demo --rollup, demo --evm"})
+    footer = {"", "Other demos, each with its own --help: demo --exchange, --rollup, --evm"})
 public final class DemoProgram extends Program {
   @Option(
       names = "--background",
