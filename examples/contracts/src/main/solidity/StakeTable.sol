@@ -122,7 +122,8 @@ contract StakeTable {
         uint64 claimDelay
     ) {
         if (period == 0 || period > 365 days || claimDelay == 0 || claimDelay > 365 days) revert InvalidTerms();
-        if (minimum == 0 || minimum > MAX_STAKE || floor > MAX_SEATS * MAX_STAKE) revert InvalidTerms();
+        if (minimum == 0 || minimum > MAX_STAKE) revert InvalidTerms();
+        if (floor == 0 || floor > MAX_SEATS * MAX_STAKE) revert InvalidTerms();
         lightClient = lightClient_;
         _genesis = lightClient_.genesis();
         _period = period;

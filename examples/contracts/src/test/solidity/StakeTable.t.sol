@@ -33,14 +33,15 @@ contract StakeTableTest is Stakers {
 
     function test_termsAreInRange() public {
         uint64 year = 365 days;
-        uint64[4][7] memory refused = [
-            [0, 1, 0, uint64(1)],
-            [year + 1, 1, 0, 1],
-            [1, 0, 0, uint64(1)],
-            [1, 2 ** 55 + 1, 0, uint64(1)],
+        uint64[4][8] memory refused = [
+            [0, 1, 1, uint64(1)],
+            [year + 1, 1, 1, 1],
+            [1, 0, 1, uint64(1)],
+            [1, 2 ** 55 + 1, 1, uint64(1)],
             [1, 1, 100 * 2 ** 55 + 1, uint64(1)],
-            [1, 1, 0, uint64(0)],
-            [1, 1, 0, year + 1]
+            [1, 1, 0, uint64(1)],
+            [1, 1, 1, uint64(0)],
+            [1, 1, 1, year + 1]
         ];
         for (uint256 i = 0; i < refused.length; i++) {
             try this.create(refused[i]) {

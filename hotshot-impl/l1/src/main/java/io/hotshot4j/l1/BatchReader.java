@@ -104,6 +104,11 @@ final class BatchReader {
     return terms;
   }
 
+  /** Returns the bridge, if {@link #exit} shows one. Any thread. */
+  Optional<L1Bridge> bridge() {
+    return repeated.flatMap(Provider.Terms::bridge);
+  }
+
   /** Returns the exit address, or no bytes for a plain inbox, once that is known. Any thread. */
   Optional<Bytes> exit() {
     return repeated.map(terms -> terms.bridge().map(L1Bridge::exit).orElse(Bytes.EMPTY));

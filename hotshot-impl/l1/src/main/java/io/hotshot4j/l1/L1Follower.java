@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +46,7 @@ public final class L1Follower implements L1Source {
   private final boolean needsBridge;
   private volatile Optional<L1Position> decided = Optional.empty();
   private volatile boolean hasDecided;
-  private volatile Supplier<Optional<String>> restriction = Optional::empty;
+  private volatile Function<L1Bridge, Optional<String>> restriction = any -> Optional.empty();
   private volatile @Nullable SignatureChannel channel;
   private volatile @Nullable Signing signing;
   private volatile Optional<BatchReader> reading = Optional.empty();
@@ -57,7 +56,8 @@ public final class L1Follower implements L1Source {
     this.provider = builder.provider;
     this.pollInterval = builder.pollInterval;
     this.needsBridge = builder.needsBridge;
-    this.bridge = builder.bridge.map(own -> found -> restriction.get().or(() -> own.apply(found)));
+    this.bridge =
+        builder.bridge.map(own -> found -> restriction.apply(found).or(() -> own.apply(found)));
   }
 
   /**
@@ -149,14 +149,19 @@ public final class L1Follower implements L1Source {
     return reading.flatMap(BatchReader::exit);
   }
 
+  /** Returns the bridge's settings, once {@link #exit} shows that it is one. Does not block. */
+  public Optional<L1Bridge> bridge() {
+    return reading.flatMap(BatchReader::bridge);
+  }
+
   /**
-   * Asks the provider whether the inbox is a bridge, and waits up to 5 seconds for each answer. The
-   * follower need not have started.
+   * Asks the provider for the bridge, if the inbox is one, and waits up to 5 seconds for each
+   * answer. The follower need not have started.
    */
-  public boolean readIsBridge() throws IOException {
+  public Optional<L1Bridge> readBridge() throws IOException {
     try (Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES)) {
       JsonRpc rpc = new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS);
-      return new RpcProvider(rpc, inbox).terms().bridge().isPresent();
+      return new RpcProvider(rpc, inbox).terms().bridge();
     }
   }
 
@@ -164,7 +169,7 @@ public final class L1Follower implements L1Source {
    * Adds an objection to that of {@link Builder#allowBridge}. While it is present, this member
    * signs neither a bridge's first batch nor a deposit. It replaces the one that was added before.
    */
-  public void restrictBridge(Supplier<Optional<String>> objection) {
+  public void restrictBridge(Function<L1Bridge, Optional<String>> objection) {
     restriction = objection;
   }
 

@@ -200,8 +200,26 @@ public final class StakeTable implements AutoCloseable {
   /**
    * Sets the most that an account may have staked, over all its unclaimed stakes. Only the admitter
    * may do this. A lower limit removes no seat.
+   *
+   * @throws IllegalArgumentException if the limit is above {@link StakeTerms#toleratedGwei}
    */
   public void admit(String account, long limitGwei) throws IOException, InterruptedException {
+    long most = terms().toleratedGwei();
+    if (limitGwei > most && !terms.isOpen()) {
+      throw new IllegalArgumentException(
+          ("with a third of the floor of %s, this account alone could halt the network or take it"
+                  + " over; set a limit of at most %s, or accept the takeover risk explicitly")
+              .formatted(ether(terms.floor()), ether(most)));
+    }
+    admitAcceptingTakeover(account, limitGwei);
+  }
+
+  /**
+   * Like {@link #admit}, but with any limit. With a third of the floor, this account alone could
+   * halt the network or take it over, together with a bridge's funds.
+   */
+  public void admitAcceptingTakeover(String account, long limitGwei)
+      throws IOException, InterruptedException {
     EthereumAddress owner = EthereumAddress.parse(account);
     if (limitGwei < 0) {
       throw new IllegalArgumentException("the limit must be 0 or more gwei, not " + limitGwei);
@@ -279,7 +297,8 @@ public final class StakeTable implements AutoCloseable {
 
   /**
    * Gives up the seat of the payer's stake, unless it has none. The delay starts with the next
-   * seal. The node must keep running until the network has removed it.
+   * seal. Keep the node and its key until the network has removed it and the light client has the
+   * end of its last epoch. Otherwise the light client, and so a bridge, may be stuck for good.
    */
   public void leave(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);

@@ -11,7 +11,9 @@ import java.util.Optional;
  *
  * @param admitter the account that limits each staker's stakes; empty if anyone may register
  * @param minimumGwei the least stake of a seat
- * @param floorGwei the least total stake of the seats with which members approve a change
+ * @param floorGwei the least total stake of the seats with which members approve a change. Stakers
+ *     with a third of it can halt the network, and with all of it take it over. Choose more than
+ *     three times what may be faulty together, and no more than the running seats will have
  * @param period the least time between two seals
  * @param claimDelay the time from a seal until the stakes that it omits can be claimed, and the
  *     longest lifetime of a change of members
@@ -33,7 +35,7 @@ public record StakeTerms(
           "the admitter cannot be the zero address; name an account, or ask for an open table");
     }
     requireGwei("minimum", minimumGwei, 1, Registration.MAX_STAKE);
-    requireGwei("floor", floorGwei, 0, StakeTableContract.MAX_SEATS * Registration.MAX_STAKE);
+    requireGwei("floor", floorGwei, 1, StakeTableContract.MAX_SEATS * Registration.MAX_STAKE);
     requireSeconds("period", period);
     requireSeconds("claim delay", claimDelay);
   }
@@ -49,6 +51,14 @@ public record StakeTerms(
    */
   public static StakeTerms open(long minimumGwei, long floorGwei) {
     return new StakeTerms(Optional.empty(), minimumGwei, floorGwei, PERIOD, CLAIM_DELAY);
+  }
+
+  /**
+   * Returns the most that faulty stakers may have together: 33.3333% of the floor. The rest of a
+   * third is a margin for rounding.
+   */
+  public long toleratedGwei() {
+    return floorGwei / 1_000_000 * 333_333 + floorGwei % 1_000_000 * 333_333 / 1_000_000;
   }
 
   /** Returns a copy with this period, in whole seconds up to 365 days. */

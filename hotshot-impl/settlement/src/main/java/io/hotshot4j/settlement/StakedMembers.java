@@ -42,9 +42,10 @@ import org.slf4j.LoggerFactory;
  * the sealed seats whose nodes run. Add one instance to each member, and to the node of each
  * registered key, together with its {@link Members} and its follower. Thread-safe.
  *
- * <p>The node does not start with a DA committee, with the table of another network, or with an
- * open table and a bridge. It waits for the provider's answers about that, up to 5 seconds each,
- * and goes on without them. A provider that is down affects neither consensus nor readiness.
+ * <p>The node does not start with a DA committee, with the table of another network, or with a
+ * bridge and a table that is open or has another light client. It waits for the provider's answers
+ * about that, up to 5 seconds each, and goes on without them. A provider that is down affects
+ * neither consensus nor readiness.
  */
 public final class StakedMembers implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(StakedMembers.class);
@@ -108,7 +109,7 @@ public final class StakedMembers implements NodeExtension {
       throw new NodeException(
           "a network with a DA committee cannot follow L1; start the node without a stake table");
     }
-    follower.restrictBridge(reader::objectionToBridge);
+    follower.restrictBridge(reader::objectionTo);
     SeatChannel wrapped = new SeatChannel(transport);
     channel = wrapped;
     return wrapped;
@@ -126,7 +127,8 @@ public final class StakedMembers implements NodeExtension {
     LOG.info("taking the members from the stake table {}", table);
     Worker.Round poll =
         () -> {
-          reader.poll(source, genesis, follower.status().position(), follower.exit());
+          reader.poll(
+              source, genesis, follower.status().position(), follower.exit(), follower.bridge());
           return pollInterval;
         };
     Function<RuntimeException, Duration> failed =
@@ -141,8 +143,10 @@ public final class StakedMembers implements NodeExtension {
 
   private void checkAtStart(TableReader.Source source, Hash genesis) {
     try {
-      if (reader.terms(source, genesis).isOpen() && follower.readIsBridge()) {
-        throw new NodeException(reader.objectionToBridge().orElseThrow());
+      reader.terms(source, genesis);
+      Optional<String> objection = follower.readBridge().flatMap(reader::objectionTo);
+      if (objection.isPresent()) {
+        throw new NodeException(objection.get());
       }
     } catch (TableReader.WrongTable e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);

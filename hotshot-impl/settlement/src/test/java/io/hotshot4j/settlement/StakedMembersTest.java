@@ -45,6 +45,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +90,7 @@ class StakedMembersTest {
   private final class Table implements TableReader.Source {
     volatile boolean isOpen;
     volatile boolean isDown;
+    volatile EthereumAddress lightClient = EthereumAddress.parse(TABLE);
     volatile Optional<Hash> network = Optional.empty();
     volatile Optional<Seal> seal = Optional.empty();
 
@@ -99,7 +101,7 @@ class StakedMembersTest {
       }
       return new StakeTableContract.Terms(
           network.orElse(genesis.hash()),
-          EthereumAddress.ZERO,
+          lightClient,
           Duration.ofDays(1),
           1,
           4 * ETHER,
@@ -243,6 +245,44 @@ class StakedMembersTest {
     deployBridge();
     table.isOpen = true;
     assertRefused("open to anyone");
+  }
+
+  @Test
+  void aTableWithAnotherLightClientThanTheBridgeIsRefused() {
+    deployBridge();
+    table.lightClient = EthereumAddress.ZERO;
+    assertRefused("not the bridge's");
+  }
+
+  @Test
+  void anActiveBridgeGetsNoDepositWhileTheTableIsOpenOrHasAnotherLightClient() {
+    deployBridge();
+    FakeL1.Block last = l1.finalized();
+    L1Block at =
+        new L1Block(
+            last.number(),
+            Hash.of(HexFormat.of().parseHex(last.hash().substring(2))),
+            last.timeSeconds());
+    Optional<L1Position> active =
+        Optional.of(new L1Position(EthereumAddress.parse(FakeL1.INBOX).bytes(), at, 1));
+    table.isDown = true;
+    table.isOpen = true;
+    L1Follower follower = start(0, true).follower();
+    follower.onDecided(active);
+    table.isDown = false;
+    l1.deposit(FakeL1.SENDER, 5);
+    l1.finalizeAll();
+    Supplier<String> problem = () -> follower.status().problem().orElse("");
+    await("the table is open", () -> problem.get().contains("has no slashing"));
+    assertEquals(Optional.empty(), follower.entry(active, genesis.committee()));
+
+    table.lightClient = EthereumAddress.ZERO;
+    table.isOpen = false;
+    await("the light client differs", () -> problem.get().contains("not the bridge's"));
+    assertEquals(Optional.empty(), follower.entry(active, genesis.committee()));
+
+    table.lightClient = EthereumAddress.parse(TABLE);
+    await("the deposit is signed", () -> follower.entry(active, genesis.committee()).isPresent());
   }
 
   @Test

@@ -96,7 +96,10 @@ class StakeTableTest {
     KeyPair key = KEYS.get(0);
     String member = StakeTable.addressOf(key);
     refused("ask the admitter", () -> table.register(key, 10, ""));
-    table.admit(ACCOUNT, 15);
+    table.admit(ACCOUNT, 13);
+    assertThrows(IllegalArgumentException.class, () -> table.admit(ACCOUNT, 14));
+    refused("ask the admitter", () -> table.register(key, 14, ""));
+    table.admitAcceptingTakeover(ACCOUNT, 15);
     table.register(key, 10, "");
     table.register(key, 15, "http://node.example");
     table.register(key, 15, "http://node.example");

@@ -143,7 +143,7 @@ class StakedStateTest {
     String address =
         StakeTable.deploy(provider, STAKER, bridge, StakeTerms.admittedBy(account, ETHER, ETHER));
     StakeTable table = parts.add(StakeTable.builder(address, provider).payer(STAKER).connect());
-    table.admit(account, 5 * ETHER);
+    table.admitAcceptingTakeover(account, 5 * ETHER);
     parts.add(rollup(0, bridge, address).payer(WRITER).start());
     for (int i = 1; i < 4; i++) {
       parts.add(rollup(i, bridge, address).start());

@@ -55,7 +55,10 @@ class StakeCommandsTest {
       String created = run(0, "stake admit", deploy + " --admitter " + ACCOUNT);
       environment.put("ESPRESSO_SEQUENCER_STAKE_TABLE", created.strip().split(" ")[1]);
 
-      run(0, "may stake 1.5 ether", "admit --limit 1.5 --account " + ACCOUNT);
+      run(0, "at most 1.333332 ether together", deploy + " --admitter " + ACCOUNT);
+      run(0, "may stake 1.3 ether", "admit --limit 1.3 --account " + ACCOUNT);
+      run(1, "with --accept-takeover", "admit --limit 1.5 --account " + ACCOUNT);
+      run(0, "may stake 1.5 ether", "admit --accept-takeover --limit 1.5 --account " + ACCOUNT);
       run(2, "not an amount of ether", "register --stake 1e9", home);
       run(1, "give the member's key", "register --stake 1.5 --home", directory.toString());
       run(1, "add --trust-light-client", "register --stake 1.5", home);
@@ -64,6 +67,7 @@ class StakeCommandsTest {
       run(0, "at least 4 seats and 4 ether", "seal");
       run(0, "1.5 ether sealed", "list");
       run(0, "can be claimed 48h after the next seal", "leave", home);
+      run(0, "keep its key", "leave", home);
       pass(l1);
       run(0, "seats 0", "seal");
       run(0, "can be claimed from", "list --member " + member);

@@ -98,14 +98,31 @@ final class StakeCommands {
         required = true,
         paramLabel = "ETHER",
         converter = Ether.class,
-        description = "Its limit. Required.")
+        description =
+            "Its limit, below a third of the floor. Keep the sum of all limits at 100 times the"
+                + " minimum or less. Required.")
     private long limit;
+
+    @Option(
+        names = "--accept-takeover",
+        description =
+            "Allow a third of the floor or more. This account alone could then halt the network or"
+                + " take it over, together with a bridge's funds.")
+    private boolean accepting;
 
     @Override
     void run() throws IOException, InterruptedException {
       try (StakeTable client = table.builder(this).payer(payer.secret(this)).connect()) {
         tell("Setting the limit...");
-        client.admit(account, limit);
+        if (accepting) {
+          client.admitAcceptingTakeover(account, limit);
+        } else {
+          try {
+            client.admit(account, limit);
+          } catch (IllegalArgumentException e) {
+            throw new ProgramException(e.getMessage() + " with --accept-takeover", e);
+          }
+        }
         say("%s may stake %s".formatted(account, ether(limit)));
       }
     }
@@ -176,7 +193,10 @@ final class StakeCommands {
         client.leave(member);
         say("left " + member);
         tell(progress(client, member));
-        tell("Keep the node running until the network has removed it and L1 has that change.");
+        tell(
+            "Keep the node running, and keep its key, until 'sequencer members status' says 'may"
+                + " leave: yes' and the light client on L1 has the end of its last epoch."
+                + " Otherwise the light client, and so a bridge, may be stuck for good.");
       }
     }
   }

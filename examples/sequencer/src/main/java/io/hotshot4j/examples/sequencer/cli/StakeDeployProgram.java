@@ -60,7 +60,11 @@ final class StakeDeployProgram extends StakeCommand {
       required = true,
       paramLabel = "ETHER",
       converter = Ether.class,
-      description = "Least total stake of the seats with which members approve a change. Required.")
+      description =
+          "Least total stake of the seats with which members approve a change. Stakers with a third"
+              + " of it can halt the network, and with all of it take it over. Choose more than"
+              + " three times what may be faulty together, and no more than the running seats will"
+              + " have. Required.")
   private long floor;
 
   @Option(
@@ -93,6 +97,11 @@ final class StakeDeployProgram extends StakeCommand {
     tell(open ? "Creating an open table. " + OPEN : "Creating the table...");
     String table = StakeTable.deploy(provider(), secret, lightClient, terms);
     say("stake-table " + table);
+    tell(
+        ("The network is safe only while faulty stakers have at most %s together, which is just"
+                + " below a third of the floor. If that is too little, deploy a table with a higher"
+                + " floor. The members change only while the running seats reach the floor.")
+            .formatted(ether(terms.toleratedGwei())));
     tell(
         "Restart each node with --stake-table %s. Stakers verify it with 'stake list'%s."
             .formatted(table, open ? "" : ", and can register after 'stake admit'"));

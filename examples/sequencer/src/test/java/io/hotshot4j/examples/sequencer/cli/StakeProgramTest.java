@@ -41,8 +41,9 @@ class StakeProgramTest {
       run(1, "name the stake with", "claim" + TABLE + at);
       run(1, "is not a directory", "list --home missing" + TABLE + at);
       run(1, "the payer must be", "seal" + TABLE + at);
-      String deploy = "deploy --open --floor 0 --light-client " + FakeL1.INBOX + at;
+      String deploy = "deploy --open --floor 4 --light-client " + FakeL1.INBOX + at;
       run(1, "the minimum must be from 1", deploy + " --minimum 0");
+      run(1, "the floor must be from 1", deploy.replace("floor 4", "floor 0") + " --minimum 1");
       run(1, "whole seconds", deploy + " --minimum 1 --period 1500ms");
       run(2, "from 1 to 365", deploy + " --minimum 1 --claim-delay 366d");
       run(

@@ -79,6 +79,7 @@ public final class Agreement {
   private Optional<Frame.Ready> announced = Optional.empty();
   private Epoch epoch;
   private long seal;
+  private boolean wasMember;
 
   /** The rounds that this node has been up to date in this epoch and with this seal. */
   private int listened;
@@ -140,6 +141,11 @@ public final class Agreement {
     }
     if (!notReady.isEmpty()) {
       detail += "; not ready: " + UserText.some(notReady);
+    }
+    wasMember |= in.committee().indexOf(self).isPresent();
+    if (wasMember && sealed.filter(it -> !it.keys().contains(self)).isPresent()) {
+      detail +=
+          "; this node has no seat: keep it and its key until L1 has the end of its last epoch";
     }
     if (obstacle.isPresent()) {
       detail += "; this node is not ready: " + obstacle.get();

@@ -30,8 +30,11 @@ record Plan(Optional<Roster> next, String reason) {
   /** Leaves room for rounding below the largest total of a committee. */
   private static final long LARGEST_TOTAL = Long.MAX_VALUE / 2 - (1 << 16);
 
-  /** The least total of an intermediate step, so that rounding hardly changes its shares. */
+  /** The least stake that a step takes from the target, so that rounding cannot outweigh it. */
   private static final long FINE_TOTAL = 1_000_000_000_000L;
+
+  /** Times {@link #FINE_TOTAL}, this is still below {@link #LARGEST_TOTAL}. */
+  private static final long MOST_PARTS = 1 << 22;
 
   static Plan of(Committee founders, Roster current, Sealed seal, Set<PublicKey> ready) {
     Committee now = current.committee();
@@ -40,39 +43,35 @@ record Plan(Optional<Roster> next, String reason) {
     }
     Map<PublicKey, Seat> seats = eligible(current, seal, ready);
     Map<PublicKey, Long> target = target(now, seats.values(), ready);
+    if (target.equals(stakes(now))) {
+      return none("the members have the stakes that they can have");
+    }
     Set<PublicKey> sealed = seal.keys();
     boolean hasFounders =
         now.equals(founders)
             || now.members().stream()
                 .map(Member::key)
                 .anyMatch(key -> founders.indexOf(key).isPresent() && !sealed.contains(key));
-    List<Long> counted = new ArrayList<>();
-    for (Seat seat : seats.values()) {
-      if (ready.contains(seat.key())) {
-        counted.add(seat.member().stake());
-      } else if (!hasFounders) {
-        counted.add(Math.min(seat.member().stake(), target.getOrDefault(seat.key(), 0L)));
-      }
-    }
-    if (target.equals(stakes(now))) {
-      return none("the members have the stakes that they can have");
-    }
+    List<Long> counted =
+        seats.values().stream()
+            .filter(seat -> !hasFounders || ready.contains(seat.key()))
+            .map(seat -> seat.member().stake())
+            .toList();
     if (counted.size() < LEAST_SEATS) {
       return none("%d seats count, and at least %d must".formatted(counted.size(), LEAST_SEATS));
     }
-    if (sum(counted).compareTo(big(seal.floor())) < 0) {
+    BigInteger gwei = sum(counted).min(price(target, seats.values()));
+    if (gwei.compareTo(big(seal.floor())) < 0) {
       return none(
           "the seats that count have %d gwei, which is below the floor of %d"
-              .formatted(sum(counted), seal.floor()));
+              .formatted(gwei, seal.floor()));
     }
     Map<PublicKey, Seat> all = new LinkedHashMap<>();
     current.seats().forEach(seat -> all.put(seat.key(), seat));
-    // A leaver that is down goes at once, because the engine would wait for it in each step.
-    all.keySet().removeIf(key -> !ready.contains(key) && !seats.containsKey(key));
-    Map<PublicKey, Long> start = target(now, all.values(), ready);
     all.putAll(seats);
-    for (long parts = 1; parts < LARGEST_TOTAL; parts = parts < 4 ? parts + 1 : parts * 2) {
-      Map<PublicKey, Long> stakes = parts == 1 ? target : between(start, target, parts, ready);
+    for (long parts = 1; parts <= MOST_PARTS; parts = parts < 4 ? parts + 1 : parts * 2) {
+      Map<PublicKey, Long> stakes =
+          parts == 1 ? target : between(stakes(now), target, parts, ready);
       Roster next = roster(all.values(), stakes);
       if (isSafe(now, next.committee(), ready)) {
         return new Plan(Optional.of(next), "");
@@ -123,6 +122,22 @@ record Plan(Optional<Roster> next, String reason) {
     return target;
   }
 
+  /**
+   * Returns what the whole target would cost, in gwei, at the lowest rate that a seat has paid for
+   * its share. No share is more than the seat's stake divided by this, however it was rounded.
+   */
+  private static BigInteger price(Map<PublicKey, Long> target, Collection<Seat> seats) {
+    BigInteger total = sum(target.values());
+    return seats.stream()
+        .map(
+            seat ->
+                big(seat.member().stake())
+                    .multiply(total)
+                    .divide(big(target.getOrDefault(seat.key(), 1L))))
+        .min(BigInteger::compareTo)
+        .orElse(BigInteger.ZERO);
+  }
+
   /** Lowering one stake raises the other shares, so this repeats until none is too high. */
   private static Map<PublicKey, Long> capped(
       Committee now, Map<PublicKey, Long> table, Set<PublicKey> ready) {
@@ -150,7 +165,7 @@ record Plan(Optional<Roster> next, String reason) {
       Map<PublicKey, Long> start, Map<PublicKey, Long> target, long parts, Set<PublicKey> ready) {
     BigInteger from = sum(start.values());
     BigInteger to = sum(target.values());
-    BigInteger total = from.max(to).max(big(FINE_TOTAL)).min(big(LARGEST_TOTAL));
+    BigInteger total = from.max(to).max(big(FINE_TOTAL * parts)).min(big(LARGEST_TOTAL));
     Map<PublicKey, BigInteger> weights = new LinkedHashMap<>();
     start.forEach(
         (key, stake) -> weights.put(key, big(stake).multiply(to).multiply(big(parts - 1))));

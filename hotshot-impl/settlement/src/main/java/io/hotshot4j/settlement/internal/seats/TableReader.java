@@ -3,6 +3,7 @@ package io.hotshot4j.settlement.internal.seats;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.internal.l1.Seal;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
@@ -23,6 +24,10 @@ public final class TableReader {
   private static final String OPEN =
       "the stake table %s is open to anyone and has no slashing, so whoever borrows enough stake"
           + " could take the bridge's funds; deploy a table with an admitter";
+  private static final String OTHER_CLIENT =
+      "the stake table %s uses the light client %s, not the bridge's 0x%s, so it could release"
+          + " stakes that still control the bridge; deploy a table with the bridge's address as its"
+          + " light client";
 
   /** The provider's answers show that the node is configured for the wrong table. */
   public static final class WrongTable extends IOException {
@@ -82,7 +87,7 @@ public final class TableReader {
   public record Result(Optional<Sealed> sealed, List<URI> urls, Optional<String> problem) {}
 
   private final EthereumAddress table;
-  private volatile Optional<Boolean> isOpen = Optional.empty();
+  private volatile Optional<StakeTableContract.Terms> known = Optional.empty();
   private volatile Result result = new Result(Optional.empty(), List.of(), Optional.empty());
   private Optional<L1Position> polled = Optional.empty();
   private long polls;
@@ -97,12 +102,20 @@ public final class TableReader {
     return result;
   }
 
-  /** Returns why a bridge must not be followed: the table is open, or may be. */
-  public Optional<String> objectionToBridge() {
-    return isOpen.isEmpty()
-        ? Optional.of(
-            "the stake table %s has not been read yet, and may be open to anyone".formatted(table))
-        : isOpen.filter(open -> open).map(open -> OPEN.formatted(table));
+  /** Returns why the table and a bridge must not be followed together, or that this is unknown. */
+  public Optional<String> objectionTo(L1Bridge bridge) {
+    StakeTableContract.Terms terms = known.orElse(null);
+    if (terms == null) {
+      return Optional.of(
+          "the stake table %s has not been read yet, and may be open to anyone".formatted(table));
+    }
+    if (terms.isOpen()) {
+      return Optional.of(OPEN.formatted(table));
+    }
+    return terms.lightClient().bytes().equals(bridge.lightClient())
+        ? Optional.empty()
+        : Optional.of(
+            OTHER_CLIENT.formatted(table, terms.lightClient(), bridge.lightClient().toHex()));
   }
 
   /** Checks that the table is a genuine one of this network, and returns its constants. */
@@ -120,7 +133,7 @@ public final class TableReader {
                   + " for this network's light client")
               .formatted(table, terms.genesis(), genesis));
     }
-    isOpen = Optional.of(terms.isOpen());
+    known = Optional.of(terms);
     return terms;
   }
 
@@ -128,23 +141,25 @@ public final class TableReader {
    * Reads the table if the position has moved, and now and then in case an answer was false.
    *
    * @param exit see {@link L1Follower#exit}
+   * @param bridge see {@link L1Follower#bridge}
    */
   public void poll(
-      Source source, Hash genesis, Optional<L1Position> position, Optional<Bytes> exit) {
+      Source source,
+      Hash genesis,
+      Optional<L1Position> position,
+      Optional<Bytes> exit,
+      Optional<L1Bridge> bridge) {
     boolean isKnown = position.isPresent() && position.equals(polled) && result.problem().isEmpty();
     polled = position;
-    if (++polls % REFRESH_POLLS != 0 && isKnown) {
+    if (++polls % REFRESH_POLLS != 0 && isKnown && bridge.flatMap(this::objectionTo).isEmpty()) {
       return;
     }
     try {
       StakeTableContract.Terms terms = terms(source, genesis);
-      Optional<String> problem = Optional.empty();
-      if (terms.isOpen() && exit.filter(Bytes::isEmpty).isEmpty()) {
-        problem =
-            exit.isPresent()
-                ? objectionToBridge()
-                : Optional.of("the table is open, and the inbox may be a bridge until it is read");
-      }
+      Optional<String> problem =
+          terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))
+              ? Optional.of("the table is open, and the inbox may be a bridge until it is read")
+              : bridge.flatMap(this::objectionTo);
       result =
           position.isEmpty()
               ? new Result(Optional.empty(), List.of(), problem)

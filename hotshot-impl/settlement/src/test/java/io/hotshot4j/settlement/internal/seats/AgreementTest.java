@@ -223,6 +223,30 @@ class AgreementTest {
   }
 
   @Test
+  void aStaleSealUndoesAManualChangeOnlyUntilItExpires() {
+    net.seal(10, 10, 10, 10);
+    net.start(0, 8);
+    Committee manual = net.membership.committee();
+    until("the table's members", 50, () -> sit(4, 5, 6, 7));
+    net.end(manual);
+    until("the table's members again", 50, () -> sit(4, 5, 6, 7));
+    net.now += SampleSeats.DELAY.toMillis();
+    net.end(manual);
+    net.run(15);
+    assertEquals(manual, net.membership.committee());
+    assertEquals(Optional.empty(), net.due);
+  }
+
+  @Test
+  void aLeaverIsToldToStayAlsoAfterItsRemoval() {
+    net.seal(10, 10, 10, 10);
+    net.start(0, 8);
+    until("the table's members", 50, () -> net.node(0).isCurrent);
+    assertReports(0, "until L1 has the end of its last epoch");
+    assertFalse(net.node(4).detail.contains("last epoch"));
+  }
+
+  @Test
   void nothingIsApprovedWithAProblemOrAnExpiredSeal() {
     net.seal(10, 10, 10, 10);
     net.start(0, 8);

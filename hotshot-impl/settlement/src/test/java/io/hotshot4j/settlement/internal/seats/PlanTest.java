@@ -130,7 +130,7 @@ class PlanTest {
   }
 
   private static void checkEnd(Roster current, Roster table, Set<PublicKey> ready) {
-    Sealed seal = seal(0, table);
+    Sealed seal = seal(1, table);
     List<Roster> steps = walk(current, seal, ready);
     Committee end = last(steps).committee();
     Map<PublicKey, Long> wanted = Plan.stakes(table.committee());
@@ -178,17 +178,83 @@ class PlanTest {
 
   @Test
   void aMemberThatIsDownKeepsItsShareAndGetsItsStakeWhenItReturns() {
-    Sealed seal = seal(0, roster(10, 900, 100, 100, 100));
+    Sealed seal = seal(1, roster(10, 900, 100, 100, 100));
     Roster capped = last(walk(roster(10, 50, 50, 50, 50, 50), seal, allBut(10)));
     assertEquals(roster(10, 75, 100, 100, 100), capped);
     assertEquals(roster(10, 900, 100, 100, 100), last(walk(capped, seal, allBut())));
   }
 
   @Test
-  void aLeaverThatIsDownGoesInTheFirstStep() {
-    List<Roster> steps = walk(FOUNDERS, seal(0, roster(10, 5, 5, 5, 5)), allBut(0));
-    assertTrue(steps.get(1).committee().indexOf(key(0)).isEmpty());
-    assertEquals(1 + 4, steps.size());
+  void aLeaverThatIsDownLiftsNobodyAboveTheirTarget() {
+    Roster table = roster(12, 27, 25, 24, 24);
+    List<Roster> steps = walk(roster(10, 30, 43, 27), seal(100, table), allBut(10));
+    steps.forEach(it -> assertEquals(0.27, share(it.committee(), key(12)).doubleValue(), 1e-9));
+    assertEquals(table, last(steps));
+  }
+
+  @Test
+  void doublingDoesNotHelpSeatsThatAreDownToReachTheFloor() {
+    Roster current = roster(10, 3_000_000, 3_000_000, 1_000_000, 3_000_000, 1);
+    Sealed seal = seal(150, roster(10, 40, 20, 10, 100, 1));
+    assertEquals(Optional.empty(), plan(current, seal, allBut(13, 14)).next());
+  }
+
+  @Test
+  void faultyKeysBelowAThirdOfTheFloorNeverReachAThird() {
+    long base = Long.getLong("seed", 54);
+    System.out.println("seed " + base);
+    int steps = 0;
+    for (long seed = base; seed < base + Integer.getInteger("cases", 1_500); seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      Set<PublicKey> faulty =
+          random
+              .ints(1 + random.nextInt(3), 10, 18)
+              .mapToObj(PlanTest::key)
+              .collect(Collectors.toSet());
+      Roster current = nearAThird(random, faulty, 333_333_333_333_333L);
+      Roster table = current;
+      for (int step = 0; step < 12; step++) {
+        if (step % 4 == 0) {
+          table = nearAThird(random, faulty, 333_333_000_000_000L >> random.nextInt(2));
+        }
+        Set<PublicKey> ready = allBut();
+        random.ints(random.nextInt(4), 10, 24).mapToObj(PlanTest::key).forEach(ready::remove);
+        // The least floor of which the faulty keys have at most 33.3333%.
+        long floor = 1 + scaled(held(table, faulty), 1_000_000, 333_333);
+        Optional<Roster> next = plan(current, seal(floor, table), ready).next();
+        current = next.orElse(current);
+        steps += next.isPresent() ? 1 : 0;
+        assertTrue(3 * held(current, faulty) < current.committee().totalStake(), "seed " + seed);
+      }
+    }
+    assertTrue(steps > 1_000, steps + " steps");
+  }
+
+  /** Returns a roster in which the faulty keys have just below so many parts in 10^15. */
+  private static Roster nearAThird(Random random, Set<PublicKey> faulty, long parts) {
+    List<Seat> seats =
+        new ArrayList<>(random(random, 10 + random.nextInt(6), 7 + random.nextInt(3), 55).seats());
+    seats.removeIf(seat -> faulty.contains(seat.key()));
+    long honest = new Roster(seats).committee().totalStake();
+    long each = scaled(honest, parts, 1_000_000_000_000_000L - parts) / faulty.size();
+    for (int i = 10; i < 18 && each > 0; i++) {
+      if (faulty.contains(key(i))) {
+        seats.add(random.nextInt(seats.size()), Seat.of(new Member(key(i), each)));
+      }
+    }
+    return new Roster(seats);
+  }
+
+  private static long scaled(long value, long times, long divisor) {
+    return BigDecimal.valueOf(value)
+        .multiply(BigDecimal.valueOf(times))
+        .divideToIntegralValue(BigDecimal.valueOf(divisor))
+        .longValueExact();
+  }
+
+  private static long held(Roster roster, Set<PublicKey> keys) {
+    Map<PublicKey, Long> stakes = Plan.stakes(roster.committee());
+    return keys.stream().mapToLong(key -> stakes.getOrDefault(key, 0L)).sum();
   }
 
   @Test
@@ -198,7 +264,7 @@ class PlanTest {
         IntStream.range(10, 15)
             .mapToObj(i -> Seat.of(new Member(key(i), i < 14 ? huge : 1)))
             .toList();
-    Sealed seal = new Sealed(1, seats, Long.MAX_VALUE, Instant.EPOCH, Instant.EPOCH);
+    Sealed seal = new Sealed(1, seats, huge / 2, Instant.EPOCH, Instant.EPOCH);
     assertEquals(
         roster(10, huge / 8, huge / 8, huge / 8, huge / 8, 1),
         last(walk(roster(0, huge - 1), seal, allBut())));
@@ -210,6 +276,6 @@ class PlanTest {
     List<Seat> table = new ArrayList<>(roster(10, 5, 5, 5, 5).seats());
     table.add(new Seat(new Member(key(14), 5), address));
     Roster current = new Roster(List.of(new Seat(new Member(key(0), 1), address)));
-    assertEquals(new Roster(table), last(walk(current, seal(0, new Roster(table)), allBut())));
+    assertEquals(new Roster(table), last(walk(current, seal(1, new Roster(table)), allBut())));
   }
 }

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.internal.l1.Seal;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
@@ -31,12 +32,13 @@ class TableReaderTest implements TableReader.Source {
 
   private final TableReader reader = new TableReader(TABLE);
   private boolean isGenuine = true;
+  private EthereumAddress admitter = EthereumAddress.ZERO;
   private Hash hash = Hash.ZERO;
 
   @Override
   public StakeTableContract.Terms terms() {
     return new StakeTableContract.Terms(
-        Hash.ZERO, TABLE, Duration.ofDays(1), 1, 40, EthereumAddress.ZERO, DELAY, isGenuine);
+        Hash.ZERO, TABLE, Duration.ofDays(1), 1, 40, admitter, DELAY, isGenuine);
   }
 
   @Override
@@ -55,7 +57,9 @@ class TableReaderTest implements TableReader.Source {
 
   private TableReader.Result poll(long block, Optional<Bytes> exit) {
     L1Block at = new L1Block(block, Hash.ZERO, SEALED.getEpochSecond());
-    reader.poll(this, Hash.ZERO, Optional.of(new L1Position(TABLE.bytes(), at, 0)), exit);
+    Optional<L1Bridge> bridge =
+        exit.filter(it -> !it.isEmpty()).map(it -> new L1Bridge(it, it, it, 1, DELAY, true));
+    reader.poll(this, Hash.ZERO, Optional.of(new L1Position(TABLE.bytes(), at, 0)), exit, bridge);
     return reader.result();
   }
 
@@ -89,6 +93,13 @@ class TableReaderTest implements TableReader.Source {
     assertProblem("may be a bridge", poll(10, Optional.empty()));
     assertProblem("has no slashing", poll(10, Optional.of(TABLE.bytes())));
     assertEquals(Optional.empty(), poll(10, PLAIN).problem());
+  }
+
+  @Test
+  void aTableIsNotFollowedOnceTheBridgeIsFoundToHaveAnotherLightClient() {
+    admitter = TABLE;
+    assertEquals(Optional.empty(), poll(10, Optional.of(TABLE.bytes())).problem());
+    assertProblem("not the bridge's", poll(10, Optional.of(EthereumAddress.ZERO.bytes())));
   }
 
   @Test
