@@ -6,7 +6,7 @@ import {LightClient} from "./LightClient.sol";
 /// A queue of messages for one HotShot network, whose members read it and deliver the messages in order. It has no
 /// owner, and never changes or removes a message. A subclass proves what has been delivered. See doc/spec/bridge.md.
 abstract contract MessageQueue {
-    /// `step` and `window` must be 1 to 2^63 - 1.
+    /// `step` must be 1 to 1,024 blocks, and `window` 1 second to 30 days.
     error InvalidSetting(uint64 given);
     /// The light client follows the network with another genesis.
     error WrongGenesis(bytes32 given, bytes32 ofLightClient);
@@ -42,6 +42,10 @@ abstract contract MessageQueue {
     uint256 internal constant MAX_DATA = 4096;
     uint256 private constant MAX_READ = 16;
 
+    // Without these limits, a deployer could make messages wait for years and never be overdue.
+    uint256 private constant MAX_STEP = 1024;
+    uint256 private constant MAX_WINDOW = 30 days;
+
     /// Hash of the network's genesis.
     bytes32 public immutable genesis;
     /// The network's light client, or zero if nothing is ever confirmed.
@@ -59,8 +63,8 @@ abstract contract MessageQueue {
     Message[] private _messages;
 
     constructor(bytes32 genesis_, LightClient lightClient_, uint64 step_, uint64 window_) {
-        if (step_ == 0 || step_ >> 63 != 0) revert InvalidSetting(step_);
-        if (window_ == 0 || window_ >> 63 != 0) revert InvalidSetting(window_);
+        if (step_ == 0 || step_ > MAX_STEP) revert InvalidSetting(step_);
+        if (window_ == 0 || window_ > MAX_WINDOW) revert InvalidSetting(window_);
         if (address(lightClient_) != address(0) && lightClient_.genesis() != genesis_) {
             revert WrongGenesis(genesis_, lightClient_.genesis());
         }

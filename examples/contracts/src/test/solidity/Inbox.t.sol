@@ -33,8 +33,11 @@ contract InboxTest {
         this.deploy(0, client, 1, 1);
         VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidSetting.selector, 0));
         this.deploy(GENESIS, client, 0, 1);
-        VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidSetting.selector, 1 << 63));
-        this.deploy(GENESIS, client, 1, 1 << 63);
+        this.deploy(GENESIS, client, 1024, 30 days);
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidSetting.selector, 1025));
+        this.deploy(GENESIS, client, 1025, 1);
+        VM.expectRevert(abi.encodeWithSelector(MessageQueue.InvalidSetting.selector, 30 days + 1));
+        this.deploy(GENESIS, client, 1, 30 days + 1);
     }
 
     function test_takesOneTo4096BytesAndNoEther() public {

@@ -65,6 +65,7 @@ public final class Rollup<R> implements AutoCloseable {
   private static final long STEP = 4;
 
   private static final long MAX_STEP = 1024;
+  private static final Duration MAX_WINDOW = Duration.ofDays(30);
   private static final int PAGE = 100;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -169,7 +170,7 @@ public final class Rollup<R> implements AutoCloseable {
    * Like {@link #deploy(URI, String, Genesis)}, with other settings, which give another address.
    *
    * @param step members read up to L1 blocks whose numbers are multiples of this, 1 to 1,024
-   * @param window how long a message may be unconfirmed before deposits are refused, at least 1 s
+   * @param window how long a message may be unconfirmed before deposits are refused, 1 s to 30 days
    */
   public static String deploy(
       URI provider, String payer, Genesis genesis, long step, Duration window)
@@ -187,7 +188,9 @@ public final class Rollup<R> implements AutoCloseable {
       URI provider, String payer, Membership first, long step, Duration window)
       throws IOException, InterruptedException {
     require(step >= 1 && step <= MAX_STEP, "the step must be 1 to 1,024 blocks, not " + step);
-    require(window.toSeconds() >= 1, "the window must be at least 1 s, not " + window);
+    require(
+        window.toSeconds() >= 1 && window.compareTo(MAX_WINDOW) <= 0,
+        "the window must be 1 s to 30 days, not " + window);
     if (first.epoch().equals(Epoch.FIRST)) {
       requireAddresses(Roster.of(first.genesis()));
     }

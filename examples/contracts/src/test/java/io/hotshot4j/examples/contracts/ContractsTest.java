@@ -1,13 +1,17 @@
 package io.hotshot4j.examples.contracts;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ContractsTest {
   /** A chain refuses creation code of more than 48 KiB, and code that begins with EF. */
@@ -19,5 +23,21 @@ class ContractsTest {
       assertNotEquals((byte) 0xef, code.get(0));
     }
     assertNotEquals(Deployer.lightClientCode(), Contracts.rollup());
+  }
+
+  /** Nodes recognize these contracts by addresses that follow from their code. */
+  @ParameterizedTest
+  @CsvSource({
+    "LightClient, e32903cb72b26ad2",
+    "Bridge, 36f855c02e3a3370",
+    "StateBridge, 1d4e5f858362afd5",
+    "StakeTable, 4f68a433f76ee4f2"
+  })
+  void codeThatHoldsFundsDoesNotChangeUnnoticed(String contract, String hash) throws IOException {
+    assertEquals(
+        hash,
+        new CanonicalWriter(0).raw(Deployer.code(contract)).sha256().toString().substring(2, 18),
+        "once this code is released, nodes must still recognize it, or they stop serving the"
+            + " contracts that are deployed");
   }
 }

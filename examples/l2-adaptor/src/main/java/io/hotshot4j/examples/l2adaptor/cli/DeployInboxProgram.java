@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -59,11 +60,18 @@ final class DeployInboxProgram extends Subcommand {
   @Option(
       names = "--step",
       paramLabel = "BLOCKS",
-      converter = Converters.Count.class,
+      converter = Step.class,
       description =
-          "Members read up to L1 blocks whose numbers are multiples of this."
+          "Members read up to L1 blocks whose numbers are multiples of this, 1 to 1024."
               + " [default: 1, or 4 on anvil]")
   private @Nullable Integer step;
+
+  private static final class Step implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      return (int) Converters.number(value, 1, 1024);
+    }
+  }
 
   @Override
   protected void run() throws IOException, InterruptedException {

@@ -33,13 +33,17 @@ class ForceProgramTest {
   }
 
   private static void requireRefusal(String expected, String name, String... arguments) {
+    requireExit(1, expected, name, arguments);
+  }
+
+  private static void requireExit(int code, String expected, String name, String... arguments) {
     CommandLine command =
         L2AdaptorProgram.subcommand(
                 name, Map.of("ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", Wallet.MNEMONIC))
             .orElseThrow();
     StringWriter err = new StringWriter();
     int status = command.setErr(new PrintWriter(err)).execute(arguments);
-    assertTrue(status == 1 && err.toString().contains(expected), err::toString);
+    assertTrue(status == code && err.toString().contains(expected), err::toString);
   }
 
   private void requireRefused(String expected, String transaction) {
@@ -71,5 +75,6 @@ class ForceProgramTest {
   @Test
   void anInboxNeedsANetwork() {
     requireRefusal("--genesis or --sequencer-url", "deploy-inbox", "--l1-provider=" + url);
+    requireExit(2, "1 to 1024", "deploy-inbox", "--l1-provider=" + url, "--step=1025");
   }
 }
