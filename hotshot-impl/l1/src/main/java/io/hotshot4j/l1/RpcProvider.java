@@ -200,11 +200,8 @@ record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
   private <S, T> T decode(String what, S answer, Decoder<S, T> decoder) throws MalformedAnswer {
     try {
       return decoder.decode(answer);
-    } catch (DecodeException e) {
+    } catch (DecodeException | JsonException e) {
       throw malformed(what, String.valueOf(e.getMessage()));
-    } catch (JsonException e) {
-      // Its message may quote the answer, which may repeat the URL.
-      throw malformed(what, "a field is missing or is not hexadecimal");
     }
   }
 

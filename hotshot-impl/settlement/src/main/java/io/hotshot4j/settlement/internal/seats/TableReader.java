@@ -11,7 +11,6 @@ import io.hotshot4j.settlement.internal.l1.StakedSeat;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
@@ -164,9 +163,7 @@ public final class TableReader {
           position.isEmpty()
               ? new Result(Optional.empty(), List.of(), problem)
               : read(source, terms, position.get().block(), problem);
-    } catch (JsonException e) {
-      // Its message may quote the answer, which may repeat the provider's URL.
-      fail("the provider gave a malformed answer about the stake table");
+
     } catch (IOException e) {
       fail(String.valueOf(e.getMessage()));
     }

@@ -26,8 +26,11 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
    */
   public static EthereumAddress parse(String text) {
     if (!text.matches("0[xX][0-9a-fA-F]{40}")) {
+      // Anything but a word or a near-address may be a key, a mnemonic or a URL in the wrong place.
+      boolean isHarmless = text.strip().matches("\\S{0,16}|0[xX]\\S{0,44}|\\p{XDigit}{38,42}");
+      String shown = isHarmless ? "'" + text + "'" : "a text of " + text.length() + " characters";
       throw new IllegalArgumentException(
-          "'" + text + "' is not an address: expected 0x and 40 hex digits");
+          shown + " is not an address: expected 0x and 40 hex digits");
     }
     EthereumAddress address = new EthereumAddress(Bytes.ofHex(text));
     String digits = text.substring(2);

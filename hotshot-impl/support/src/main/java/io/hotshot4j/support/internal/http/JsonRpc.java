@@ -168,7 +168,7 @@ public final class JsonRpc {
     boolean denied = status == UNAUTHORIZED || status == FORBIDDEN;
     try {
       // Servers send JSON-RPC errors with any status. Advice about access is more useful, though.
-      Json parsed = Json.parse("the response", response.body());
+      Json parsed = Json.parse("the response", response.body()).hiding(secrets::hide);
       boolean isRpc = parsed.isArray() || !parsed.field("error").isNull();
       if (status == Http.OK || (isRpc && (!denied || access.ifDenied().isEmpty()))) {
         return parsed;
@@ -204,9 +204,7 @@ public final class JsonRpc {
     }
     return failure instanceof RpcException known
         ? known.withMessage(at(method) + known.getMessage())
-        : new RpcException(
-            at(method) + secrets.hide(String.valueOf(failure.getMessage())),
-            RpcException.Kind.MALFORMED);
+        : new RpcException(at(method) + failure.getMessage(), RpcException.Kind.MALFORMED);
   }
 
   private String at(String method) {

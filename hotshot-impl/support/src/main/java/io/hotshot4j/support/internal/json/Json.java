@@ -46,8 +46,10 @@ public final class Json {
 
   private final String name;
   private final @Nullable Object value;
+  private final UnaryOperator<String> hide;
 
-  private Json(String name, @Nullable Object value) {
+  private Json(String name, @Nullable Object value, UnaryOperator<String> hide) {
+    this.hide = hide;
     this.name = name;
     this.value = value;
   }
@@ -67,7 +69,7 @@ public final class Json {
       throws JsonException {
     try (JsonParser parser = FACTORY.createParser(document)) {
       if (parser.nextToken() != null) {
-        Json parsed = new Json(name, new Reader(parser, MAX_VALUES).read(keeps));
+        Json parsed = new Json(name, new Reader(parser, MAX_VALUES).read(keeps), text -> text);
         if (parser.nextToken() == null) {
           return parsed;
         }
@@ -275,12 +277,12 @@ public final class Json {
 
   /** Returns a field of this object; a missing field is null. */
   public Json field(String key) throws JsonException {
-    return new Json("'" + excerpt(key) + "'", object().get(key));
+    return new Json("'" + excerpt(key) + "'", object().get(key), hide);
   }
 
   /** Returns a field of this object like {@link #field}, under the name of this value. */
   public Json unwrap(String key) throws JsonException {
-    return new Json(name, object().get(key));
+    return new Json(name, object().get(key), hide);
   }
 
   /** Returns the names of this object's fields. */
@@ -290,7 +292,7 @@ public final class Json {
 
   /** Returns the values of this object's fields. */
   public List<Json> values() throws JsonException {
-    return object().values().stream().map(each -> new Json(name, each)).toList();
+    return object().values().stream().map(each -> new Json(name, each, hide)).toList();
   }
 
   private Map<?, ?> object() throws JsonException {
@@ -303,7 +305,7 @@ public final class Json {
   /** Returns the items of this array. */
   public List<Json> items() throws JsonException {
     if (value instanceof List<?> items) {
-      return items.stream().map(each -> new Json(name, each)).toList();
+      return items.stream().map(each -> new Json(name, each, hide)).toList();
     }
     throw expected("an array");
   }
@@ -385,9 +387,14 @@ public final class Json {
     return Hash.of(bytes(Hash.LENGTH).toByteArray());
   }
 
+  /** Returns this value, whose errors and those of its parts quote text only through a filter. */
+  public Json hiding(UnaryOperator<String> filter) {
+    return new Json(name, value, filter);
+  }
+
   /** Returns a copy in which every string, at any depth, is replaced. */
   public Json mapText(UnaryOperator<String> change) {
-    return new Json(name, mapText(value, change));
+    return new Json(name, mapText(value, change), hide);
   }
 
   private static @Nullable Object mapText(@Nullable Object value, UnaryOperator<String> change) {
@@ -413,6 +420,6 @@ public final class Json {
                 + what
                 + ", but is "
                 + (isText() ? "the string " : "")
-                + excerpt(found));
+                + excerpt(hide.apply(found)));
   }
 }

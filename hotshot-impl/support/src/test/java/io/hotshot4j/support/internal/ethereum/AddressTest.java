@@ -55,4 +55,20 @@ class AddressTest {
     return new DynamicStruct(
         new Uint64(height), new Uint32(part), new DynamicBytes(content.toByteArray()));
   }
+
+  @Test
+  void quotesNothingThatMayBeASecret() {
+    String key = "5a".repeat(32);
+    for (String text : List.of(key, "0x" + key, "act ".repeat(12), "https://localhost/" + key)) {
+      assertEquals("a text of " + text.length() + " characters", refusal(text));
+    }
+    for (String text : List.of("", "bob", MIXED + "0", MIXED + " ", MIXED.substring(2))) {
+      assertEquals("'" + text + "'", refusal(text));
+    }
+  }
+
+  private static String refusal(String text) {
+    var thrown = assertThrows(IllegalArgumentException.class, () -> EthereumAddress.parse(text));
+    return String.valueOf(thrown.getMessage()).replaceFirst(" is not an address.*", "");
+  }
 }

@@ -293,4 +293,12 @@ class JsonRpcTest {
   void closeAbortsACall() {
     failure(exchange -> http.close(), "the connection is closed");
   }
+
+  @Test
+  void aMalformedResultIsQuotedWithoutTheSecret() throws Exception {
+    handler = body(200, "{'id':1,'result':[{'a':'%s made-up-key'}]}".formatted("x".repeat(390)));
+    var field = rpc().call("m").items().get(0).field("a");
+    String message = assertThrows(IOException.class, field::counter).toString();
+    assertTrue(message.endsWith("x ..."), message);
+  }
 }
