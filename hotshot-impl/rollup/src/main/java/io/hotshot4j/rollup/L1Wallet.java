@@ -80,9 +80,12 @@ public final class L1Wallet implements AutoCloseable {
   }
 
   /**
-   * Checks that only the network with this genesis can withdraw from the bridge. Call it before the
-   * first deposit, unless you trust the source of the bridge's address. The address proves the code
-   * and the members; the provider is trusted only for the chain id and the contract's existence.
+   * Checks that the bridge has this release's code, and began with the members of this genesis. The
+   * provider is trusted only for the chain id and the contract's existence.
+   *
+   * <p>This does not prove that the network follows the bridge. Founders who have since retired can
+   * create one that passes, open it, and take its deposits. Use only the address that a node which
+   * you trust follows.
    *
    * @throws IOException if the bridge is not that network's, or the provider fails
    */
@@ -120,9 +123,14 @@ public final class L1Wallet implements AutoCloseable {
    *
    * @param gwei at least 1
    * @param data 1 to 4,096 bytes for the state machine, such as the account to credit
-   * @return the index of the message
+   * @return the index of the message. It is provisional until L1 has finalized the deposit: a
+   *     reorganization may change it or remove the deposit, whose nonce this account's next
+   *     transaction then takes
    * @throws IOException if the bridge refuses, or its address does not prove its code. If the
-   *     provider fails, the deposit may still be mined: check the balance before you repeat it
+   *     message names a transaction hash that may be mined, call this method again on this object
+   *     with the same arguments: that resumes the deposit, and never makes a second. The same holds
+   *     after an interrupt. A new wallet does not know of it, and an unchanged balance proves
+   *     nothing: there, repeat it only after a transaction with another hash has used its nonce
    */
   public synchronized long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
     if (gwei < 1) {
@@ -167,7 +175,9 @@ public final class L1Wallet implements AutoCloseable {
     bridge.terms();
     bridge.requireCode(); // A reorganization may have removed it, and the ether would be lost.
     try {
-      return sender.transact(Optional.of(bridge.address()), call, wei);
+      Optional<EthereumAddress> to = Optional.of(bridge.address());
+      // Only a call with ether does harm if it is mined twice.
+      return wei.signum() > 0 ? sender.transactOnce(to, call, wei) : sender.transact(to, call);
     } catch (RpcErrorException e) {
       throw Reverts.explained(e);
     }

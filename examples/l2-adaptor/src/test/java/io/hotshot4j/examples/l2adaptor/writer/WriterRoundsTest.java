@@ -27,12 +27,14 @@ import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.settlement.internal.l1.Account;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.Batches;
+import io.hotshot4j.settlement.internal.l1.ConfirmCalls;
 import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -359,5 +361,30 @@ class WriterRoundsTest {
     }
     assertTrue(writer.problem().contains("over its limit"), writer.problem());
     assertFalse(writer.problem().contains(ScriptedL1.API_KEY), writer.problem());
+  }
+
+  @Test
+  void routineCallsLeaveGasForAConfirm() throws Exception {
+    List<Bytes> due = new ArrayList<>();
+    writer.confirming(
+        new ConfirmCalls() {
+          @Override
+          public EthereumAddress inbox() {
+            return LIGHT_CLIENT;
+          }
+
+          @Override
+          public Optional<Bytes> next(JsonRpc provider) {
+            return due.stream().findFirst();
+          }
+        });
+    decideTransfer();
+    assertBatchesAfterRound(1);
+    assertProblemAfterRound("daily limit");
+    due.add(TRANSFER);
+    writer.round();
+    assertEquals(
+        List.of(ROLLUP, LIGHT_CLIENT),
+        l1.mined.stream().map(it -> it.transaction().to().orElseThrow()).toList());
   }
 }

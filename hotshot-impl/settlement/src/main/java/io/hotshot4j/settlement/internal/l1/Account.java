@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,8 @@ public final class Account {
   private static final double MARGIN = 1.2;
 
   private static final int MOST_RAISES = 8;
+
+  private static final long MOST_RESERVED_GAS = 5_000_000;
 
   /** Thrown if a transaction would exceed the daily gas limit. Nothing was sent. */
   static final class OverBudgetException extends IOException {
@@ -70,6 +73,11 @@ public final class Account {
       return new Fees(tip.min(price), cap.min(price));
     }
   }
+
+  private record Call(Optional<EthereumAddress> to, Bytes data, BigInteger wei) {}
+
+  /** The calls of {@link #sendOnce} that L1 may have mined, or may still mine, unobserved. */
+  private final Map<Call, Attempt> unresolved = new HashMap<>();
 
   private final EthereumKey key;
   private final Duration patience;
@@ -148,31 +156,78 @@ public final class Account {
   /**
    * Sends a transaction and waits until it is mined, with higher fees if it takes too long.
    *
+   * @param canWait whether it must leave half of the daily gas, and at most 5 million, to others
    * @return its receipt
    * @throws IOException if it cannot be sent or no receipt comes; it may be mined nevertheless
    */
-  Json send(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei, long gas)
+  Json send(
+      JsonRpc provider,
+      Optional<EthereumAddress> to,
+      Bytes data,
+      BigInteger wei,
+      long gas,
+      boolean canWait)
       throws IOException, InterruptedException {
     long nonce = nextNonce(provider, "latest");
-    if (!budget.allows(nonce, gas)) {
+    long reserve = canWait ? Math.min(budget.limit() / 2, MOST_RESERVED_GAS) : 0;
+    if (!budget.allows(nonce, gas + reserve)) {
       throw new OverBudgetException(budget.limit());
     }
+    return send(new Call(to, data, wei), new Attempt(provider, nonce, gas));
+  }
+
+  /**
+   * Sends a call that must not be mined twice, regardless of the daily limit. After a failure, the
+   * same call resumes it with the same nonce, or returns its receipt.
+   */
+  Json sendOnce(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei)
+      throws IOException, InterruptedException {
+    Call call = new Call(to, data, wei);
+    Attempt attempt = unresolved.get(call);
+    if (attempt == null) {
+      long gas = estimate(provider, to, data, wei);
+      attempt = new Attempt(provider, nextNonce(provider, "latest"), gas);
+      attempt.toleratesFailedPolls = true;
+      unresolved.put(call, attempt);
+    }
+    try {
+      Optional<Json> receipt = attempt.mayBeMined ? attempt.resume() : Optional.empty();
+      return receipt.isPresent() ? receipt.get() : send(call, attempt);
+    } catch (IOException e) {
+      if (!attempt.mayBeMined) {
+        throw e;
+      }
+      throw new IOException(
+          ("%s. The transaction with nonce %d and the hash %s may be mined nevertheless. Repeat the"
+                  + " same call on this wallet object, which never sends it twice; from any other,"
+                  + " only after that nonce is used by a transaction with another hash")
+              .formatted(e.getMessage(), attempt.nonce, attempt.hashes()),
+          e);
+    } finally {
+      if (!attempt.mayBeMined) {
+        unresolved.remove(call);
+      }
+    }
+  }
+
+  private Json send(Call call, Attempt attempt) throws IOException, InterruptedException {
+    JsonRpc provider = attempt.provider;
+    long gas = attempt.gas;
     long chainId = provider.call("eth_chainId").quantity().longValue();
     Fees fees = marketFees(provider);
-    requireBalance(provider, fees.cap().multiply(BigInteger.valueOf(gas)).add(wei));
-    Attempt attempt = new Attempt(provider, nonce, gas);
+    requireBalance(provider, fees.cap().multiply(BigInteger.valueOf(gas)).add(call.wei()));
     for (int raise = 0; raise <= MOST_RAISES; raise++) {
       attempt.offer(
           new EthereumTransaction(
                   Type.DYNAMIC_FEE,
                   chainId,
-                  nonce,
+                  attempt.nonce,
                   fees.tip(),
                   fees.cap(),
                   gas,
-                  to,
-                  wei,
-                  data,
+                  call.to(),
+                  call.wei(),
+                  call.data(),
                   List.of())
               .sign(key));
       Optional<Json> receipt = attempt.await();
@@ -229,12 +284,35 @@ public final class Account {
     private final long gas;
     private final List<SignedTransaction> offered = new ArrayList<>();
     private boolean accepted;
+    private boolean mayBeMined;
+    private boolean toleratesFailedPolls;
     private String refusal = "";
 
     Attempt(JsonRpc provider, long nonce, long gas) {
       this.provider = provider;
       this.nonce = nonce;
       this.gas = gas;
+    }
+
+    /** Returns the receipt of an earlier offer, or prepares for new ones. */
+    Optional<Json> resume() throws IOException, InterruptedException {
+      accepted = false;
+      // A nonce that a reorganization has freed, and that nothing in the pool has, blocks this one.
+      for (long free = nextNonce(provider, "latest");
+          free < nonce && nextNonce(provider, "pending") == free;
+          free++) {
+        Call filler = new Call(Optional.of(address()), Bytes.EMPTY, BigInteger.ZERO);
+        long needed = estimate(provider, filler.to(), filler.data(), filler.wei());
+        send(filler, new Attempt(provider, free, needed));
+      }
+      return receipt();
+    }
+
+    String hashes() {
+      return offered.stream()
+          .map(it -> it.hash().toString())
+          .distinct()
+          .collect(Collectors.joining(" or "));
     }
 
     void offer(SignedTransaction transaction) throws IOException {
@@ -251,11 +329,13 @@ public final class Account {
         }
       } catch (RpcException e) {
         if (!e.isUnreachable()) {
+          mayBeMined = true;
           budget.sent(nonce, gas); // Only the response may have been lost.
         }
         throw e;
       }
       accepted = true;
+      mayBeMined = true;
       budget.sent(nonce, gas);
     }
 
@@ -267,13 +347,19 @@ public final class Account {
       long begin = nanoClock.getAsLong();
       Backoff pauses = new Backoff(50, 1_000);
       while (true) {
-        long next = nextNonce(provider, "latest");
-        boolean used = next > nonce;
-        Optional<Json> receipt = used ? receipt() : Optional.empty();
-        if (receipt.isPresent()) {
-          return receipt;
-        }
         boolean isOver = !accepted || nanoClock.getAsLong() - begin >= patience.toNanos();
+        long next = nonce;
+        try {
+          next = nextNonce(provider, "latest");
+          Optional<Json> receipt = next > nonce ? receipt() : Optional.empty();
+          if (receipt.isPresent()) {
+            return receipt;
+          }
+        } catch (IOException e) {
+          if (isOver || !toleratesFailedPolls) {
+            throw e; // A writer turns to its next provider.
+          }
+        }
         // No fee gets a transaction past a gap. Earlier ones that are back in the pool may close
         // it.
         if (next < nonce && (isOver || nextNonce(provider, "pending") < nonce)) {
@@ -283,7 +369,7 @@ public final class Account {
                   .formatted(nonce, provider.server()));
         }
         if (isOver) {
-          if (used) {
+          if (next > nonce) {
             throw new IOException(
                 provider.server()
                     + " has no receipt for nonce "
@@ -302,6 +388,7 @@ public final class Account {
         if (receipt.isPresent() && receipt.get().field("blockNumber").isText()) {
           BigInteger used = receipt.get().field("gasUsed").quantity();
           budget.mined(nonce, used.min(BigInteger.valueOf(gas)).longValue());
+          unresolved.values().removeIf(any -> any.nonce == nonce); // It is this, or replaced.
           return receipt;
         }
       }

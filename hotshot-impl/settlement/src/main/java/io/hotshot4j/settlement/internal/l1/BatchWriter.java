@@ -103,6 +103,7 @@ public final class BatchWriter implements AutoCloseable {
       return delay;
     } catch (Account.OverBudgetException e) {
       report("batches paused: " + e.getMessage());
+      confirm(provider);
       return settings.interval();
     } catch (IOException | IllegalArgumentException e) {
       report("no batch was written: " + Problems.text(e));
@@ -154,8 +155,12 @@ public final class BatchWriter implements AutoCloseable {
       simulationFailed = true;
       return Duration.ZERO;
     }
+    // Routine calls leave gas for confirms and the ends of epochs, which count as full.
+    boolean canWait = confirmer.isPresent() && !batch.isFull();
     boolean succeeded =
-        count(batch, account.send(contract.provider(), to, batch.call(), BigInteger.ZERO, gas));
+        count(
+            batch,
+            account.send(contract.provider(), to, batch.call(), BigInteger.ZERO, gas, canWait));
     writtenUntil = destination.writtenUntil(contract);
     return succeeded && batch.isFull() ? Duration.ZERO : settings.interval();
   }

@@ -85,7 +85,17 @@ public class Deployer {
   /** Sends a transaction with a value and returns its receipt, if it succeeds. */
   public Json transact(Optional<EthereumAddress> to, Bytes data, BigInteger wei)
       throws IOException, InterruptedException {
-    Json receipt = account.send(provider, to, data, wei, account.estimate(provider, to, data, wei));
+    long gas = account.estimate(provider, to, data, wei);
+    return successful(account.send(provider, to, data, wei, gas, false));
+  }
+
+  /** Like {@link #transact}, but after a failure the same call resumes the same transaction. */
+  public Json transactOnce(Optional<EthereumAddress> to, Bytes data, BigInteger wei)
+      throws IOException, InterruptedException {
+    return successful(account.sendOnce(provider, to, data, wei));
+  }
+
+  private static Json successful(Json receipt) throws IOException {
     if (receipt.field("status").counter() != 1) {
       throw new IOException(
           "L1 transaction " + receipt.field("transactionHash").hash() + " reverted");
