@@ -26,6 +26,7 @@ final class BatchReader {
   private final Provider provider;
   private final Bytes inbox;
   private final Hash genesis;
+  private final boolean needsBridge;
   private final Optional<Function<L1Bridge, Optional<String>>> bridge;
 
   /** Empty until it is read, and again after a doubt. */
@@ -38,22 +39,18 @@ final class BatchReader {
   private final NavigableMap<Long, L1Batch> lower = new TreeMap<>();
 
   private int turn;
-  private boolean needsBridge;
 
   BatchReader(
       Provider provider,
       Bytes inbox,
       Hash genesis,
-      Optional<Function<L1Bridge, Optional<String>>> bridge) {
+      Optional<Function<L1Bridge, Optional<String>>> bridge,
+      boolean needsBridge) {
+    this.needsBridge = needsBridge;
     this.provider = provider;
     this.inbox = inbox;
     this.genesis = genesis;
     this.bridge = bridge;
-  }
-
-  /** Refuses a plain inbox from now on. */
-  void requireBridge() {
-    needsBridge = true;
   }
 
   /**

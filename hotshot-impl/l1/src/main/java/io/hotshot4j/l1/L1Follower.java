@@ -101,10 +101,7 @@ public final class L1Follower implements L1Source {
     Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES);
     RpcProvider rpc =
         new RpcProvider(new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS), inbox);
-    BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge);
-    if (needsBridge) {
-      reader.requireBridge();
-    }
+    BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge, needsBridge);
     try {
       if (signing == null) {
         reader.checkAtStart(decided);

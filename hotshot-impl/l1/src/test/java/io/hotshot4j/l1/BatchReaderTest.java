@@ -19,7 +19,7 @@ class BatchReaderTest {
   private final MemoryProvider provider = new MemoryProvider();
 
   private BatchReader reader(Optional<Function<L1Bridge, Optional<String>>> bridge) {
-    return new BatchReader(provider, Samples.INBOX, Samples.GENESIS.hash(), bridge);
+    return new BatchReader(provider, Samples.INBOX, Samples.GENESIS.hash(), bridge, false);
   }
 
   private void assertWrong(String expected, Optional<L1Position> position) {

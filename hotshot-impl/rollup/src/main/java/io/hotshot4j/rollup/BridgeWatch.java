@@ -3,6 +3,7 @@ package io.hotshot4j.rollup;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.FinalityPoller;
+import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -24,12 +25,12 @@ final class BridgeWatch implements AutoCloseable {
 
   private final StateBridgeContract bridge;
   private final Supplier<L1Status> chain;
-  private final Function<EthereumAddress, Settling> start;
+  private final Function<EthereumAddress, Settling> build;
   private final Duration interval;
   private final Worker worker = new Worker("hotshot-rollup-bridge", this::round, this::failed);
   private volatile Optional<Settling> settling = Optional.empty();
   private volatile Optional<String> problem = Optional.empty();
-  private volatile long withdrawals;
+  private volatile long withdrawals = -1;
 
   /** What runs for the light client. */
   record Settling(FinalityPoller finality, Optional<BatchWriter> writer) {}
@@ -37,11 +38,11 @@ final class BridgeWatch implements AutoCloseable {
   BridgeWatch(
       StateBridgeContract bridge,
       Supplier<L1Status> chain,
-      Function<EthereumAddress, Settling> start,
+      Function<EthereumAddress, Settling> build,
       Duration interval) {
     this.bridge = bridge;
     this.chain = chain;
-    this.start = start;
+    this.build = build;
     this.interval = interval;
   }
 
@@ -63,7 +64,11 @@ final class BridgeWatch implements AutoCloseable {
       StateBridgeContract.Terms terms = bridge.terms();
       if (isFollowed()) {
         if (settling.isEmpty()) {
-          settling = Optional.of(start.apply(terms.lightClient()));
+          // Stored before any thread starts, so that it is closed, and never built twice.
+          Settling parts = build.apply(terms.lightClient());
+          settling = Optional.of(parts);
+          parts.finality().start();
+          parts.writer().ifPresent(BatchWriter::start);
         }
         withdrawals = bridge.withdrawals(); // It falls if L1 reorganizes a confirm away.
       }
@@ -84,6 +89,13 @@ final class BridgeWatch implements AutoCloseable {
 
   /** Returns the number of withdrawals that the bridge had confirmed at the last poll. */
   long withdrawals() {
+    if (withdrawals < 0) {
+      throw new RequestException(
+          RequestException.Reason.UNAVAILABLE,
+          false,
+          "this node does not know yet what the bridge has confirmed (%s); try again, or ask another"
+              .formatted(problem.orElse("it waits for the chain to follow the bridge")));
+    }
     return withdrawals;
   }
 

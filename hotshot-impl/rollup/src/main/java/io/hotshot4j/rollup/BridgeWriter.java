@@ -48,6 +48,9 @@ final class BridgeWriter implements Destination, ConfirmCalls {
   /** The proofs of the last height that the members have signed for this writer. */
   private Optional<BridgeAccess.Account> offered = Optional.empty();
 
+  /** Why a proof has failed in this round. */
+  private Optional<String> unproved = Optional.empty();
+
   BridgeWriter(StateBridgeContract bridge, BridgeAccess node, Supplier<SignatureExchange> run) {
     this.bridge = bridge;
     this.node = node;
@@ -62,6 +65,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
 
   @Override
   public Optional<Batch> next(Contract lightClient) throws IOException, InterruptedException {
+    unproved = Optional.empty();
     latest = node.proveLatest();
     // Without proofs, as during a migration, the light client still gets states and ends of epochs.
     Optional<BridgeAccess.Account> proved = ifProved(latest);
@@ -86,6 +90,9 @@ final class BridgeWriter implements Destination, ConfirmCalls {
     // If the latest state adds nothing, no earlier one does.
     if (proved.map(confirmed::lacks).orElse(true)) {
       call = call(provider, confirmed, proved);
+    }
+    if (call.isEmpty() && unproved.isPresent()) {
+      throw new IOException("this node cannot prove the bridge's account: " + unproved.get());
     }
     if (call.isEmpty() && bridge.queue().isOverdue()) {
       throw new IOException(
@@ -142,14 +149,23 @@ final class BridgeWriter implements Destination, ConfirmCalls {
     return proofs.block().height().value();
   }
 
-  private static Optional<BridgeAccess.Account> ifProved(
-      CompletableFuture<BridgeAccess.Account> proving) throws IOException, InterruptedException {
+  private Optional<BridgeAccess.Account> ifProved(CompletableFuture<BridgeAccess.Account> proving)
+      throws IOException, InterruptedException {
     try {
       return Optional.of(proving.get(PROOF_SECONDS, TimeUnit.SECONDS));
     } catch (TimeoutException e) {
+      unproved =
+          Optional.of(
+              "no proof in "
+                  + PROOF_SECONDS
+                  + " s; it may be migrating or behind, or the chain has stopped");
       return Optional.empty();
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof RequestException) {
+      if (e.getCause() instanceof RequestException refusal) {
+        // The height of another writer's state is often gone, and this writer's next one will do.
+        if (refusal.reason() != RequestException.Reason.NOT_RETAINED || proving.equals(latest)) {
+          unproved = Optional.of(String.valueOf(refusal.getMessage()));
+        }
         return Optional.empty();
       }
       throw new IOException("cannot prove the bridge's account: " + e.getCause(), e);

@@ -92,7 +92,8 @@ public final class Rollup<R> implements AutoCloseable {
                 StakedMembers.builder(table.toString(), settings.provider, members, follower)
                     .pollInterval(settings.pollInterval)
                     .build());
-    BridgeAccess.follow(settings.node.with(members).with(signing), follower);
+    BridgeAccess.follow(settings.node, follower, Settlement.class::isInstance);
+    settings.node.with(members).with(signing);
     staked.ifPresent(settings.node::with);
     state = settings.node.start();
     Function<EthereumAddress, WriterSettings> writing = settings.writing();
@@ -106,12 +107,10 @@ public final class Rollup<R> implements AutoCloseable {
     SettledHeights heights =
         new SettledHeights(
             l1.contract(), () -> signing.exchange().requireRunning().chain(), height -> {});
-    FinalityPoller finality = new FinalityPoller(l1.providers(), l1.interval(), heights);
-    finality.start();
     BridgeWriter calls = newWriter(BridgeAccess.of(state));
     return new BridgeWatch.Settling(
-        finality,
-        payer.map(key -> new BatchWriter(l1, l1.account(key), calls).confirming(calls).start()));
+        new FinalityPoller(l1.providers(), l1.interval(), heights),
+        payer.map(key -> new BatchWriter(l1, l1.account(key), calls).confirming(calls)));
   }
 
   BridgeWriter newWriter(BridgeAccess proofs) {
@@ -235,7 +234,8 @@ public final class Rollup<R> implements AutoCloseable {
    * @param to the recipient's address, as {@code 0x} and 40 hexadecimal digits
    * @param fromIndex 0, or the index after that of the last claim of the previous page
    * @throws IllegalArgumentException if the address is malformed, or the index is negative
-   * @throws RequestException if this node has stopped, or is behind the bridge
+   * @throws RequestException if this node has stopped, is behind the bridge, or has not read it
+   *     since its start. The last two have the reason {@code UNAVAILABLE}
    */
   public List<Claim> claims(String to, long fromIndex) {
     Bytes recipient = EthereumAddress.parse(to).bytes();
@@ -431,6 +431,8 @@ public final class Rollup<R> implements AutoCloseable {
      * Starts the node, as {@link StateBuilder#start} does. It does not need the provider to be
      * reachable.
      *
+     * @throws IllegalStateException also if the node has {@code Members}, a {@code Settlement} or
+     *     {@code followL1}
      * @throws HotShotException also if the provider shows that the address is not that of a genuine
      *     bridge for this genesis
      */

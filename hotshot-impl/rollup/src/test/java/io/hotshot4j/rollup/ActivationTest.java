@@ -21,8 +21,10 @@ import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.request.RequestException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,6 +72,9 @@ class ActivationTest {
       bridge.behave(FakeL1Provider.Behavior.DEAD);
       try (Rollup<Long> rollup = OneMember.rollup(home, genesis, bridge).start()) {
         awaitRefusal(rollup, "127.0.0.1");
+        assertEquals(
+            RequestException.Reason.UNAVAILABLE,
+            assertThrows(RequestException.class, () -> rollup.claims(OneMember.BOB, 0)).reason());
         Eventually.until("ready", () -> rollup.state().readiness().isReady());
         bridge.behave(FakeL1Provider.Behavior.CORRECT);
         OneMember.awaitDelivered(rollup, 1);
@@ -207,9 +212,14 @@ class ActivationTest {
       assertFails(bad, "step", () -> Rollup.deploy(bridge.url(), SECRET, genesis, 0, window));
       assertFails(
           bad, "window", () -> Rollup.deploy(bridge.url(), SECRET, genesis, 1, Duration.ZERO));
-      StateBuilder<Long> node = OneMember.node(home, genesis).with(Members.create());
-      var twice = Rollup.builder(node, bridge.address.toString(), bridge.url());
-      assertFails(IllegalStateException.class, "a Rollup adds its own", twice::start);
+      for (StateBuilder<Long> node :
+          List.of(
+              OneMember.node(home, genesis).with(Members.create()),
+              OneMember.node(home, genesis).with(Settlement.builder().build()),
+              OneMember.node(home, genesis).followL1(OneMember.BOB, bridge.url()))) {
+        var twice = Rollup.builder(node, bridge.address.toString(), bridge.url());
+        assertFails(IllegalStateException.class, "a Rollup adds its own", twice::start);
+      }
       assertEquals(List.of(), bridge.calls);
       assertFails(
           IOException.class,

@@ -171,7 +171,7 @@ class BridgeWriterTest {
                     : method.invoke(node, arguments));
     writer = rollup.newWriter((BridgeAccess) proofs);
     post(writer, OneMember.WITHDRAW);
-    assertEquals(Optional.empty(), confirm());
+    assertTrue(assertThrows(IOException.class, this::confirm).toString().contains("migrating"));
     isMigrating.set(false);
     assertEquals(Optional.of(new Confirm(post(writer, OneMember.OTHER), 1)), confirm());
   }
@@ -205,7 +205,7 @@ class BridgeWriterTest {
     for (int i = 0; i < 3; i++) {
       execute(OneMember.WITHDRAW);
     }
-    assertEquals(List.of(), rollup.claims(OneMember.BOB, 0));
+    Eventually.retryUntil("the first poll", () -> rollup.claims(OneMember.BOB, 0).isEmpty());
     for (long confirmed : List.of(3, 1)) {
       bridge.withdrawals = confirmed;
       Eventually.until("the poll", () -> rollup.claims(OneMember.BOB, 0).size() == confirmed);

@@ -25,6 +25,8 @@ import io.hotshot4j.transport.Transport;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,6 +52,7 @@ public final class StateBuilder<R> {
   private final StateBackend backend;
   private final Node.Builder node = Node.builder();
   private final StateRuns<R> runs = new StateRuns<>();
+  private final List<NodeExtension> extensions = new ArrayList<>();
 
   /** The configured storage, until the engine takes it over. */
   private final AtomicReference<@Nullable ConsensusStorage> storage = new AtomicReference<>();
@@ -152,6 +155,10 @@ public final class StateBuilder<R> {
   /** Adds an extension, as {@link Node.Builder#with} does. */
   public StateBuilder<R> with(NodeExtension extension) {
     if (extension instanceof Following following) {
+      if (runs.follower().isPresent() || extensions.stream().anyMatch(following.isSettlement())) {
+        throw new IllegalStateException(
+            "remove followL1 and Settlement from the node, because a Rollup adds its own");
+      }
       return l1Source(following.follower());
     }
     if (extension instanceof Members && runs.members.isPresent()) {
@@ -159,6 +166,7 @@ public final class StateBuilder<R> {
           "a node can have only one Members, and a Rollup adds its own");
     }
     node.with(extension);
+    extensions.add(extension);
     if (extension instanceof Members members) {
       runs.members = Optional.of(members);
     }

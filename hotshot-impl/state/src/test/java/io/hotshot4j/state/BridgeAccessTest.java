@@ -90,7 +90,7 @@ class BridgeAccessTest {
     Bytes value = proved(account.block(), account.accountProof(), 7);
     long count = account.withdrawals();
     assertEquals(count, value.slice(8, 8).toLong());
-    Claim claim = access.claim(count - 1, count).join().orElseThrow();
+    Claim claim = access.claims(address(count == 1 ? 7 : 1), count - 1, count, 1).join().get(0);
     Hash leaf = BlockTree.leafHash(claim.withdrawal().commitment());
     assertEquals(
         Optional.of(Hash.of(value.slice(16, 32).toByteArray())),

@@ -156,7 +156,7 @@ class StakedStateTest {
     Eventually.until("five members", () -> size(newcomer.members()) == 5, newcomer::problem);
 
     newcomer.state().execute(Transaction.of(Bytes.ofHex(account))).join();
-    Eventually.until("a claim", () -> !newcomer.claims(account, 0).isEmpty(), newcomer::problem);
+    Eventually.retryUntil("a claim", () -> !newcomer.claims(account, 0).isEmpty());
     assertTrue(wallet.claim(newcomer.claims(account, 0).get(0)));
   }
 

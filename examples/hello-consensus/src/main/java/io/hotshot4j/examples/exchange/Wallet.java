@@ -32,7 +32,7 @@ record Wallet(KeyPair key, L1Wallet l1, Genesis genesis) {
     return switch (command) {
       case "id" -> key.publicKey() + " " + l1.address();
       case "deposit" -> {
-        l1.verify(genesis); // Checks that only this rollup can withdraw from the bridge.
+        l1.verify(genesis); // Checks code and founders. BRIDGE must come from a trusted node.
         yield "deposit " + l1.deposit(Long.parseLong(argument), key.publicKey().encoded());
       }
       case "sign" -> sign(Transaction.ofUtf8(argument)).encoded().toHex();

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.internal.front.Following;
@@ -14,6 +15,7 @@ import io.hotshot4j.state.request.RequestException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Proves a node's account to the bridge. The futures fail like those of {@link
@@ -42,9 +44,13 @@ public interface BridgeAccess {
     throw new IllegalArgumentException("the node must be one that StateBuilder.start returned");
   }
 
-  /** Like {@link StateBuilder#followL1}, with a follower that may allow a bridge. */
-  static void follow(StateBuilder<?> node, L1Follower follower) {
-    node.with(new Following(follower));
+  /**
+   * Like {@link StateBuilder#followL1}, with a follower that may allow a bridge. Throws if the node
+   * follows L1 already, or has a settlement, which would take the rollup's signatures.
+   */
+  static void follow(
+      StateBuilder<?> node, L1Follower follower, Predicate<NodeExtension> isSettlement) {
+    node.with(new Following(follower, isSettlement));
   }
 
   /**
@@ -61,7 +67,4 @@ public interface BridgeAccess {
    * during a migration. Fails with {@code UNAVAILABLE} if this node has not reached that count.
    */
   CompletableFuture<List<Claim>> claims(Bytes to, long fromIndex, long count, int limit);
-
-  /** Like {@link #claims}, for one index. Empty unless that is from 0 to {@code count - 1}. */
-  CompletableFuture<Optional<Claim>> claim(long index, long count);
 }

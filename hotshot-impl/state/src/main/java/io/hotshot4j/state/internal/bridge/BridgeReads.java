@@ -49,13 +49,6 @@ public record BridgeReads(Reads.Source node) implements BridgeAccess {
                 .toList());
   }
 
-  @Override
-  public CompletableFuture<Optional<Claim>> claim(long index, long count) {
-    return index < 0 || index >= count
-        ? CompletableFuture.completedFuture(Optional.empty())
-        : read(count, account -> Optional.of(account.claim(index, count)));
-  }
-
   private <T> CompletableFuture<T> read(long count, Function<BridgeAccount, T> query) {
     return node.reads()
         .latest(

@@ -69,17 +69,15 @@ class BridgeReadsTest {
     assertEquals(List.of(0L, 2L), indices(0, 3, 9));
     assertEquals(List.of(2L), indices(1, 4, 1));
     assertEquals(List.of(), indices(0, 0, 9));
-    assertEquals(address(2), now(access.claim(1, 2)).orElseThrow().withdrawal().to());
-    assertEquals(Optional.empty(), now(access.claim(2, 2)));
-    assertEquals(Optional.empty(), now(access.claim(-1, 2)));
+    assertEquals(1, now(access.claims(address(2), 0, 2, 9)).get(0).withdrawal().index());
   }
 
   @Test
   void aNodeThatLagsSaysSo() {
     withdrawFourTimes(node);
-    var answers = List.of(access.claims(address(1), 0, 5, 9), access.claim(0, 5));
+    var answer = access.claims(address(1), 0, 5, 9);
     engine.advance(0);
-    answers.forEach(answer -> Driver.failure(answer, "has 4 of 5 withdrawals"));
+    Driver.failure(answer, "has 4 of 5 withdrawals");
   }
 
   @Test
