@@ -227,4 +227,19 @@ class ActivationTest {
           () -> Rollup.deploy(bridge.url(), SECRET, genesis));
     }
   }
+
+  @Test
+  void aRepeatedDepositIsTheSameTransaction() throws Exception {
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
+        L1Wallet wallet = wallet(bridge)) {
+      bridge.takesTransactions = true;
+      for (int i = 0; i < 2; i++) {
+        assertFails(
+            IOException.class,
+            "nonce 0 and the hash 0x",
+            () -> wallet.deposit(5, Bytes.ofUtf8("alice")));
+      }
+      assertEquals(1, bridge.sent.stream().distinct().count());
+    }
+  }
 }

@@ -43,7 +43,11 @@ final class FakeBridge implements AutoCloseable {
   /** The names of the functions that have been called. */
   final List<String> calls = new CopyOnWriteArrayList<>();
 
+  /** The transactions that have been sent. The responses are lost, and there is no receipt. */
+  final List<Bytes> sent = new CopyOnWriteArrayList<>();
+
   volatile long chainId = CHAIN_ID;
+  volatile boolean takesTransactions;
   volatile boolean isOpen;
   volatile long withdrawals;
   volatile long next;
@@ -94,7 +98,7 @@ final class FakeBridge implements AutoCloseable {
       Json request = Json.parse("the request", body);
       JsonRpc inner = new JsonRpc(http, provider.url(), Duration.ofSeconds(20));
       byte[] forwarded = inner.post(body).body(); // It fails while the provider is down.
-      Optional<String> own = result(request.field("method").text(), request.field("params"));
+      Optional<?> own = result(request.field("method").text(), request.field("params"));
       byte[] response =
           own.isEmpty()
               ? forwarded
@@ -105,10 +109,18 @@ final class FakeBridge implements AutoCloseable {
     }
   }
 
-  private Optional<String> result(String method, Json parameters) throws IOException {
+  private Optional<?> result(String method, Json parameters) throws IOException {
     return switch (method) {
       case "eth_chainId" -> Optional.of(Json.quantity(chainId));
-      case "eth_blockNumber" -> Optional.of("0x1");
+      case "eth_blockNumber", "eth_estimateGas", "eth_maxPriorityFeePerGas" -> Optional.of("0x1");
+      case "eth_getBalance" -> Optional.of(Json.quantity(Long.MAX_VALUE));
+      case "eth_getTransactionCount" -> Optional.of(Json.quantity(sent.size()));
+      case "eth_getBlockByNumber" ->
+          Optional.of(Map.of("baseFeePerGas", "0x1")).filter(any -> takesTransactions);
+      case "eth_sendRawTransaction" -> {
+        sent.add(parameters.items().get(0).bytes());
+        throw new IOException("the response is lost");
+      }
       case "eth_getCode" ->
           Optional.of(parameters.items().get(0).bytes().equals(address.bytes()) ? "0x60" : "0x");
       case "eth_getStorageAt" -> Optional.of("0x%x%s".formatted(states.size(), "0".repeat(48)));
