@@ -31,7 +31,7 @@ class ContractsTest {
     "LightClient, e32903cb72b26ad2",
     "Bridge, 36f855c02e3a3370",
     "StateBridge, 1d4e5f858362afd5",
-    "StakeTable, 4f68a433f76ee4f2"
+    "StakeTable, 41b6037cae908bf9"
   })
   void codeThatHoldsFundsDoesNotChangeUnnoticed(String contract, String hash) throws IOException {
     assertEquals(
