@@ -1,0 +1,85 @@
+package io.hotshot4j.examples.contracts.cli;
+
+import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.examples.contracts.drill.BridgeDrill;
+import io.hotshot4j.harness.ScenarioException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The options of {@link BridgeDrill}. */
+@Command(
+    name = "bridge-drill",
+    sortOptions = false,
+    description = {
+      "Runs a bridged state machine on four processes and anvil, under a load of transfers,"
+          + " deposits, withdrawals and claims. It reorganizes L1, replaces a member, cuts off all"
+          + " providers, and kills members.",
+      "",
+      "It exits with 1 unless every deposit is credited or refunded once, every withdrawal is paid"
+          + " once, and the bridge's balance covers its debts at every L1 block. It needs npm, or"
+          + " anvil on the PATH.",
+      ""
+    })
+public final class BridgeDrillProgram implements Callable<Integer> {
+  private static final int MAX_MINUTES = 60;
+
+  @Option(
+      names = "--minutes",
+      paramLabel = "N",
+      description =
+          "Begin further faults for this long, 0 to 60. Each kind runs at least once, which takes"
+              + " about a minute. Default: 4.")
+  int minutes = 4;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description =
+          "Fixes the amounts, victims and order of faults, but no timing. Default: random.")
+  long seed = ThreadLocalRandom.current().nextLong(1_000_000);
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help and exit.")
+  boolean help;
+
+  /** Runs the drill, and exits. */
+  public static void main(String[] arguments) {
+    System.exit(new CommandLine(new BridgeDrillProgram()).execute(arguments));
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (minutes < 0 || minutes > MAX_MINUTES) {
+      System.err.println("--minutes is " + minutes + ", but must be 0 to " + MAX_MINUTES);
+      return CommandLine.ExitCode.USAGE;
+    }
+    // Ctrl-C and SIGTERM skip the drill's own cleanup.
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
+    Path state = Path.of(System.getProperty("hotshot4j.state", ".state"));
+    try {
+      if (!Files.isDirectory(state)) {
+        Files.createDirectories(state);
+      }
+      Path directory = Files.createTempDirectory(state, "bridge-drill-");
+      System.out.println("seed " + seed + "; the logs and homes are in " + directory);
+      Path anvil = Tools.anvil(state.resolve("tools"));
+      new BridgeDrill(directory, seed, System.out::println).run(anvil, Duration.ofMinutes(minutes));
+      return 0;
+    } catch (ScenarioException | IOException e) {
+      System.err.println("FAILED with --seed " + seed + ": " + e.getMessage());
+      return 1;
+    }
+  }
+}
