@@ -34,8 +34,8 @@ public final class BridgeDrillProgram implements Callable<Integer> {
       names = "--minutes",
       paramLabel = "N",
       description =
-          "Begin further faults for this long, 0 to 60. Each kind runs at least once, which takes"
-              + " about a minute. Default: 4.")
+          "Begin further faults for this long, 0 to 60. The first five always run."
+              + " Default: 4.")
   int minutes = 4;
 
   @Option(
