@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-light</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-support</artifactId>
     </dependency>
     <dependency>

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespaceTree;
@@ -39,10 +40,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The committed bridge on a real EVM, with calls and proofs made in Java. */
 @Tag("slow")
@@ -122,6 +127,49 @@ class InboxContractTest {
     long head = l1.client().call("eth_blockNumber").counter();
     Bytes read = new AbiWriter().number(3).number(head).call("read(uint64,uint64)");
     row("`read` of 16 messages of 4,096 bytes", l1.transact(inbox, read));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"top", "parent", "path", "slow"})
+  void aFaultyNodeCostsOneShortRoundAndALongSearchEnds(String fault) throws Exception {
+    SettledChain chain = new SettledChain(l1);
+    EthereumAddress inbox = bridge(chain).address();
+    Block opening = chain.deliver(inbox, 1);
+    chain.idle(20);
+    chain.settle();
+    AtomicLong seconds = new AtomicLong();
+    AtomicBoolean isFaulty = new AtomicBoolean();
+    Confirmations.Chain nodes =
+        new Confirmations.Chain() {
+          @Override
+          public Block block(long height) {
+            seconds.addAndGet(isFaulty.get() ? 4 : 1);
+            boolean lies = fault.equals("top") || (fault.equals("parent") && height < 21);
+            return chain.block(isFaulty.get() && lies ? 1 : height);
+          }
+
+          @Override
+          public List<Hash> path(long height, long until) {
+            return isFaulty.get() && fault.equals("path") ? List.of() : chain.path(height, until);
+          }
+        };
+    Confirmations calls =
+        new Confirmations(inbox, GENESIS, nodes, () -> seconds.get() * 1_000_000_000L);
+    for (int round = 0; ; round++) {
+      assertTrue(round < 40, "the search does not end");
+      isFaulty.set(round < 8);
+      seconds.set(0);
+      try {
+        assertEquals(
+            Optional.of(InboxContract.confirm(chain.prove(opening))), calls.next(l1.client()));
+        return;
+      } catch (IOException e) {
+        chain.idle(20);
+        chain.settle();
+      } finally {
+        assertTrue(seconds.get() <= 16, "a round took " + seconds + " s");
+      }
+    }
   }
 
   @Test

@@ -7,26 +7,39 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Builds the calls of an inbox's {@code confirm}: for message 0 at once, and otherwise when the
- * oldest unconfirmed message has used half of the window.
+ * oldest unconfirmed message has used half of the window. Not thread-safe.
  */
 public final class Confirmations implements ConfirmCalls {
   /** More than the empty blocks of an EVM chain's longest idle period, at 25 blocks per second. */
   private static final int MAX_SEARCHED = 100_000;
 
+  /** A longer search goes on in the next round, which may ask another source. */
+  private static final Duration SEARCH_TIME = Duration.ofSeconds(10);
+
   private final EthereumAddress address;
   private final Hash genesis;
   private final Chain chain;
+  private final LongSupplier nanos;
 
-  /** The decided blocks. They need not be verified, because the contract does that. */
+  /** The verified block that an unfinished search has reached, and the height where it must end. */
+  private Optional<Block> reached = Optional.empty();
+
+  private long lowest;
+
+  /** The decided blocks, from a source that may lie or be slow. */
   public interface Chain {
     /** Announces the requests for one proof, which should go to one source. */
     default void begin() {}
@@ -40,6 +53,12 @@ public final class Confirmations implements ConfirmCalls {
 
   /** Creates the confirmations of the inbox at an address. */
   public Confirmations(EthereumAddress address, Hash genesis, Chain chain) {
+    this(address, genesis, chain, System::nanoTime);
+  }
+
+  /** Creates confirmations whose searches are timed by this clock. */
+  public Confirmations(EthereumAddress address, Hash genesis, Chain chain, LongSupplier nanos) {
+    this.nanos = nanos;
     this.address = address;
     this.genesis = genesis;
     this.chain = chain;
@@ -66,7 +85,17 @@ public final class Confirmations implements ConfirmCalls {
     // The state takes several requests, which must see the same L1 block.
     String head = Json.quantity(provider.call("eth_blockNumber").counter());
     Optional<AcceptedState> state = AcceptedState.read(provider, lightClient.get(), genesis, head);
-    Optional<SettledBlock> proof = state.isEmpty() ? Optional.empty() : proof(state.get(), next);
+    Optional<SettledBlock> proof = Optional.empty();
+    if (state.isPresent()) {
+      chain.begin();
+      Block top = chain.block(state.get().height());
+      if (!new LightClientContract(provider, lightClient.get())
+          .has(state.get().state(top), state.get().slot(), head)) {
+        throw new IOException("a node returned another block than the light client has accepted");
+      }
+      proof = proof(state.get(), top, next);
+      reached = Optional.empty();
+    }
     if (proof.isEmpty() && inbox.isOverdue()) {
       throw new IOException(
           ("message %d is overdue, and no block that the light client %s covers has delivered it;"
@@ -77,9 +106,8 @@ public final class Confirmations implements ConfirmCalls {
   }
 
   /** Proves the state's latest header with a position, if that is past message {@code next}. */
-  Optional<SettledBlock> proof(AcceptedState state, long next) throws IOException {
-    chain.begin();
-    Block top = chain.block(state.height());
+  private Optional<SettledBlock> proof(AcceptedState state, Block top, long next)
+      throws IOException {
     Block block = latestWithPosition(top);
     Optional<L1Position> position = positionOf(block);
     if (position.isPresent() && !position.get().inbox().equals(address.bytes())) {
@@ -93,6 +121,11 @@ public final class Confirmations implements ConfirmCalls {
     Bytes path = Bytes.EMPTY;
     if (!block.equals(top)) {
       List<Hash> hashes = chain.path(block.height().value(), state.height());
+      Hash leaf = BlockTree.leafHash(block.commitment());
+      if (!MerklePath.root(leaf, block.height().value(), state.height(), hashes)
+          .equals(Optional.of(state.state(top).blocks()))) {
+        throw new IOException("a node returned a false audit path");
+      }
       CanonicalWriter writer = new CanonicalWriter(1024).i32(hashes.size());
       hashes.forEach(writer::hash);
       path = writer.toBytes();
@@ -102,19 +135,27 @@ public final class Confirmations implements ConfirmCalls {
 
   /** Stops early at a header that would have a position if the chain followed L1. */
   private Block latestWithPosition(Block top) throws IOException {
-    long lowest = Math.max(1, top.height().value() - MAX_SEARCHED);
-    Block block = top;
-    for (long height = top.height().value(); height > lowest; height--) {
-      if (positionOf(block).isPresent()) {
-        break;
+    if (reached.filter(it -> it.height().value() < top.height().value()).isEmpty()) {
+      reached = Optional.of(top);
+      lowest = Math.max(1, top.height().value() - MAX_SEARCHED);
+    }
+    long began = nanos.getAsLong();
+    Block block = reached.orElseThrow();
+    while (block.height().value() > lowest && positionOf(block).isEmpty()) {
+      if (nanos.getAsLong() - began > SEARCH_TIME.toNanos()) {
+        throw new IOException("the search for the last L1 position goes on in the next round");
       }
       BlockHeader header = block.header();
-      Block parent = chain.block(height - 1);
+      Block parent = chain.block(block.height().value() - 1);
+      if (!parent.commitment().equals(block.leaf().parent())) {
+        throw new IOException("a node returned a false parent of block " + block.height());
+      }
       if (header.end().isEmpty()
           && !header.stateCommitment().equals(parent.header().stateCommitment())) {
         break;
       }
       block = parent;
+      reached = Optional.of(block);
     }
     return block;
   }
