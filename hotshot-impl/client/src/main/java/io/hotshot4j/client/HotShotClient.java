@@ -59,7 +59,8 @@ public final class HotShotClient implements AutoCloseable {
             uris.stream().map(uri -> new Node(uri, connections, network, pace, token)).toList(),
             further,
             uri -> new Node(uri, connections, network, pace, Optional.empty()),
-            listener);
+            listener,
+            System::nanoTime);
     this.submissions = new AsyncSubmissions(ring, connections, pace);
   }
 
@@ -154,7 +155,8 @@ public final class HotShotClient implements AutoCloseable {
    * Returns a client that also fails over to a changing list of nodes, such as the seats of a stake
    * table. They never get the {@linkplain #withToken token}. If the list changes while one of them
    * is in use, the client goes on with its first entry, so rotating it keeps any one of them from
-   * withholding submissions for long. Both clients share their connections.
+   * withholding submissions for long. After a minute among them, the client tries its own nodes
+   * again. Both clients share their connections.
    *
    * @param nodes returns the current base URLs without blocking; the client connects to any of them
    *     that is an HTTP or HTTPS URL, so remove those that it must not reach

@@ -3,32 +3,41 @@ package io.hotshot4j.client;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The nodes, one of them in use, the next one after it fails. Any thread. */
 final class Ring {
+  /** A further node may drop submissions without ever failing. */
+  private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(1);
+
   private final List<Node> fixed;
   private final Supplier<List<URI>> further;
   private final Function<URI, Node> connect;
   private final ClientListener listener;
+  private final LongSupplier nanos;
 
   // Guarded by this.
   private List<URI> offered = List.of();
   private List<Node> nodes;
   private int used;
   private int compared;
+  private long leftFixedAt;
 
   /** Creates a ring of fixed nodes, followed by those that {@code further} names at the time. */
   Ring(
       List<Node> fixed,
       Supplier<List<URI>> further,
       Function<URI, Node> connect,
-      ClientListener listener) {
+      ClientListener listener,
+      LongSupplier nanos) {
+    this.nanos = nanos;
     this.fixed = fixed;
     this.further = further;
     this.connect = connect;
@@ -37,6 +46,11 @@ final class Ring {
   }
 
   private void refresh() {
+    if (used >= fixed.size() && nanos.getAsLong() - leftFixedAt >= LONGEST_ABSENCE.toNanos()) {
+      // If the fixed nodes still fail, the next further one has its turn.
+      Collections.rotate(nodes.subList(fixed.size(), nodes.size()), fixed.size() - used - 1);
+      used = 0;
+    }
     List<URI> now = further.get();
     if (now.equals(offered)) {
       return;
@@ -98,6 +112,9 @@ final class Ring {
     synchronized (this) {
       if (!nodes.get(used).equals(left)) {
         return;
+      }
+      if (used < fixed.size()) {
+        leftFixedAt = nanos.getAsLong();
       }
       used = Math.max(0, nodes.indexOf(next)); // It may no longer be offered.
     }
