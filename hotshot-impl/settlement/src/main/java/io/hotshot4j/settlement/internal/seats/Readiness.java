@@ -30,7 +30,7 @@ final class Readiness {
   static final long OFFERED_MILLIS = 25_000;
   static final long ACCEPTED_MILLIS = 35_000;
 
-  /** How long a due change may wait for a key that gains, and how long that key is then ignored. */
+  /** How long an epoch's changes may wait for a key that gains, and how long it is then ignored. */
   static final long WAIT_MILLIS = 60_000;
 
   static final long PAUSE_MILLIS = 600_000;
@@ -42,7 +42,9 @@ final class Readiness {
   /** For how many rounds in a row each key has been offered. */
   private final Map<PublicKey, Integer> rounds = new HashMap<>();
 
-  private final Map<PublicKey, Long> awaitedSince = new HashMap<>();
+  /** For how long each key has been awaited in this epoch, since its last pause began. */
+  private final Map<PublicKey, Long> awaitedMillis = new HashMap<>();
+
   private final Map<PublicKey, Long> pausedSince = new HashMap<>();
   private Membership membership;
   private Set<PublicKey> keys = Set.of();
@@ -64,14 +66,17 @@ final class Readiness {
     if (!in.epoch().equals(membership.epoch())) {
       heard.clear();
       rounds.clear();
+      awaitedMillis.clear();
     }
     membership = in;
     keys = concerned;
+    long passed = Math.min(distance(time), RENEW_MILLIS); // The clock may have jumped.
     now = time;
     heard.keySet().retainAll(keys);
-    awaitedSince.keySet().retainAll(Set.copyOf(awaited));
+    awaitedMillis.keySet().retainAll(keys);
     for (PublicKey key : awaited) {
-      if (distance(awaitedSince.computeIfAbsent(key, any -> now)) >= WAIT_MILLIS) {
+      if (awaitedMillis.merge(key, passed, Long::sum) >= WAIT_MILLIS) {
+        awaitedMillis.remove(key);
         pausedSince.putIfAbsent(key, now);
       }
     }
