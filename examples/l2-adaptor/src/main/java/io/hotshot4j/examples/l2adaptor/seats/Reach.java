@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.seats;
 
+import io.hotshot4j.settlement.internal.l1.Registration;
 import io.hotshot4j.transport.tcp.internal.address.Interfaces;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,12 +21,15 @@ public enum Reach {
   PRIVATE,
   LOOPBACK;
 
-  private static final int MAX_PORT = 65_535;
-
   /** Looks up the addresses of a host. */
   @FunctionalInterface
   interface Resolver {
     InetAddress[] resolve(String host) throws UnknownHostException;
+
+    /** Returns the addresses of this machine. */
+    default List<InetAddress> own() {
+      return Interfaces.all();
+    }
   }
 
   /**
@@ -38,17 +42,11 @@ public enum Reach {
   URI check(String registered, Resolver resolver) throws IOException {
     try {
       URI url = new URI(registered);
-      if (!List.of("http", "https").contains(String.valueOf(url.getScheme()))
-          || url.getHost() == null
-          || url.getPort() > MAX_PORT
-          || url.getRawUserInfo() != null
-          || url.getRawQuery() != null
-          || url.getRawFragment() != null
-          || !url.getRawPath().matches("[\\w/.~-]*")) {
+      if (!Registration.isUrl(registered) || !url.getRawPath().matches("[\\w/.~-]*")) {
         throw new IOException("it is not a plain HTTP or HTTPS URL");
       }
       InetAddress[] addresses = resolver.resolve(url.getHost());
-      if (!Arrays.stream(addresses).allMatch(this::allows)) {
+      if (!Arrays.stream(addresses).allMatch(it -> allows(it, resolver))) {
         throw new IOException("--stake-urls " + this + " does not allow its address");
       }
       String host = url.getScheme().equals("http") ? Interfaces.text(addresses[0]) : url.getHost();
@@ -60,9 +58,10 @@ public enum Reach {
     }
   }
 
-  private boolean allows(InetAddress address) {
+  private boolean allows(InetAddress address, Resolver resolver) {
     return Interfaces.mayDial(address, this == LOOPBACK)
-        && (this != PUBLIC || isPublic(address.getAddress()));
+        && (this != PUBLIC
+            || (isPublic(address.getAddress()) && !resolver.own().contains(address)));
   }
 
   private static boolean isPublic(byte[] address) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,25 @@ class ReachTest {
   void anHttpUrlIsPinnedToTheCheckedAddress(String url, String address, URI called)
       throws IOException {
     assertEquals(called, Reach.PUBLIC.check(url, resolvingTo(address)));
+  }
+
+  @Test
+  void thisMachinesPublicAddressIsNotPublic() throws IOException {
+    InetAddress address = InetAddress.getByName("203.0.113.7");
+    Reach.Resolver self =
+        new Reach.Resolver() {
+          @Override
+          public InetAddress[] resolve(String host) {
+            return new InetAddress[] {address};
+          }
+
+          @Override
+          public List<InetAddress> own() {
+            return List.of(address);
+          }
+        };
+    assertThrows(IOException.class, () -> Reach.PUBLIC.check("http://seat.example", self));
+    assertEquals("203.0.113.7", Reach.PRIVATE.check("http://seat.example", self).getHost());
   }
 
   @Test
