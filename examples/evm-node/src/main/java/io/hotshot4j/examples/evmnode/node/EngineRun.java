@@ -41,7 +41,13 @@ record EngineRun(
     Optional<TableUrls> seats = settlement.get().table().map(it -> TableUrls.of(it, genesis));
     List<URI> members = settlement.get().members();
     seats.ifPresent(it -> builder.changingSequencers(() -> KnownNetwork.all(members, it)));
-    LightClient client = builder.start(signer);
+    LightClient client;
+    try {
+      client = builder.start(signer);
+    } catch (RuntimeException e) {
+      seats.ifPresent(TableUrls::close);
+      throw e;
+    }
     seats.ifPresent(TableUrls::start);
     SettlementMeters metrics = new SettlementMeters(client, meters);
     return () -> {
