@@ -42,10 +42,11 @@ import org.slf4j.LoggerFactory;
  * the sealed seats whose nodes run. Add one instance to each member, and to the node of each
  * registered key, together with its {@link Members} and its follower. Thread-safe.
  *
- * <p>The node does not start with a DA committee, with the table of another network, or with a
- * bridge and a table that is open or has another light client. It waits for the provider's answers
- * about that, up to 5 seconds each, and goes on without them. A provider that is down affects
- * neither consensus nor readiness.
+ * <p>The node does not start with a DA committee. Unless it already has an L1 position, it also
+ * does not start with the table of another network, or with a bridge and a table that is open or
+ * has another light client. It waits for the provider's answers about that, up to 5 seconds each,
+ * and goes on without them. Later, these findings and an address without a table are {@linkplain
+ * #status problems}. A provider that is down affects neither consensus nor readiness.
  */
 public final class StakedMembers implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(StakedMembers.class);
@@ -95,14 +96,6 @@ public final class StakedMembers implements NodeExtension {
     return status;
   }
 
-  /**
-   * Returns the API URLs of the sealed seats. Whoever registered them chose the hosts, so restrict
-   * those before connecting. Does not block.
-   */
-  public List<URI> urls() {
-    return reader.result().urls();
-  }
-
   @Override
   public Transport wrapTransport(NodeRun run, Transport transport) {
     if (run.genesis().availability().isDispersed()) {
@@ -120,10 +113,11 @@ public final class StakedMembers implements NodeExtension {
     Http http = run.own(new Http("hotshot-stake-provider", MAX_ANSWER_BYTES));
     TableReader.Source source = sources.apply(new JsonRpc(http, provider, TIMEOUT));
     Hash genesis = run.genesis().hash();
-    if (!hasStarted) {
+    // A provider's lie must not keep a node out of a chain that it already follows.
+    if (!hasStarted && follower.status().position().isEmpty()) {
       checkAtStart(source, genesis);
-      hasStarted = true;
     }
+    hasStarted = true;
     LOG.info("taking the members from the stake table {}", table);
     Worker.Round poll =
         () -> {

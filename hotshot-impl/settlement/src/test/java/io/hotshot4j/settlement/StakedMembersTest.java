@@ -74,6 +74,7 @@ class StakedMembersTest {
   private final List<NodeHome> homes;
   private final Table table = new Table();
   private Genesis genesis;
+  private Optional<L1Position> restored = Optional.empty();
 
   private record Running(Node node, Members members, L1Follower follower, StakedMembers staked) {}
 
@@ -111,7 +112,7 @@ class StakedMembersTest {
     }
 
     @Override
-    public Optional<Seal> sealed(long until) {
+    public Optional<Seal> sealed(long until, Hash network) {
       return seal.filter(it -> it.l1Block() <= until);
     }
 
@@ -151,8 +152,8 @@ class StakedMembersTest {
             .application(run -> new Accepting())
             .transport(this::mesh)
             .with(members);
+    follower.onDecided(restored);
     if (follows) {
-      follower.onDecided(Optional.empty());
       builder.with(NodeExtension.following(follower));
     }
     Running running = new Running(builder.with(staked).start(), members, follower, staked);
@@ -208,7 +209,6 @@ class StakedMembersTest {
     await("the seal is ahead", () -> reports(founder, "has not reached an L1 block with a seal"));
     reach(10);
     await("three seats are too few", () -> reports(founder, "3 seats count"));
-    assertEquals(5, founder.staked().urls().size());
 
     Running last = start(7, false);
     reach(10);
@@ -289,6 +289,16 @@ class StakedMembersTest {
   void theTableOfAnotherNetworkIsRefused() {
     table.network = Optional.of(Hash.ZERO);
     assertRefused("belongs to the genesis");
+  }
+
+  @Test
+  void aNodeWithAPositionStartsWhateverItsProviderSays() {
+    genesis = founders(1);
+    table.network = Optional.of(Hash.ZERO);
+    L1Block at = new L1Block(1, Hash.ZERO, 1);
+    restored = Optional.of(new L1Position(EthereumAddress.ZERO.bytes(), at, 0));
+    Running only = start(0, false);
+    await("the table is refused", () -> reports(only, "belongs to the genesis"));
   }
 
   @Test

@@ -50,7 +50,7 @@ final class SealedUrls implements TableUrls.Source {
   }
 
   private List<String> read(StakeTableContract table, long head) throws IOException {
-    Optional<Seal> latest = table.sealed(head);
+    Optional<Seal> latest = table.sealed(head, genesis);
     if (latest.equals(known)) {
       return urls;
     }
@@ -61,7 +61,10 @@ final class SealedUrls implements TableUrls.Source {
     Optional<Seal> seal = latest;
     for (int left = MAX_SEALS - 1; seal.isPresent(); left--) {
       seal.get().seats().forEach(it -> all.putIfAbsent(it.seat().member().key(), it.url()));
-      seal = left == 0 ? Optional.empty() : table.sealed(Math.max(0, seal.get().l1Block() - 1));
+      seal =
+          left == 0
+              ? Optional.empty()
+              : table.sealed(Math.max(0, seal.get().l1Block() - 1), genesis);
     }
     urls = all.values().stream().filter(url -> !url.isEmpty()).distinct().limit(MAX_URLS).toList();
     known = latest;

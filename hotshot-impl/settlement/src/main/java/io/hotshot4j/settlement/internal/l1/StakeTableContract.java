@@ -123,7 +123,12 @@ public final class StakeTableContract {
 
   /** Returns the table's constants. */
   public Terms terms() throws IOException {
-    Bytes words = contract.read("terms()", 7);
+    Bytes words;
+    try {
+      words = contract.read("terms()", 7);
+    } catch (RpcErrorException e) {
+      throw new IOException(malformed().getMessage() + " (" + e.getMessage() + ")", e);
+    }
     Hash genesis = Hash.of(words.slice(0, WORD).toByteArray());
     EthereumAddress lightClient = Contract.addressAt(words, 1);
     Duration period = Duration.ofSeconds(seconds(words, 2));
@@ -139,12 +144,7 @@ public final class StakeTableContract {
 
   /** Returns the table's constants, if its address proves them and its code. */
   public Terms genuineTerms() throws IOException {
-    Terms terms;
-    try {
-      terms = terms();
-    } catch (RpcErrorException e) {
-      throw new IOException(malformed().getMessage() + " (" + e.getMessage() + ")", e);
-    }
+    Terms terms = terms();
     if (!terms.isGenuine()) {
       throw new IOException(
           ("%s is not a genuine stake table: its address does not follow from this release's code"
@@ -160,12 +160,18 @@ public final class StakeTableContract {
     return Instant.ofEpochSecond(Math.min(block.field("timestamp").counter(), MAX_SECONDS));
   }
 
+  /** Like the other {@code sealed}, for a caller that has not read the terms. */
+  public Optional<Seal> sealed(long untilL1Block) throws IOException {
+    return sealed(untilL1Block, terms().genesis());
+  }
+
   /**
    * Returns the latest seal in the L1 blocks up to a number, if there is one.
    *
+   * @param genesis that of the table's {@link #terms}, for which the seats have signed
    * @throws IOException also if the provider does not have that block yet
    */
-  public Optional<Seal> sealed(long untilL1Block) throws IOException {
+  public Optional<Seal> sealed(long untilL1Block, Hash genesis) throws IOException {
     Bytes words = call(new AbiWriter().number(untilL1Block).call("sealAt(uint64)"), 5);
     long number = Contract.number(words, 0);
     long l1Block = Contract.number(words, 1);
@@ -177,7 +183,6 @@ public final class StakeTableContract {
     }
     Instant time = Instant.ofEpochSecond(seconds(words, 2));
     Verified last = verified;
-    Hash genesis = terms().genesis();
     if (!last.answer().equals(words) || !last.genesis().equals(genesis)) {
       List<Registration> counted = Registration.counted(genesis, list(words, 4));
       last = new Verified(genesis, words, counted.stream().map(Registration::seat).toList());

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 record Plan(Optional<Roster> next, String reason) {
   static final int LEAST_SEATS = 4;
 
-  /** Leaves room for rounding below the largest total of a committee. */
+  /** Leaves room for rounding below the largest total of a committee. No seal reaches it. */
   private static final long LARGEST_TOTAL = Long.MAX_VALUE / 2 - (1 << 16);
 
   /** The least stake that a step takes from the target, so that rounding cannot outweigh it. */
@@ -101,7 +101,7 @@ record Plan(Optional<Roster> next, String reason) {
 
   /**
    * Returns the table's stakes, except that a member that is not ready has at most its current
-   * share. They are all halved or doubled if they would otherwise overflow or be too coarse.
+   * share. They are all doubled if they would otherwise be too coarse.
    */
   private static Map<PublicKey, Long> target(
       Committee now, Collection<Seat> seats, Set<PublicKey> ready) {
@@ -109,9 +109,6 @@ record Plan(Optional<Roster> next, String reason) {
     seats.forEach(seat -> table.put(seat.key(), seat.member().stake()));
     if (table.keySet().stream().noneMatch(ready::contains)) {
       return Map.of();
-    }
-    while (sum(table.values()).compareTo(big(LARGEST_TOTAL)) > 0) {
-      table.replaceAll((key, stake) -> Math.max(1, stake / 2));
     }
     Map<PublicKey, Long> target = capped(now, table, ready);
     while (target.containsValue(0L) && sum(target.values()).longValue() <= LARGEST_TOTAL / 4) {

@@ -12,9 +12,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** Reads the seal that counts at the chain's L1 position. One thread polls, and any may read. */
@@ -43,7 +41,7 @@ public final class TableReader {
     StakeTableContract.Terms terms() throws IOException;
 
     /** See {@link StakeTableContract#sealed}. */
-    Optional<Seal> sealed(long untilL1Block) throws IOException;
+    Optional<Seal> sealed(long untilL1Block, Hash genesis) throws IOException;
 
     /** Returns the hash of an L1 block. */
     Hash hashOf(long block) throws IOException;
@@ -58,8 +56,8 @@ public final class TableReader {
         }
 
         @Override
-        public Optional<Seal> sealed(long untilL1Block) throws IOException {
-          return contract.sealed(untilL1Block);
+        public Optional<Seal> sealed(long untilL1Block, Hash genesis) throws IOException {
+          return contract.sealed(untilL1Block, genesis);
         }
 
         @Override
@@ -79,15 +77,15 @@ public final class TableReader {
   /**
    * The result of a poll.
    *
-   * @param sealed the latest seal that has been read, which a failure does not remove
-   * @param urls those of its seats
+   * @param sealed the latest seal that has been read, which a failure does not remove; a refused
+   *     table has none
    * @param problem why the seal must not be followed now
    */
-  public record Result(Optional<Sealed> sealed, List<URI> urls, Optional<String> problem) {}
+  public record Result(Optional<Sealed> sealed, Optional<String> problem) {}
 
   private final EthereumAddress table;
   private volatile Optional<StakeTableContract.Terms> known = Optional.empty();
-  private volatile Result result = new Result(Optional.empty(), List.of(), Optional.empty());
+  private volatile Result result = new Result(Optional.empty(), Optional.empty());
   private Optional<L1Position> polled = Optional.empty();
   private long polls;
 
@@ -155,15 +153,14 @@ public final class TableReader {
     }
     try {
       StakeTableContract.Terms terms = terms(source, genesis);
-      Optional<String> problem =
-          terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))
-              ? Optional.of("the table is open, and the inbox may be a bridge until it is read")
-              : bridge.flatMap(this::objectionTo);
-      result =
-          position.isEmpty()
-              ? new Result(Optional.empty(), List.of(), problem)
-              : read(source, terms, position.get().block(), problem);
-
+      Optional<String> objection = bridge.flatMap(this::objectionTo);
+      if (terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))) {
+        fail("the table is open, and the inbox may be a bridge until it is read");
+      } else if (objection.isPresent() || position.isEmpty()) {
+        result = new Result(Optional.empty(), objection);
+      } else {
+        result = new Result(read(source, terms, position.get().block()), Optional.empty());
+      }
     } catch (IOException e) {
       fail(String.valueOf(e.getMessage()));
     }
@@ -171,11 +168,10 @@ public final class TableReader {
 
   /** Keeps this node from following the table until a poll succeeds. */
   public void fail(String problem) {
-    result = new Result(result.sealed(), result.urls(), Optional.of(problem));
+    result = new Result(result.sealed(), Optional.of(problem));
   }
 
-  private static Result read(
-      Source source, StakeTableContract.Terms terms, L1Block at, Optional<String> problem)
+  private static Optional<Sealed> read(Source source, StakeTableContract.Terms terms, L1Block at)
       throws IOException {
     Hash found = source.hashOf(at.number());
     if (!found.equals(at.hash())) {
@@ -184,25 +180,17 @@ public final class TableReader {
                   + " is wrong, or L1 has reverted a finalized block")
               .formatted(at.number(), at.hash(), found));
     }
-    Seal seal = source.sealed(at.number()).orElse(null);
+    Seal seal = source.sealed(at.number(), terms.genesis()).orElse(null);
     if (seal == null) {
-      return new Result(Optional.empty(), List.of(), problem);
+      return Optional.empty();
     }
     Instant l1Time = Instant.ofEpochSecond(at.timeSeconds());
-    Sealed sealed =
+    return Optional.of(
         new Sealed(
             seal.number(),
             seal.seats().stream().map(StakedSeat::seat).toList(),
             terms.floor(),
             Sealed.expiry(seal.time(), l1Time, terms.delay()),
-            l1Time);
-    List<URI> urls =
-        seal.seats().stream()
-            .map(StakedSeat::url)
-            .filter(url -> !url.isEmpty())
-            .distinct()
-            .map(URI::create)
-            .toList();
-    return new Result(Optional.of(sealed), urls, problem);
+            l1Time));
   }
 }

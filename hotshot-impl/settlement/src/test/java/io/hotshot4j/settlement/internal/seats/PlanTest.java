@@ -13,6 +13,8 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.internal.l1.Registration;
+import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
@@ -258,16 +260,17 @@ class PlanTest {
   }
 
   @Test
-  void stakesThatWouldOverflowKeepTheirShares() {
-    long huge = 1L << 62;
+  void theLargestStakesDoNotOverflow() {
+    long huge = Registration.MAX_STAKE;
+    assertTrue(huge * StakeTableContract.MAX_SEATS < Long.MAX_VALUE / 2 - (1 << 16));
     List<Seat> seats =
         IntStream.range(10, 15)
             .mapToObj(i -> Seat.of(new Member(key(i), i < 14 ? huge : 1)))
             .toList();
     Sealed seal = new Sealed(1, seats, huge / 2, Instant.EPOCH, Instant.EPOCH);
     assertEquals(
-        roster(10, huge / 8, huge / 8, huge / 8, huge / 8, 1),
-        last(walk(roster(0, huge - 1), seal, allBut())));
+        roster(10, huge, huge, huge, huge, 1),
+        last(walk(roster(0, (1L << 62) - 1), seal, allBut())));
   }
 
   @Test

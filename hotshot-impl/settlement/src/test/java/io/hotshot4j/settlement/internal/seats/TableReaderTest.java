@@ -14,7 +14,6 @@ import io.hotshot4j.settlement.internal.l1.Seal;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.settlement.internal.l1.StakedSeat;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -42,7 +41,7 @@ class TableReaderTest implements TableReader.Source {
   }
 
   @Override
-  public Optional<Seal> sealed(long until) {
+  public Optional<Seal> sealed(long until, Hash genesis) {
     List<StakedSeat> seats =
         List.of(
             new StakedSeat(SampleSeats.seat(4, 1), ""),
@@ -75,7 +74,6 @@ class TableReaderTest implements TableReader.Source {
     assertEquals(Optional.empty(), reader.result().sealed());
     hash = Hash.ZERO;
     assertEquals(SEALED.plus(DELAY), poll(10, PLAIN).sealed().orElseThrow().expires());
-    assertEquals(List.of(URI.create("http://127.0.0.1/5")), reader.result().urls());
     assertEquals(Optional.empty(), reader.result().problem());
   }
 
@@ -91,7 +89,9 @@ class TableReaderTest implements TableReader.Source {
   @Test
   void anOpenTableIsFollowedOnlyWithAPlainInbox() {
     assertProblem("may be a bridge", poll(10, Optional.empty()));
+    assertEquals(Optional.empty(), reader.result().sealed());
     assertProblem("has no slashing", poll(10, Optional.of(TABLE.bytes())));
+    assertEquals(Optional.empty(), reader.result().sealed());
     assertEquals(Optional.empty(), poll(10, PLAIN).problem());
   }
 
@@ -100,6 +100,7 @@ class TableReaderTest implements TableReader.Source {
     admitter = TABLE;
     assertEquals(Optional.empty(), poll(10, Optional.of(TABLE.bytes())).problem());
     assertProblem("not the bridge's", poll(10, Optional.of(EthereumAddress.ZERO.bytes())));
+    assertEquals(Optional.empty(), reader.result().sealed());
   }
 
   @Test
