@@ -130,11 +130,11 @@ class InboxContractTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"top", "parent", "path", "slow"})
+  @ValueSource(strings = {"top", "parent", "path", "slow", "pruned"})
   void aFaultyNodeCostsOneShortRoundAndALongSearchEnds(String fault) throws Exception {
     SettledChain chain = new SettledChain(l1);
     EthereumAddress inbox = bridge(chain).address();
-    Block opening = chain.deliver(inbox, 1);
+    Block expected = chain.deliver(inbox, 1);
     chain.idle(20);
     chain.settle();
     AtomicLong seconds = new AtomicLong();
@@ -142,7 +142,10 @@ class InboxContractTest {
     Confirmations.Chain nodes =
         new Confirmations.Chain() {
           @Override
-          public Block block(long height) {
+          public Block block(long height) throws IOException {
+            if (fault.equals("pruned") && height < 10) {
+              throw new IOException("pruned");
+            }
             seconds.addAndGet(isFaulty.get() ? 4 : 1);
             boolean lies = fault.equals("top") || (fault.equals("parent") && height < 21);
             return chain.block(isFaulty.get() && lies ? 1 : height);
@@ -161,10 +164,13 @@ class InboxContractTest {
       seconds.set(0);
       try {
         assertEquals(
-            Optional.of(InboxContract.confirm(chain.prove(opening))), calls.next(l1.client()));
+            Optional.of(InboxContract.confirm(chain.prove(expected))), calls.next(l1.client()));
         return;
       } catch (IOException e) {
-        chain.idle(20);
+        if (fault.equals("pruned") && round == 5) {
+          expected = chain.deliver(inbox, 1);
+        }
+        chain.idle(fault.equals("pruned") ? 1 : 20);
         chain.settle();
       } finally {
         assertTrue(seconds.get() <= 16, "a round took " + seconds + " s");

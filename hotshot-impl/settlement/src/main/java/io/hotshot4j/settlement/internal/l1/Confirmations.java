@@ -29,6 +29,9 @@ public final class Confirmations implements ConfirmCalls {
   /** A longer search goes on in the next round, which may ask another source. */
   private static final Duration SEARCH_TIME = Duration.ofSeconds(10);
 
+  /** After so many failed rounds in a row a search starts again, as its blocks may be pruned. */
+  private static final int MAX_RESUMED = 8;
+
   private final EthereumAddress address;
   private final Hash genesis;
   private final Chain chain;
@@ -38,6 +41,7 @@ public final class Confirmations implements ConfirmCalls {
   private Optional<Block> reached = Optional.empty();
 
   private long lowest;
+  private int resumed;
 
   /** The decided blocks, from a source that may lie or be slow. */
   public interface Chain {
@@ -135,14 +139,17 @@ public final class Confirmations implements ConfirmCalls {
 
   /** Stops early at a header that would have a position if the chain followed L1. */
   private Block latestWithPosition(Block top) throws IOException {
-    if (reached.filter(it -> it.height().value() < top.height().value()).isEmpty()) {
-      reached = Optional.of(top);
+    reached =
+        reached.filter(it -> resumed++ < MAX_RESUMED && it.height().value() < top.height().value());
+    if (reached.isEmpty()) {
       lowest = Math.max(1, top.height().value() - MAX_SEARCHED);
     }
     long began = nanos.getAsLong();
-    Block block = reached.orElseThrow();
+    Block block = reached.orElse(top);
     while (block.height().value() > lowest && positionOf(block).isEmpty()) {
       if (nanos.getAsLong() - began > SEARCH_TIME.toNanos()) {
+        reached = Optional.of(block);
+        resumed = 0;
         throw new IOException("the search for the last L1 position goes on in the next round");
       }
       BlockHeader header = block.header();
@@ -155,7 +162,6 @@ public final class Confirmations implements ConfirmCalls {
         break;
       }
       block = parent;
-      reached = Optional.of(block);
     }
     return block;
   }
