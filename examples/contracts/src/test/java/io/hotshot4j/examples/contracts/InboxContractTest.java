@@ -148,7 +148,7 @@ class InboxContractTest {
             }
             seconds.addAndGet(isFaulty.get() ? 4 : 1);
             boolean lies = fault.equals("top") || (fault.equals("parent") && height < 21);
-            return chain.block(isFaulty.get() && lies ? 1 : height);
+            return chain.block(isFaulty.get() && lies ? 0 : height);
           }
 
           @Override
