@@ -49,7 +49,7 @@ public final class Agreement {
     /** Returns why the node could not work as a member now, apart from being out of date. */
     Optional<String> obstacle();
 
-    /** See {@link Members#submit}. */
+    /** See {@code Members.submit}. */
     void submit(Change change);
   }
 

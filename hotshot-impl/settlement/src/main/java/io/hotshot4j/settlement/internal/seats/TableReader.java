@@ -137,8 +137,8 @@ public final class TableReader {
   /**
    * Reads the table if the position has moved, and now and then in case an answer was false.
    *
-   * @param exit see {@link L1Follower#exit}
-   * @param bridge see {@link L1Follower#bridge}
+   * @param exit see {@code L1Follower.exit}
+   * @param bridge see {@code L1Follower.bridge}
    */
   public void poll(
       Source source,
