@@ -42,11 +42,11 @@ import org.slf4j.LoggerFactory;
  * the sealed seats whose nodes run. Add one instance to each member, and to the node of each
  * registered key, together with its {@link Members} and its follower. Thread-safe.
  *
- * <p>The node does not start with a DA committee. Unless it already has an L1 position, it also
- * does not start with the table of another network, or with a bridge and a table that is open or
- * has another light client. It waits for the provider's answers about that, up to 5 seconds each,
- * and goes on without them. Later, these findings and an address without a table are {@linkplain
- * #status problems}. A provider that is down affects neither consensus nor readiness.
+ * <p>The node does not start with a DA committee, or with a bridge and a table that is open or has
+ * another light client. Until it has an L1 position, it also does not start with the table of
+ * another network. It waits for the provider's answers about that, up to 5 seconds each, and goes
+ * on without them. Later, these findings and an address without a table are {@linkplain #status
+ * problems}. A provider that is down affects neither consensus nor readiness.
  */
 public final class StakedMembers implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(StakedMembers.class);
@@ -113,11 +113,10 @@ public final class StakedMembers implements NodeExtension {
     Http http = run.own(new Http("hotshot-stake-provider", MAX_ANSWER_BYTES));
     TableReader.Source source = sources.apply(new JsonRpc(http, provider, TIMEOUT));
     Hash genesis = run.genesis().hash();
-    // A provider's lie must not keep a node out of a chain that it already follows.
-    if (!hasStarted && follower.status().position().isEmpty()) {
+    if (!hasStarted) {
       checkAtStart(source, genesis);
+      hasStarted = true;
     }
-    hasStarted = true;
     LOG.info("taking the members from the stake table {}", table);
     Worker.Round poll =
         () -> {
@@ -143,7 +142,10 @@ public final class StakedMembers implements NodeExtension {
         throw new NodeException(objection.get());
       }
     } catch (TableReader.WrongTable e) {
-      throw new NodeException(String.valueOf(e.getMessage()), e);
+      // One false answer gives this, and must not keep a node out of a chain that it follows.
+      if (follower.status().position().isEmpty()) {
+        throw new NodeException(String.valueOf(e.getMessage()), e);
+      }
     } catch (IOException e) {
       LOG.debug("the stake table will be checked when the provider answers");
     }

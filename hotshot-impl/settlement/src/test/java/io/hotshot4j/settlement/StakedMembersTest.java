@@ -247,6 +247,16 @@ class StakedMembersTest {
     assertRefused("open to anyone");
   }
 
+  /** A table is usually added to a network that already runs. */
+  @Test
+  void anOpenTableIsAlsoRefusedOnceTheBridgeIsActive() {
+    deployBridge();
+    table.isOpen = true;
+    L1Block at = new L1Block(1, Hash.ZERO, 1);
+    restored = Optional.of(new L1Position(EthereumAddress.parse(FakeL1.INBOX).bytes(), at, 0));
+    assertRefused("open to anyone");
+  }
+
   @Test
   void aTableWithAnotherLightClientThanTheBridgeIsRefused() {
     deployBridge();
@@ -292,7 +302,7 @@ class StakedMembersTest {
   }
 
   @Test
-  void aNodeWithAPositionStartsWhateverItsProviderSays() {
+  void aNodeWithAPositionStartsIfItsProviderShowsAnotherGenesis() {
     genesis = founders(1);
     table.network = Optional.of(Hash.ZERO);
     L1Block at = new L1Block(1, Hash.ZERO, 1);
