@@ -113,10 +113,10 @@ class StakeTableTest {
     assertThrows(IllegalArgumentException.class, () -> table.register(key, 15, "node.example"));
     assertThrows(IllegalArgumentException.class, () -> table.register(KEYS.get(1), 9, ""));
 
-    StakeTable stranger = connect(builder -> builder.payer("22".repeat(32)));
-    refused("only the admitter", () -> stranger.admit(ACCOUNT, 1));
-    refused("belongs to the account", () -> stranger.leave(member));
-    refused("belongs to the account", () -> stranger.register(key, 20, ""));
+    StakeTable outsider = connect(builder -> builder.payer("22".repeat(32)));
+    refused("only the admitter", () -> outsider.admit(ACCOUNT, 1));
+    refused("belongs to the account", () -> outsider.leave(member));
+    refused("belongs to the account", () -> outsider.register(key, 20, ""));
 
     assertEquals(List.of(new Member(key.publicKey(), 15)), table.seal().members());
     refused("leave first", () -> table.claim(member));

@@ -100,8 +100,8 @@ final class Load implements AutoCloseable {
     for (L1Wallet wallet : wallets.subList(DEPOSITORS, wallets.size())) {
       workers.repeat("claim", 150, random -> claim(wallet, random));
     }
-    String stranger = rpc.call("eth_accounts").items().get(0).text();
-    workers.repeat("repeat a claim", 1000, random -> repeat(stranger, random));
+    String outsider = rpc.call("eth_accounts").items().get(0).text();
+    workers.repeat("repeat a claim", 1000, random -> repeat(outsider, random));
   }
 
   private static String next(List<String> verbs, AtomicLong turn) {
