@@ -135,15 +135,23 @@ class LargestBlockTest {
     Files.writeString(
         genesis, Files.readString(genesis).replaceFirst("\\{", "{\"daCommittee\": 1, "));
     String[] options = {"--nats-url=nats://127.0.0.1:" + port, "--transport=nats"};
-    startWithFullPool(options);
-    awaitFullBlock(node(1, options));
+    Sequencer first = startWithFullPool(options);
+    Sequencer second = node(1, options);
+    // Dispersal and retrieval each encode the whole block, so each gets its own wait.
+    Eventually.until(
+        "a member has a full block",
+        () -> fullBlock(first).isPresent() || fullBlock(second).isPresent());
+    awaitFullBlock(first);
+    awaitFullBlock(second);
   }
 
-  private void startWithFullPool(String... options) {
-    NodeClient client = new NodeClient(node(0, options).port());
+  private Sequencer startWithFullPool(String... options) {
+    Sequencer node = node(0, options);
+    NodeClient client = new NodeClient(node.port());
     for (int i = 0; i < TRANSACTIONS; i++) {
       client.submit(1, Character.toString('a' + i).repeat(TRANSACTION_BYTES));
     }
+    return node;
   }
 
   private static void awaitFullBlock(Sequencer node) {
