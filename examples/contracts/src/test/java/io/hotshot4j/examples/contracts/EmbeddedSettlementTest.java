@@ -158,7 +158,7 @@ class EmbeddedSettlementTest {
   }
 
   private static Program anvil(Path directory, int port) throws Exception {
-    String program = Tools.anvil(Path.of("target", "tools")).toString();
+    String program = Tools.anvil(Program.tools()).toString();
     return new Program(
         "anvil",
         directory.resolve("anvil.log"),

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Program;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
@@ -43,7 +44,7 @@ class GasTest {
   void sequencingCostsWhatTheReadmeSays() throws Exception {
     NodeJs.assumeNpm();
     StringBuilder table = new StringBuilder();
-    try (Anvil chain = new Anvil(Tools.anvil(TARGET.resolve("tools")), TARGET)) {
+    try (Anvil chain = new Anvil(Tools.anvil(Program.tools()), TARGET)) {
       for (int members : new int[] {4, 10, 31, 100}) {
         long[] gas = sequence(chain, members);
         table.append(

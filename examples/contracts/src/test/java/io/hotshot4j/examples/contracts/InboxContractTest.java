@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.harness.Program;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
@@ -58,7 +59,7 @@ class InboxContractTest {
   private static final BigInteger ETHER = BigInteger.TEN.pow(18);
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-  private final Anvil l1 = new Anvil(Tools.anvil(TARGET.resolve("tools")), TARGET);
+  private final Anvil l1 = new Anvil(Tools.anvil(Program.tools()), TARGET);
   private final StringBuilder table = new StringBuilder();
 
   InboxContractTest() throws Exception {}

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.LightClient;
@@ -65,7 +66,7 @@ class StakeTableTest {
       IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
   private static final Genesis GENESIS = Settlement.genesis(seats(0, 1));
 
-  private final Anvil l1 = new Anvil(Tools.anvil(TARGET.resolve("tools")), TARGET);
+  private final Anvil l1 = new Anvil(Tools.anvil(Program.tools()), TARGET);
   private final List<AutoCloseable> opened = new ArrayList<>(List.of(l1));
   private String lightClient;
   private String address = "";

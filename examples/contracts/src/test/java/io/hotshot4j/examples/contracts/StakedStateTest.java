@@ -85,7 +85,7 @@ class StakedStateTest {
     directory = temporary;
     List<String> command =
         List.of(
-            Tools.anvil(Path.of("target", "tools")).toString(),
+            Tools.anvil(Program.tools()).toString(),
             "--host=127.0.0.1",
             "--port=" + port,
             "--silent",

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
@@ -49,7 +50,7 @@ class StateGasTest {
   private static final EthereumCommittee COMMITTEE =
       new EthereumCommittee(new TreeMap<>(Map.of(MEMBER.address(), 1L)));
 
-  private final Anvil l1 = new Anvil(Tools.anvil(TARGET.resolve("tools")), TARGET);
+  private final Anvil l1 = new Anvil(Tools.anvil(Program.tools()), TARGET);
   private final Map<String, Bytes> vectors = new HashMap<>();
   private final StringBuilder table = new StringBuilder();
 

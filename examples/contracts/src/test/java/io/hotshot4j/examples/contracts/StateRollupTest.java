@@ -135,7 +135,7 @@ class StateRollupTest {
     IntStream.range(0, 4).forEach(i -> keys.add(NodeHome.of(directory.resolve("node" + i)).key()));
     int port = FreePorts.next();
     l1 = URI.create("http://127.0.0.1:" + port);
-    String program = Tools.anvil(Path.of("target", "tools")).toString();
+    String program = Tools.anvil(Program.tools()).toString();
     List<String> command =
         List.of(
             program,

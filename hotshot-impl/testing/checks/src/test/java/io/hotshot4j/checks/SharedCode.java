@@ -58,17 +58,17 @@ enum SharedCode {
   }
 
   /** Returns a complaint for each main source that does this job itself without an exception. */
-  List<String> copies(Map<Path, String> sources) {
-    return users(sources).stream()
+  List<String> copies(List<Path> users) {
+    return users.stream()
         .filter(file -> exceptions.keySet().stream().noneMatch(end -> matches(file, end)))
         .map(file -> file + ": use " + replacement)
         .toList();
   }
 
   /** Returns the exceptions that no file needs. */
-  Set<String> staleExceptions(Map<Path, String> sources) {
+  Set<String> staleExceptions(List<Path> users) {
     Set<String> stale = new TreeSet<>(exceptions.keySet());
-    users(sources).forEach(file -> stale.removeIf(end -> matches(file, end)));
+    users.forEach(file -> stale.removeIf(end -> matches(file, end)));
     return stale;
   }
 
@@ -76,7 +76,8 @@ enum SharedCode {
     return file.toString().replace('\\', '/').matches(".*/" + end);
   }
 
-  private List<Path> users(Map<Path, String> sources) {
+  /** Returns the sources outside {@code support} that do this job themselves. */
+  List<Path> users(Map<Path, String> sources) {
     List<Path> users = new ArrayList<>();
     sources.forEach(
         (file, text) -> {

@@ -18,8 +18,9 @@ class SharedCodeTest {
   @ParameterizedTest
   @EnumSource
   void thereIsNoCopy(SharedCode job) {
-    assertEquals(List.of(), job.copies(SOURCES));
-    assertEquals(Set.of(), job.staleExceptions(SOURCES), "remove the exception");
+    List<Path> users = job.users(SOURCES);
+    assertEquals(List.of(), job.copies(users));
+    assertEquals(Set.of(), job.staleExceptions(users), "remove the exception");
   }
 
   @ParameterizedTest
@@ -37,9 +38,9 @@ class SharedCodeTest {
         "JSON # new JsonFactory().createParser(text);"
       })
   void aCopyIsFound(SharedCode job, String code) {
-    Map<Path, String> copy = Map.of(Path.of("examples/Copy.java"), code);
+    List<Path> copy = job.users(Map.of(Path.of("examples/Copy.java"), code));
     assertEquals(1, job.copies(copy).size());
     assertFalse(job.staleExceptions(copy).isEmpty());
-    assertEquals(List.of(), job.copies(Map.of(Path.of(Part.SUPPORT.directory(), "A.java"), code)));
+    assertEquals(List.of(), job.users(Map.of(Path.of(Part.SUPPORT.directory(), "A.java"), code)));
   }
 }

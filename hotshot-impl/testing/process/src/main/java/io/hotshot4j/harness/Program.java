@@ -23,7 +23,7 @@ public final class Program implements AutoCloseable {
   /** For the launchers. The processes are short-lived, so optimizing costs more than it saves. */
   public static final String JAVA_OPTIONS =
       "-XX:TieredStopAtLevel=1 -Xms32m -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=400"
-          + " -XX:Tier3MinInvocationThreshold=200";
+          + " -XX:Tier3MinInvocationThreshold=200 -Dhotshot4j.test.l1PollMillis=1000";
 
   private static final int TAIL_LINES = 15;
 
@@ -61,6 +61,11 @@ public final class Program implements AutoCloseable {
         .filter(Files::isDirectory)
         .findFirst()
         .orElse(Path.of("examples/bin"));
+  }
+
+  /** Returns the directory in which the tests of all modules install anvil. */
+  public static Path tools() {
+    return launchers().resolve("../../target/tools").normalize();
   }
 
   /** Returns the command for a small, short-lived JVM of the running JDK. */

@@ -34,7 +34,7 @@ class BridgeDrillTest {
     System.out.println("seed " + seed + ", logs in " + directory);
     Evidence run =
         new BridgeDrill(directory, seed, System.out::println)
-            .run(Tools.anvil(Path.of("target", "tools")), Duration.ZERO);
+            .run(Tools.anvil(Program.tools()), Duration.ZERO);
 
     Entry removed =
         Evidence.all(run.removed(), Effects::deposits).stream()

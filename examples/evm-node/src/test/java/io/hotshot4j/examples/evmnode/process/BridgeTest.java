@@ -58,7 +58,7 @@ class BridgeTest {
               directory.resolve("chain"),
               Optional.empty());
       BridgeDemo demo = new BridgeDemo(space, 1, EvmDemoProgram::evmNode);
-      demo.prepare(Tools.anvil(Path.of("target", "tools")));
+      demo.prepare(Tools.anvil(Program.tools()));
       anUncoveredBridgeIsRefused(demo);
       demo.deploy();
       aReorganizationRemovesADeposit(demo);

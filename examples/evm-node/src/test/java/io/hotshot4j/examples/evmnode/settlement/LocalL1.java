@@ -33,7 +33,7 @@ final class LocalL1 implements AutoCloseable {
   private final Server provider;
 
   LocalL1(Path home) throws IOException, InterruptedException {
-    String program = Tools.anvil(Path.of("target", "tools")).toString();
+    String program = Tools.anvil(Program.tools()).toString();
     int port = FreePorts.next();
     direct = new JsonRpc(URI.create("http://127.0.0.1:" + port), Duration.ofSeconds(30));
     provider = Server.provider(this::forward);

@@ -24,7 +24,7 @@ class TutorialTest {
       first = next == last + 1 ? first : next;
       last = next;
     }
-    TutorialProgram.follow(ROOT, Path.of("target"), first);
+    TutorialProgram.follow(ROOT, ROOT.resolve("target"), first);
   }
 
   @Test

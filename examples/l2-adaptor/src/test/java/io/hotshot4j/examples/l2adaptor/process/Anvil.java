@@ -23,7 +23,7 @@ final class Anvil implements AutoCloseable {
 
   private Anvil(List<String> options) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-    command.add(Tools.anvil(Path.of("target", "tools")).toString());
+    command.add(Tools.anvil(Program.tools()).toString());
     command.addAll(List.of("--host", "127.0.0.1", "--port", "" + port, "--silent"));
     command.addAll(options);
     rpc = new JsonRpc(address(), Duration.ofSeconds(20));

@@ -59,7 +59,7 @@ class WalletsTest {
   }
 
   private static String withScript(String library, String url) throws Exception {
-    Path packages = Tools.wallets(Path.of("target", "tools"), true);
+    Path packages = Tools.wallets(Path.of("../contracts/target/tools"), true);
     for (String name : List.of("wallets.mjs", "burst.mjs")) {
       try (InputStream script =
           Objects.requireNonNull(WalletsTest.class.getResourceAsStream(name))) {

@@ -143,7 +143,8 @@ public abstract class NodeProgram extends Program {
 
   /** Returns the time between reads of L1, which all members should share. */
   protected Duration l1Poll() {
-    return Duration.ofSeconds(4);
+    // The property is for tests, whose L1 finalizes at once.
+    return Duration.ofMillis(Long.getLong("hotshot4j.test.l1PollMillis", 4000));
   }
 
   private Optional<L1Settings> l1() {

@@ -3,7 +3,9 @@ package io.hotshot4j.examples.sequencer.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
@@ -51,6 +53,7 @@ class LargeCommitteeTest {
               .crypto(Ed25519.suite(keys.get(0)))
               .transport(client.transport())
               .storage(MemoryStorage.create())
+              .options(NodeOptions.defaults().withStartMode(StartMode.FOUNDING))
               .application(
                   new SequencerApplication(
                       new DecideLog(
