@@ -51,10 +51,6 @@
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
     <!-- The profiles "slow" and "full" select the other tiers; see TierFilter. -->
     <test.tier>fast</test.tier>
-    <!-- Modules whose tests run in virtual time are skipped by the first, all others by the second; see .ci/run. -->
-    <skipVirtualTime>false</skipVirtualTime>
-    <skipRealTime>false</skipRealTime>
-    <skipTests>${skipRealTime}</skipTests>
     <test.shared>${maven.multiModuleProjectDirectory}/hotshot-impl/testing/checks/src/shared</test.shared>
     <!-- What tests print goes to target/*-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -341,6 +337,7 @@
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
               <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
+              <hotshot4j.test.l1PollMillis>1000</hotshot4j.test.l1PollMillis>
               <test.tier>${test.tier}</test.tier>
               <test.network.lock>${maven.multiModuleProjectDirectory}/target/network.lock</test.network.lock>
             </systemPropertyVariables>
@@ -426,7 +423,6 @@
     </pluginManagement>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId></plugin>
-      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -437,6 +433,14 @@
             <goals><goal>bsh-property</goal></goals>
             <configuration>
               <source>this.interpreter.source(project.getBasedir() + "/.mvn/progress.bsh");</source>
+            </configuration>
+          </execution>
+          <execution>
+            <id>test-java</id>
+            <phase>package</phase>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/test-java.bsh");</source>
             </configuration>
           </execution>
           <execution>
@@ -492,7 +496,6 @@
       <properties>
         <copied>true</copied>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
         <altDeploymentRepository>staged::file://${maven.multiModuleProjectDirectory}/target/staged</altDeploymentRepository>
       </properties>
       <build>
@@ -625,6 +628,27 @@
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor</arg>
                   <arg>-Werror</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- The formatter, Error Prone, NullAway and doclint. The last three check only what this build compiles. -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
+        </plugins>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.hotshot4j -XepOpt:NullAway:UnannotatedSubPackages=io.hotshot4j.runtime.internal.wire.proto -Xep:FutureReturnValueIgnored:OFF -Xep:ReferenceEquality:ERROR -Xep:ArrayEquals:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:NonFinalStaticField:ERROR -Xep:IdentityBinaryExpression:ERROR -Xep:SelfComparison:ERROR -Xep:FormatString:ERROR</arg>
@@ -644,7 +668,7 @@
               </configuration>
               <executions>
                 <execution>
-                  <!-- What javadoc would warn of fails every build, and not only a release. -->
+                  <!-- Finds Javadoc's warnings before a release does. -->
                   <id>default-compile</id>
                   <configuration>
                     <compilerArgs combine.children="append">

@@ -12,10 +12,6 @@
   <name>hotshot-core</name>
   <description>The deterministic replica: a pure state machine.</description>
 
-  <properties>
-    <skipTests>${skipVirtualTime}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

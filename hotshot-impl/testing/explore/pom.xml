@@ -14,7 +14,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <skipTests>${skipVirtualTime}</skipTests>
   </properties>
 
   <dependencies>

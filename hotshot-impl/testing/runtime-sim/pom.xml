@@ -13,10 +13,6 @@
   <name>hotshot-runtime-sim</name>
   <description>Seeded simulation of complete nodes: the real runtime and storage on a simulated network, disk and clock.</description>
 
-  <properties>
-    <skipTests>${skipVirtualTime}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

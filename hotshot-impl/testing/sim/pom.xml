@@ -13,10 +13,6 @@
   <name>hotshot-sim</name>
   <description>Seeded simulation of networks of real replicas in virtual time.</description>
 
-  <properties>
-    <skipTests>${skipVirtualTime}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -23,8 +23,8 @@ public final class OneNetworkAtATime implements TestExecutionListener {
 
   @Override
   public void executionStarted(TestIdentifier test) {
-    String file = System.getProperty("test.network.lock");
-    if (file != null && startsNetwork(test)) {
+    String file = System.getProperty("test.network.lock", "");
+    if (!file.isEmpty() && startsNetwork(test)) {
       try {
         Files.createDirectories(Path.of(file).getParent());
         lock = FileChannel.open(Path.of(file), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
