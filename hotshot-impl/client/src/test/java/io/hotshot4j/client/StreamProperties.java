@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * A stream is the chain, whatever the chain is, however its answers are cut, and whichever node
@@ -65,6 +66,7 @@ class StreamProperties {
   }
 
   @Property(tries = 60)
+  @Tag("slow")
   void aStreamIsTheChain(@ForAll long seed) throws InterruptedException {
     Random random = new Random(seed);
     BitSet proofs = BitSet.valueOf(new long[] {random.nextLong()});

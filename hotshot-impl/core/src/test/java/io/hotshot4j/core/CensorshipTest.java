@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +82,7 @@ class CensorshipTest {
 
   /** The victim is a voter, or the leader that follows the faulty ones. */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"4, 1, 3", "4, 1, 2", "17, 1, 13", "17, 1, 6", "19, 3, 2", "31, 1, 11"})
   void withheldPayloadsCostNoHonestView(int size, int apart, int victim) {
     committee(size, apart);

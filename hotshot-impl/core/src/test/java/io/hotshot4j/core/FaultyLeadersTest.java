@@ -39,6 +39,7 @@ class FaultyLeadersTest {
    * every other seat they also keep any two good views from following each other.
    */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({
     "4, 1, 1, 2000, 1000",
     "7, 2, 1, 2000, 1000",

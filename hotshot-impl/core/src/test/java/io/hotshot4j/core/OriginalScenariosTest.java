@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,7 @@ class OriginalScenariosTest {
 
   /** From the beginning, as the original has it: these members have never been there. */
   @ParameterizedTest(name = "{0}: {1} members, {2} missing from index {3}")
+  @Tag("slow")
   @CsvSource({
     "J-6, 7, 2, 5, 10",
     "J-9, 7, 1, 6, 10",
@@ -144,6 +146,7 @@ class OriginalScenariosTest {
 
   /** They go down in the middle of the run; of the survivors' views few fail. */
   @ParameterizedTest(name = "{0}: {1} members, {2} go down")
+  @Tag("slow")
   @CsvSource({
     "HS-4, 12, 2, 13, 3",
     "HS-19, 20, 3, 22, 4",

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,6 +165,7 @@ class PacingTest {
 
   /** The others run without pacing, and with a minimum propose time as in earlier releases. */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({
     "4, 55, 0, 60000", "4, 55, 55, 60000", "4, 55, 1000, 60000", "4, 1000, 0, 60000",
     "17, 1000, 0, 60000", "4, 55, 0, 8", "4, 1000, 0, 100", "4, 1000, 1000, 1000"

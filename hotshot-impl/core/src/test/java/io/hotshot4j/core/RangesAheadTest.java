@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -136,6 +137,7 @@ class RangesAheadTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource(Manner.class)
   void aMemberThatIsOfNoUseCostsItsOwnRange(Manner manner) {
     leave(cluster);
@@ -247,6 +249,7 @@ class RangesAheadTest {
   }
 
   @Test
+  @Tag("slow")
   void theChainIsTheSameWhateverTheDistances() {
     for (long seed = 1; seed <= SEEDS; seed++) {
       try {

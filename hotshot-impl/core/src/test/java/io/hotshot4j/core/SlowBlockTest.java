@@ -64,6 +64,7 @@ class SlowBlockTest {
 
   /** Leaders with a third of the stake must run out of time before one of them is believed. */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({
     "4, 1100, 0",
     "4, 3000, 0",

@@ -33,6 +33,7 @@ class SlowNetworksTest {
    * until the wait is long enough, once; and no longer than needed it is long.
    */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"4, 2000", "4, 20000", "7, 4000", "31, 4000"})
   void theWaitFollowsWhatViewsNeed(int members, long millis) {
     Cluster cluster = cluster(members);
@@ -53,6 +54,7 @@ class SlowNetworksTest {
 
   /** A third is far away from the others: the others could do without it. */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"4, 1", "7, 2", "31, 10"})
   void farMembersLead(int members, int far) {
     Cluster cluster = cluster(members);

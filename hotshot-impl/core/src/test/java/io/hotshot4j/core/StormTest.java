@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -171,6 +172,7 @@ class StormTest {
   }
 
   @Test
+  @Tag("slow")
   void b01AMemberThatRecombinesWhatItSawNeitherForksNorHalts() {
     for (long seed = 1; seed <= 60; seed++) {
       try {

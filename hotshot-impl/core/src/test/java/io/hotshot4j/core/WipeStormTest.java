@@ -104,12 +104,14 @@ class WipeStormTest {
   }
 
   @Test
+  @Tag("slow")
   void c12WhateverIsWipedWheneverNothingIsContradictedAndAllComeBack() {
     storms(Availability.ALL, 1, FAST_SEEDS);
   }
 
   /** DA votes are among what is not contradicted. */
   @Test
+  @Tag("slow")
   void c12TheSameWhereACommitteeKeepsThePayloads() {
     storms(Availability.committee(4), 1, FAST_SEEDS);
   }

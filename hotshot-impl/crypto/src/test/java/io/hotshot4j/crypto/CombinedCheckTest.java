@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A batch of clients' signatures accepts exactly those that BouncyCastle accepts one by one. */
@@ -117,6 +118,7 @@ class CombinedCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void noAlteredSignatureIsValid() {
     Batch.Signed signed = HONEST.get(9);
     for (int bit = 0; bit < 512; bit += 1 + random.nextInt(8)) {

@@ -23,6 +23,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 
 /**
@@ -125,6 +126,7 @@ class DifferentialTest {
   }
 
   @Property(tries = 100)
+  @Tag("slow")
   void memoryChangesNoAnswer(@ForAll long seed) {
     Random random = new Random(seed);
     Ed25519Verifier verifier = new Ed25519Verifier(new KeyCache());
@@ -145,6 +147,7 @@ class DifferentialTest {
 
   /** With {@code -Ded25519.batches=N} for each of ten seeds, of 12 signatures on average. */
   @Property(tries = 10)
+  @Tag("slow")
   void aBatchSaysOfEachWhatBouncyCastleSays(@ForAll("seeds") long seed) {
     Random random = new Random(seed);
     KeyCache keys = new KeyCache();

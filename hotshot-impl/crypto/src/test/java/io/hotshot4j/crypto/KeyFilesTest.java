@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +95,7 @@ class KeyFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void missingAndWrongPasswordsAreToldApart() throws IOException {
     KeyFiles.write(file(), pair, PASSWORD);
     String missing = named("it is encrypted and needs a password, but none was given");
@@ -105,6 +107,7 @@ class KeyFilesTest {
 
   /** One in 256 leaves what looks like padding, and the cipher does not object to those. */
   @Test
+  @Tag("slow")
   void everyWrongPasswordIsCalledWrong() throws IOException {
     byte[] der = Pbes2.encrypt(Pkcs8.encode(pair), PASSWORD.orElseThrow(), 1, new Random(1));
     Files.write(file(), new Pem(Pem.ENCRYPTED, der).encoded());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ class OpenSslInteroperabilityTest {
   }
 
   @Test
+  @Tag("slow")
   void opensslReadsOurFiles() throws IOException, InterruptedException {
     KeyPair pair = Ed25519.generate();
     KeyFiles.write(file, pair, Optional.empty());

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Limbs and tables compute what textbook arithmetic does, at the edges too. */
 class QuickArithmeticTest {
@@ -148,6 +149,7 @@ class QuickArithmeticTest {
   }
 
   @Property(tries = 60)
+  @Tag("slow")
   void multiples(@ForAll long seed) {
     Random random = new Random(seed);
     EdwardsPoint point = EdwardsPoint.BASE.times(new BigInteger(250, random));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SignatureListTest {
@@ -89,6 +90,7 @@ class SignatureListTest {
   }
 
   @Test
+  @Tag("slow")
   void cacheOfKeysIsBounded() {
     KeyCache cache = new KeyCache();
     KeyPair pair = pairs.get(0);

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Branches, restarts and lapses of a client, one call at a time. */
@@ -175,6 +176,7 @@ class FollowerTest {
   }
 
   @Test
+  @Tag("slow")
   void aFaultyLeadersBranchOnAnUndecidedBlockIsNeverSafeAndCanBeAbandoned() throws JsonException {
     BlockId tip = decideChain(1);
     Carried certified = child(tip);

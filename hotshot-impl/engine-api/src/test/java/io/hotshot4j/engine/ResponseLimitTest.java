@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The largest block, in hexadecimal and with its blobs, needs more than the usual limit. */
@@ -23,6 +24,7 @@ class ResponseLimitTest {
   private static final int LIMIT = 48 << 20;
 
   @Test
+  @Tag("slow")
   void aResponseMayHave48MibAndNoMore() throws IOException {
     byte[] padded = new byte[LIMIT + 1];
     Arrays.fill(padded, (byte) ' ');

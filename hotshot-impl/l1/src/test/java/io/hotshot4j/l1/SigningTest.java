@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SigningTest {
@@ -88,6 +89,7 @@ class SigningTest {
 
   /** Faulty members name low blocks, and their leaders propose the shortest batch at once. */
   @Test
+  @Tag("slow")
   void faultyMembersAndLeadersCannotExceedTheBound() throws InterruptedException {
     for (long seed = 0; seed < 24; seed++) {
       System.out.println("seed " + seed);

@@ -14,6 +14,7 @@ import java.util.List;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.ByteRange;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
@@ -93,6 +94,7 @@ class NamespaceProofProperties {
    * them: no choice makes a namespace absent that is there, or gives it other content.
    */
   @Example
+  @Tag("slow")
   void absenceCannotBeForged() {
     for (int count = 1; count <= 5; count++) {
       List<Byte> namespaces = new ArrayList<>();

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,6 +167,7 @@ class ActivationTest {
   }
 
   @Test
+  @Tag("slow")
   void followsTheBridgeOfAnEarlierEpochOnlyIfThatIsTrusted() throws Exception {
     KeyPair key = NodeHome.of(home).key();
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis))) {
@@ -229,6 +231,7 @@ class ActivationTest {
   }
 
   @Test
+  @Tag("slow")
   void aRepeatedDepositIsTheSameTransaction() throws Exception {
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
         L1Wallet wallet = wallet(bridge)) {

@@ -75,6 +75,7 @@ class CatchUpTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(ints = {1, 2, 31, 32, 33, 1_000})
   void c20AnObserverCatchesUpFromGenesis(int length) throws IOException {
     // T-6.
@@ -92,6 +93,7 @@ class CatchUpTest {
 
   /** It was there before: only the end is missing. */
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(ints = {1, 33})
   void c03AMemberThatWasAwayCatchesUpWhatItMissed(int missing) throws IOException {
     try (TestNetwork network = TestNetwork.of(4)) {
@@ -110,6 +112,7 @@ class CatchUpTest {
 
   /** {@code -Dcatchup.blocks=20000} measures more of them. */
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(longs = {0, 100})
   void c03AMemberFarFromTheOthersGetsBlocksFromAllOfThem(long roundTripMillis) throws IOException {
     int length = Integer.getInteger("catchup.blocks", 1_000);
@@ -142,6 +145,7 @@ class CatchUpTest {
 
   /** C-20: a member that comes late catches up, then takes the way back, then votes. */
   @Test
+  @Tag("slow")
   void c20AMemberThatJoinsLateCatchesUpAndVotes() throws IOException {
     // S-24.
     try (TestNetwork network = TestNetwork.of(4)) {
@@ -163,6 +167,7 @@ class CatchUpTest {
 
   /** One peer is silent, one has pruned what is wanted, one lies; the fourth is enough. */
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(booleans = {false, true})
   void b41c20PeersThatAreOfNoUseAreLeftBehind(boolean empty) throws IOException {
     try (TestNetwork network = TestNetwork.of(4)) {

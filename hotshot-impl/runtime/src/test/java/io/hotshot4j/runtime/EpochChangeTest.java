@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ class EpochChangeTest {
   private static final Duration PATIENT = EpochSettings.PATIENCE;
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(ints = {0, 2})
   void allFoundersAreReplacedAndNothingIsLost(int daCommittee) {
     try (var network = new ChangingNetwork(new Availability(daCommittee))) {
@@ -114,6 +116,7 @@ class EpochChangeTest {
   }
 
   @Test
+  @Tag("slow")
   void aMemberThatWasAwayForTenEpochsSignsAgain() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
       network.start(0, 1, 2, 3, 4);
@@ -153,6 +156,7 @@ class EpochChangeTest {
   }
 
   @Test
+  @Tag("slow")
   void aLateMemberRejoinsOnceThePatienceHasRunOut() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
       network.settings = new EpochSettings(1, 1, Duration.ZERO, Optional.empty());
@@ -197,6 +201,7 @@ class EpochChangeTest {
   }
 
   @Test
+  @Tag("slow")
   void snapshotsCrossEpochsForANewNodeAndForARunningOne() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
       network.options = network.options.withSnapshotEvery(4).withRetainedBlocks(4);
@@ -263,6 +268,7 @@ class EpochChangeTest {
   }
 
   @Test
+  @Tag("slow")
   void aWipedMemberAsksForReportsOnlyAboveItsCheckpoint() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
       network.start(0, 1, 2, 3);

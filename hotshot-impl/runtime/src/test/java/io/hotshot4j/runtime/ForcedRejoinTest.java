@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -80,6 +81,7 @@ class ForcedRejoinTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(ints = {2, 3})
   void aWipedMemberContinuesTheChainOfTheOthersAboveAllEarlierViews(int members) {
     try (TestNetwork network = running(members)) {
@@ -134,6 +136,7 @@ class ForcedRejoinTest {
   }
 
   @Test
+  @Tag("slow")
   void aBackupFromBeforeAChangeOfMembersIsNotForced() throws Exception {
     try (var network = new ChangingNetwork(Availability.ALL, 0)) {
       network.start(0, 1, 2, 3);

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InitialStateTest {
@@ -33,6 +34,7 @@ class InitialStateTest {
   }
 
   @Test
+  @Tag("slow")
   void theEmptyBlockOfALateLeaderLeavesTheInitialStateAsItIs() {
     try (TestNetwork network = TestNetwork.of(4, genesis -> genesis.withInitialState(BALANCES))) {
       for (int i = 0; i < 4; i++) {

@@ -26,6 +26,7 @@ import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node, and three members that the test plays. */
@@ -120,6 +121,7 @@ class LatePayloadTest {
 
   /** Its payload is in the storage only by the time it is decided. */
   @Test
+  @Tag("slow")
   @DisplayName("a final block that the disk does not give back is fetched from other members")
   void aDiskThatCannotBeReadStopsNobody() {
     MisreadingStorage storage = new MisreadingStorage();

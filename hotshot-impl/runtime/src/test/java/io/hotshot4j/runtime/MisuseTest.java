@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What hosts do wrong, and what their storages do. */
@@ -127,6 +128,7 @@ class MisuseTest {
 
   /** whatever a node holds ends with it. */
   @Test
+  @Tag("slow")
   void r13_threadsAreWhatTheyWereAfterManyStarts() {
     Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
     for (int i = 0; i < 40; i++) {

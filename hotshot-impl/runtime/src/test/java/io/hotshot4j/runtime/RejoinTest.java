@@ -19,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -76,6 +77,7 @@ class RejoinTest {
   }
 
   @Test
+  @Tag("slow")
   void c12AMemberWithAWipedDiskComesBackAndCanBeReliedOn() {
     try (TestNetwork network = four()) {
       network.stop(3);
@@ -93,6 +95,7 @@ class RejoinTest {
 
   /** The wipe comes again before and after the return; each time the way is gone anew. */
   @Test
+  @Tag("slow")
   void c12AMemberIsStoppedOnItsWayBackAndWipedAgain() {
     try (TestNetwork network = four()) {
       network.stop(3);
@@ -118,6 +121,7 @@ class RejoinTest {
 
   /** More than the others can speak for: nobody signs, and the status says what is missing. */
   @Test
+  @Tag("slow")
   void c11TwoOfFourWipedMembersObserve() {
     try (TestNetwork network = four()) {
       // Both are down before either is back: one could still report to the other otherwise.
@@ -141,6 +145,7 @@ class RejoinTest {
 
   /** C-11: after a backup was restored; the chain it holds is of use, its record is not. */
   @Test
+  @Tag("slow")
   void c11RejoiningDiscardsTheRecordAndKeepsTheChain() {
     try (TestNetwork network = four()) {
       long height = network.node(2).status().decidedHeight().value();
@@ -218,6 +223,7 @@ class RejoinTest {
 
   /** The file is gone, the log is there. */
   @Test
+  @Tag("slow")
   void c11AMissingSafetyFileBesideALogIsRefusedAndRejoiningIsTheWayOut() throws IOException {
     try (TestNetwork network = four()) {
       network.stop(2);
@@ -252,6 +258,7 @@ class RejoinTest {
 
   /** Both slots are damaged: as good as none. */
   @Test
+  @Tag("slow")
   void c11ADamagedSafetyFileIsRefusedAndRejoiningIsTheWayOut() throws IOException {
     try (TestNetwork network = four()) {
       network.stop(2);
@@ -267,6 +274,7 @@ class RejoinTest {
 
   /** A storage of another kind that gives an old record: the log holds own votes beyond it. */
   @Test
+  @Tag("slow")
   void c11ARecordOlderThanAnOwnVoteInTheLogIsRefused() {
     try (TestNetwork network = four()) {
       MemoryStorage real = MemoryStorage.create();

@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node of a network whose other members are silent; somebody without a key of theirs talks. */
@@ -87,6 +88,7 @@ class ReplayedCertificateTest {
   }
 
   @Test
+  @Tag("slow")
   void aKnownCertificateIsNotVerifiedAgain() {
     try (network;
         ScriptedPeer<Vote> stranger =

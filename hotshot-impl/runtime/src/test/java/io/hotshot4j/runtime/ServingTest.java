@@ -48,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -249,6 +250,7 @@ class ServingTest {
 
   /** One member asks for far more than it could ever take, the others one thing at a time. */
   @Test
+  @Tag("slow")
   void membersGetTheSameEach() {
     Serving serving = serving();
     long seconds = 5;
@@ -275,6 +277,7 @@ class ServingTest {
 
   /** Whoever was away asks for one range after the other. */
   @Test
+  @Tag("slow")
   void aMemberThatCatchesUpGetsGigabytesInAMinute() {
     Serving serving = serving();
     long before = -1;

@@ -231,6 +231,7 @@ class SnapshotJoinTest {
 
   /** Nobody has anything: it begins with genesis, as ever, and the next start finds a snapshot. */
   @Test
+  @Tag("slow")
   void c21WithoutASnapshotItBeginsWithGenesisAndAsksAgainAtTheNextStart() throws IOException {
     for (int member = 0; member < 4; member++) {
       liar(member, request -> Optional.of(SnapshotResponse.NONE));
@@ -274,6 +275,7 @@ class SnapshotJoinTest {
 
   /** C-08: a chain that begins with a snapshot needs it at the next start. */
   @Test
+  @Tag("slow")
   void c08ASnapshotThatCannotBeKeptIsNotBegunWith() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {
@@ -412,6 +414,7 @@ class SnapshotJoinTest {
 
   /** The same while it runs: its blocks are gone, and the others offer a snapshot of a fork. */
   @Test
+  @Tag("slow")
   void b46AMemberThatIsOfferedAForkStopsAndKeepsItsChain() throws Exception {
     network.with(TestNetwork.OPTIONS.withRetainedBlocks(10));
     fork().writeTo(storage(AWAY), AWAY, LEFT);
@@ -452,6 +455,7 @@ class SnapshotJoinTest {
 
   /** A restart with an application that keeps nothing: the own snapshot stands in. */
   @Test
+  @Tag("slow")
   void anApplicationThatForgetsIsRestoredFromTheOwnSnapshot() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {

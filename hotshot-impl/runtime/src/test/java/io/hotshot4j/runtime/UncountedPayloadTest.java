@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -72,6 +73,7 @@ class UncountedPayloadTest {
   }
 
   @Test
+  @Tag("slow")
   void whatDoesNotCountIsDecidedLater() {
     try (TestNetwork network = TestNetwork.of(4, Availability.committee(4))) {
       Alphabetical seen = new Alphabetical();

@@ -296,6 +296,7 @@ class StakedMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void theTableOfAnotherNetworkIsRefused() {
     table.network = Optional.of(Hash.ZERO);
     assertRefused("belongs to the genesis");

@@ -81,6 +81,7 @@ class ReplicatedStateTest {
   }
 
   @Test
+  @Tag("slow")
   void equalCallsRunTwiceAndNoReadMissesAConfirmedWrite() throws Exception {
     start(node -> 0, noSnapshots);
     execute(0, "add a +100");
@@ -118,6 +119,7 @@ class ReplicatedStateTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatComputesAnotherStateStopsAlone() throws Exception {
     start(node -> node == 3 ? 2 : 1, noSnapshots);
     var waiting = nodes.get(3).execute(Transaction.ofUtf8("await nothing"));

@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -104,6 +105,7 @@ class StateBackupTest {
   }
 
   @Test
+  @Tag("slow")
   void aPrunedChainBeginsWithItsStreamedSnapshot() throws IOException {
     ChainTools tools = ReplicatedState.chainTools(home);
     long count;

@@ -42,6 +42,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -228,6 +229,7 @@ class StateBuilderTest {
   }
 
   @Test
+  @Tag("slow")
   @Timeout(60)
   void refusesCallsWhileTheDiskIsFullAndContinuesAfterwards() throws InterruptedException {
     AtomicLong free = new AtomicLong(1L << 30);
@@ -278,6 +280,7 @@ class StateBuilderTest {
   }
 
   @Test
+  @Tag("slow")
   void aPasswordEncryptsANewKey() {
     Home other = Home.of(directory.resolve("other"));
     other.withPassword("secret".toCharArray()).publicKey();

@@ -42,6 +42,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -199,6 +200,7 @@ class SubscriptionTest {
   }
 
   @Test
+  @Tag("slow")
   void continuesWhenTheNodeLeavesTheNetworkAndReturns() throws InterruptedException {
     AtomicLong free = new AtomicLong(1L << 30);
     Disk disk =

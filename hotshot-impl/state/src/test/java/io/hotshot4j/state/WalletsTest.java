@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wallets at a network of two members and an observer. */
@@ -106,6 +107,7 @@ class WalletsTest {
 
   /** Each block would otherwise take the idle network's 30 s or more. */
   @Test
+  @Tag("slow")
   void anObserverHasAPostponedCallTriedAgain() throws Exception {
     start(
         (state, transaction, block) ->

@@ -18,6 +18,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** For committees of all stakes and sizes, payloads, tables and orders in which shares come. */
 class VidProperties {
@@ -66,6 +67,7 @@ class VidProperties {
 
   /** Each set of members of one-honest weight, and none that lacks shares. */
   @Property(tries = 300)
+  @Tag("slow")
   void enoughSharesGiveThePayloadBack(@ForAll("cases") Case given) {
     VidScheme scheme = given.scheme();
     Dispersal dispersal = scheme.disperse(given.payload(), given.namespaces());
@@ -153,6 +155,7 @@ class VidProperties {
 
   /** One altered bit in a tree of otherwise honest shares, and any sufficient set of them. */
   @Property(tries = 300)
+  @Tag("slow")
   void sharesOfNoPayloadAreInconsistentForAll(@ForAll("cases") Case given) {
     VidScheme scheme = given.scheme();
     VidShape shape = scheme.shape();

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.accounts;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AccountsSimulationTest {
@@ -10,6 +11,7 @@ class AccountsSimulationTest {
 
   // snippet:simulation
   @Test
+  @Tag("slow")
   void survivesCrashesAndLostMessages() {
     ApplicationSimulation.of(() -> new Accounts(BALANCES))
         .initialState(Accounts.initialState(BALANCES))

@@ -78,6 +78,7 @@ class CdnNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void aMemberThatDiscardsItsRecordWaitsForAQuorumOfOthers() throws Exception {
     network.stop(2);
     network.stop(3);
@@ -91,6 +92,7 @@ class CdnNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void aDirectoryInUseOrOfAnotherNetworkIsRefused() throws Exception {
     CdnNode own = network.member(3);
     assertThrows(NodeException.class, () -> network.start(3, own, LocalNetwork.options()));

@@ -39,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,7 @@ class ReplacedMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void theNetworkOutlivesItsFoundersAndItsServer() throws Exception {
     start(FOUNDERS);
     decide("by the founders", FOUNDERS);

@@ -41,6 +41,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -81,6 +82,7 @@ class CreditsTest {
   }
 
   @Test
+  @Tag("slow")
   void theSimulationDeliversMessages() {
     // snippet:simulation
     ApplicationSimulation.ofStateMachine(() -> new Credits(CONTRACT))
@@ -105,6 +107,7 @@ class CreditsTest {
   }
 
   @Test
+  @Tag("slow")
   void fourFollowersDeliverMessagesBesideADeadProviderAndAnObserverNeedsNone() throws Exception {
     l1.deploy(GENESIS.hash().toString(), 1);
     for (int i = 0; i < 4; i++) {

@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class MeshNodeTest {
    * S-2, S-6, S-10, S-12, S-14, S-16, S-20, S-22: after the first start, no address is configured.
    */
   @Test
+  @Tag("slow")
   void anyNumberOfMembersRestartFromWhatTheyRemember() throws IOException {
     int port = FreePorts.next();
     for (int i = 0; i < 4; i++) {

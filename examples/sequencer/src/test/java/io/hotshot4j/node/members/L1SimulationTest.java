@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,6 +34,7 @@ class L1SimulationTest {
   }
 
   @ParameterizedTest(name = "seed {0}")
+  @Tag("slow")
   @MethodSource("seeds")
   void aFaultyLeaderBreaksNeitherTheRulesNorTheBound(long seed) throws DecodeException {
     try (L1Simulation world = new L1Simulation(seed)) {

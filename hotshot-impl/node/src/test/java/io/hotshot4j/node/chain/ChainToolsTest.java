@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -146,6 +147,7 @@ class ChainToolsTest {
   }
 
   @Test
+  @Tag("slow")
   void theOnlyMemberContinuesFromTheSnapshotInItsBackup() throws IOException {
     NodeOptions options = PRUNING.withSnapshotEvery(20);
     runUntilPruned(options);
@@ -173,6 +175,7 @@ class ChainToolsTest {
 
   /** Such an application keeps its own state, and has its own backup of it. */
   @Test
+  @Tag("slow")
   void aPrunedChainWithoutASnapshotIsRestored() throws IOException {
     runUntilPruned(PRUNING);
     Path other = temporary.resolve("other");

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,7 @@ class ReplacedMemberTest {
   }
 
   @Test
+  @Tag("slow")
   void aQuorumReplacesAMemberAndFewerCannot() {
     homes.subList(0, 4).forEach(this::start);
     decide(nodes.get(0), "before");

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -85,6 +86,7 @@ class StoredMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void aSnapshotGivesTheSameStateAndCannotBeAltered() throws Throwable {
     history(
         () -> {

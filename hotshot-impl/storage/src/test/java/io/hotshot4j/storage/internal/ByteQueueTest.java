@@ -21,6 +21,7 @@ class ByteQueueTest {
   }
 
   @Test
+  @Tag("slow")
   void runsOfAnyLengthComeBackUntilTheyAreForgotten() {
     compare(1);
     compare(2);

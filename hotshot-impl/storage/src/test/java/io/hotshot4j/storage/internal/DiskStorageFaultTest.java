@@ -53,6 +53,7 @@ class DiskStorageFaultTest {
 
   /** C-07, C-08: one failed write or sync, and nothing is trusted any more. */
   @Test
+  @Tag("slow")
   void errorAtEveryOperationIsFinal() throws IOException {
     int total = operationsOfALife();
     for (int operation = 1; operation <= total; operation++) {

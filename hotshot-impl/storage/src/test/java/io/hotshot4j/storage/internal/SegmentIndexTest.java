@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The indexes of closed segments: everything is found with them, and nothing lost without. */
@@ -113,6 +114,7 @@ class SegmentIndexTest {
   }
 
   @Test
+  @Tag("slow")
   void aDamagedIndexIsNoticedAndMadeAgain() throws IOException {
     List<String> names = indexes(disk);
     for (String name : List.of(names.get(0), names.get(7), names.get(names.size() - 1))) {
@@ -301,6 +303,7 @@ class SegmentIndexTest {
 
   /** The heap would know each of them as long as their segment is open. */
   @Test
+  @Tag("slow")
   void aSegmentOfTinyBlocksIsClosedEarly() throws IOException {
     int many = 70_000;
     disk = new SimulatedDisk();

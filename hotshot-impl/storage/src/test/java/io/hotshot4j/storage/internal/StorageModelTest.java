@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
@@ -169,6 +170,7 @@ class StorageModelTest {
   }
 
   @Property(tries = 300)
+  @Tag("slow")
   void behavesLikeMemoryStorage(
       @ForAll @Size(max = 60) List<@IntRange(max = 10_000) Integer> choices) throws IOException {
     // S-29, J-23.

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,7 @@ class StorageViewTest {
   }
 
   @Test
+  @Tag("slow")
   void everyByteOfTheLogIsChecked() throws IOException {
     write(1, 40).close();
     try (StorageView view = StorageView.open(directory)) {

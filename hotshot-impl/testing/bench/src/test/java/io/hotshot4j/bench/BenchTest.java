@@ -70,6 +70,7 @@ class BenchTest {
   }
 
   @Test
+  @Tag("slow")
   void stateComparesTheCounterAndTheSizes() {
     String arguments =
         "--payload 8 --warmup 0 --seconds 1 --repeat 1 --keys 1000,10000 --blocks 2 --backend sqlite"

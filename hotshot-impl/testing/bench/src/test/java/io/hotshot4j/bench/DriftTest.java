@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -85,6 +86,7 @@ class DriftTest {
   }
 
   @Test
+  @Tag("slow")
   void aStartThatHangsIsEnded() throws IOException {
     String hanging = version("tree", BENCH, "exec cat");
     Drift drift = new Drift();

@@ -15,6 +15,7 @@ class BoundaryTest {
   }
 
   @Test
+  @Tag("slow")
   void noForkWhenOneMemberIsReplacedInVersionTwo() {
     Exploration.completeAndSound(bounds(2, Change.of(3, 1)).withVersion(2));
   }

@@ -21,6 +21,7 @@ class ExplorerTest {
 
   /** B-01: a leader that also shows different leaves on the same parent to different members. */
   @Test
+  @Tag("slow")
   void noForkWithEquivocatingLeaders() {
     Exploration.completeAndSound(Bounds.of(VIEWS - 1).withVariants(2).withVersion(2));
   }
@@ -41,6 +42,7 @@ class ExplorerTest {
    * dead and the network sound, the three others decide.
    */
   @Test
+  @Tag("slow")
   void theHonestMembersDecideFromWhereverTheyAre() {
     Liveness liveness = Exploration.completeAndLive(Bounds.of(VIEWS - 1).withVariants(1), 2);
     assertTrue(liveness.revived() > 300, liveness::summary);

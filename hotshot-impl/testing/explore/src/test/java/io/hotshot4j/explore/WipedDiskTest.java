@@ -13,6 +13,7 @@ class WipedDiskTest {
   }
 
   @Test
+  @Tag("slow")
   void p9AMemberThatComesBackByReportsNeverHelpsAFork() {
     Exploration.completeAndSound(bounds(2, Mutant.NONE, 1));
   }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A newcomer whose transport could not serve a member holds up the change, and says why. */
@@ -49,6 +50,7 @@ class BarredNewcomerTest {
   }
 
   @Test
+  @Tag("slow")
   void anAnnouncementLapsesIfTheProblemArisesLater() {
     network.name(network.committee(0, 1, 2));
     network.run(Duration.ofSeconds(10));

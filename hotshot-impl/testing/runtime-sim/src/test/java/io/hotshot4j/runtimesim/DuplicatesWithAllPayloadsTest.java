@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.runtimesim.QuietNetwork.Ledger;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ class DuplicatesWithAllPayloadsTest {
   private static final int TRANSACTIONS = 400;
 
   @ParameterizedTest(name = "{0} members, seed {1}")
+  @Tag("slow")
   @CsvSource({"4, 2"})
   void eachTransactionIsDecidedOnce(int members, long seed) {
     try (var network = new QuietNetwork(seed, members, members, new Availability(members), 1)) {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node does not present its own state as the network's. Node 4 is no founder. */
@@ -83,6 +84,7 @@ class StaleNodesTest {
   }
 
   @Test
+  @Tag("slow")
   void aQuorumThatNeedsARestoredMemberConfirmsNothing() {
     found(0, 1, 2, 3, 4);
     network.kill(0, 1, 2, 3, 4);
@@ -118,6 +120,7 @@ class StaleNodesTest {
   }
 
   @Test
+  @Tag("slow")
   void theStatusSaysWhoIsDownAndWhenThePatienceEnds() {
     found(0, 1, 2, 3);
     assertEquals(List.of(), network.node(0).epochStatus().unreachable());

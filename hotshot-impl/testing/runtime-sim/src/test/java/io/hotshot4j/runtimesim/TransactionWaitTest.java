@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every accepted transaction is decided in time, and without faults only once. */
 class TransactionWaitTest {
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(longs = {7, 19})
   void fixedSeeds(long seed) {
     run(seed);

@@ -123,6 +123,7 @@ class WholeNodesTest {
   }
 
   @Test
+  @Tag("slow")
   void seedsThatChangeMembersViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException {
     List<ChangingRun> runs = change(CHANGING, ChangingRun::of);
     runs.forEach(run -> assertTrue(run.epochs() > 0, run::summary));

@@ -126,6 +126,7 @@ class WrongClocksTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @MethodSource("clocks")
   void blocksAreDecidedAsIfAllWereRight(String clocks) {
     assertDecides(clocks, 1, 1);

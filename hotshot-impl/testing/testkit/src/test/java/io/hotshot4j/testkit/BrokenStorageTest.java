@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -99,6 +100,7 @@ class BrokenStorageTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource
   void defectIsFoundByTheRightChecks(StorageDefect defect) {
     boolean crashes = OF_CRASHES.containsAll(defect.foundBy());

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -119,6 +120,7 @@ class BrokenTransportTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource
   void defectIsFoundByTheRightChecks(TransportDefect defect) throws Exception {
     Set<String> failed = failedChecks(defect, ALONE);

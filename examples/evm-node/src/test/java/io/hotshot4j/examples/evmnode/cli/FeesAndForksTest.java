@@ -9,6 +9,7 @@ import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ class FeesAndForksTest {
   }
 
   @Test
+  @Tag("slow")
   void membersReportAnOldFileAndSwitchToFeeAddressesOnceAllApprove() throws Exception {
     try (LocalChain chain = new LocalChain(directory, 2, "--fee-addresses=false");
         CapturedLog log = new CapturedLog()) {

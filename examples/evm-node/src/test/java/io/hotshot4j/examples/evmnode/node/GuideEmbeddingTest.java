@@ -36,6 +36,7 @@ class GuideEmbeddingTest {
   private final MemoryNetwork network = MemoryNetwork.create();
 
   @Test
+  @Tag("slow")
   void aTransactionBecomesFinal(@TempDir Path directory) throws Exception {
     URI engineUrl = scripted.engineUrl();
     URI ethUrl = scripted.ethUrl();

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -225,6 +226,7 @@ class SequencerProgramTest {
   }
 
   @Test
+  @Tag("slow")
   void keyFilesThatCannotBeUsedAreNamed() throws Exception {
     Path key = directory.resolve("key.pem");
     Run missing = run("--port=1", CDN, "--storage=memory", "--key", key.toString());

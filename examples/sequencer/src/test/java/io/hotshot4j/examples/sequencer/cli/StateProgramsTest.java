@@ -50,6 +50,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -244,6 +245,7 @@ class StateProgramsTest {
 
   /** The guide tells operators to keep these two files. */
   @Test
+  @Tag("slow")
   void restoreAndImportAcceptTheKeptKeyAndGenesis() throws Exception {
     try (FileStorage storage = FileStorage.open(state.resolve("consensus"))) {
       storage.recover();

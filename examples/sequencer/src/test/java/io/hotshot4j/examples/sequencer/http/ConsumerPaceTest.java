@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ class ConsumerPaceTest {
   private final SampleChain chain = new SampleChain();
 
   @Test
+  @Tag("slow")
   void aConsumerGetsTheWholeChainAndThenEachBlock(@TempDir Path directory) throws Exception {
     try (QueryDatabase database = QueryDatabase.inDirectory(directory)) {
       database.bind(SampleChain.GENESIS);

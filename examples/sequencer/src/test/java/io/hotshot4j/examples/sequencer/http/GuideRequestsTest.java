@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class GuideRequestsTest {
   }
 
   @Test
+  @Tag("slow")
   void curlGetsItsAnswers() throws Exception {
     for (List<String> call : GuideCommands.of("curl")) {
       // Whatever host a guide names, the connection goes to the server of this test.
@@ -62,6 +64,7 @@ class GuideRequestsTest {
   }
 
   @Test
+  @Tag("slow")
   void theScriptPrintsHeights() throws Exception {
     Files.writeString(
         directory.resolve("stream.js"),

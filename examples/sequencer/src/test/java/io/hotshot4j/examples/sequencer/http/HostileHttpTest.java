@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,7 @@ class HostileHttpTest {
   }
 
   @Test
+  @Tag("slow")
   void h18_tenThousandPipelinedRequestsAreAnsweredInOrder() throws IOException {
     RawClient client = client();
     String pair =
@@ -151,6 +153,7 @@ class HostileHttpTest {
   }
 
   @Test
+  @Tag("slow")
   void h18_whoNeverEndsItsHeadersMakesRoomForOthers() throws IOException {
     RawClient first = client().send("GET /healthz HTTP/1.1\r\n" + HOST + "X-Slow: ");
     for (int i = 0; i < ApiFixture.CONNECTIONS.perClient() + 44; i++) {
@@ -177,6 +180,7 @@ class HostileHttpTest {
 
   /** Each client has its own bounds behind a trusted proxy, and only there. */
   @Test
+  @Tag("slow")
   void h18_aProxySpeaksForManyClients() throws Exception {
     try (ApiFixture behindProxy = new ApiFixture(TrustedProxies.parse("127.0.0.3"))) {
       List<RawClient> proxied = new ArrayList<>();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,7 @@ class OriginalRoutesTest {
   }
 
   @Test
+  @Tag("slow")
   void aWindowHasTheHeadersOfATime() throws Exception {
     for (int height = 3; height <= 1_500; height++) {
       api.decide(api.chain.next());

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,6 +140,7 @@ class StreamApiTest {
 
   /** As many as one client may have; when they have left, others get in. */
   @Test
+  @Tag("slow")
   void h13_whoWaitsForAFutureBlockAndLeavesMakesRoom() throws Exception {
     List<StreamClient> waiting = new ArrayList<>();
     List<RawClient> idle = new ArrayList<>();

@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +183,7 @@ class AcceptedDamageTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource
   void damageCostsOnlyTheDamagedRecordsAndIsReported(Fault fault) throws IOException {
     List<Transaction> all = transactions(BYTES + BYTES / 8);
@@ -316,6 +318,7 @@ class AcceptedDamageTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource
   void whatIsConfirmedIsInTheFileAfterInterference(Interference how) throws IOException {
     AcceptedLog log = open();

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -175,6 +176,7 @@ class AcceptedLogTest {
   }
 
   @Test
+  @Tag("slow")
   void slowTransactionsDoNotFillTheFile() throws IOException {
     AcceptedLog log = open(SMALL);
     for (int i = 0; i < 40; i++) {
@@ -231,6 +233,7 @@ class AcceptedLogTest {
 
   /** Neither what is left of older records nor their order in the file shows after a reuse. */
   @Test
+  @Tag("slow")
   void decidedTransactionsMakeRoomWithoutLookups() throws IOException {
     AcceptedLog log = open();
     add(log, transaction(1, "stays"));
@@ -340,6 +343,7 @@ class AcceptedLogTest {
 
   /** Once their blocks are pruned nobody could tell, and they would be decided twice. */
   @Test
+  @Tag("slow")
   void whatWasDecidedInPrunedBlocksIsNotSubmittedAgain() {
     SampleChain chain = new SampleChain();
     try (QueryDatabase database = QueryDatabase.inMemory()) {

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class ForcedTransactionsTest {
   }
 
   @Test
+  @Tag("slow")
   void equalMessagesAreDeliveredAndThePositionSurvivesAnImport(@TempDir Path directory)
       throws Exception {
     Path state = directory.resolve("state");

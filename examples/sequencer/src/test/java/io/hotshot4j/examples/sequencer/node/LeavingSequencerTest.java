@@ -68,6 +68,7 @@ class LeavingSequencerTest {
 
   /** Or it would trust a record that is known to be old, and vote twice. */
   @Test
+  @Tag("slow")
   void whoLeavesBeforeItHasRejoinedStillDoes(@TempDir Path path) throws Exception {
     try (NodeHome directory = NodeHome.of(path).lock()) {
       directory.store(GENESIS);

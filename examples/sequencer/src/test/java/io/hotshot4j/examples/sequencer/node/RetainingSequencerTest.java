@@ -34,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -66,6 +67,7 @@ class RetainingSequencerTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsRetainedOnAFullDiskIsServedAfterAnImportWithoutRetain() throws Exception {
     Path old = temporary.resolve("old");
     SampleChains.fill(old, 100);

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class StalledDiskTest {
   }
 
   @Test
+  @Tag("slow")
   void everyRouteAnswersAndSubmissionsAreRefusedInTime() throws Exception {
     HttpClient client = HttpClient.newHttpClient();
     ApiSettings settings =

@@ -9,6 +9,7 @@ import io.hotshot4j.harness.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ class LauncherTest {
 
   /** The shell spells the name, because this JVM may itself run in the C locale. */
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(strings = {"LC_ALL=C", "LC_ALL= LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"})
   void aNameWithAnUmlautWorksInAnyLocale(String locale) {
     String script =
@@ -31,6 +33,7 @@ class LauncherTest {
   }
 
   @Test
+  @Tag("slow")
   void sighupReopensTheLogFile() throws Exception {
     Path log = directory.resolve("cdn-server.log");
     try (ProcessNetwork network = new ProcessNetwork(directory, 1, "--log-file=" + log)) {

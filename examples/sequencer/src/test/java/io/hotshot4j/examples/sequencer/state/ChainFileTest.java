@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ class ChainFileTest {
 
   /** What came before stays, and the whole file completes it. */
   @Test
+  @Tag("slow")
   void aFileThatIsCutOffIsToldWithItsHeight() throws IOException {
     byte[] file = SampleFile.of(BLOCKS.subList(0, 3));
     byte[] backup = smallBackup();
@@ -173,6 +175,7 @@ class ChainFileTest {
   }
 
   @Test
+  @Tag("slow")
   void everyChangedByteIsFound() throws IOException {
     byte[] file = smallBackup();
     for (int at = 0; at < file.length; at++) {

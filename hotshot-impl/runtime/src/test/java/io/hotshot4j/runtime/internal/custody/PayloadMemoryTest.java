@@ -164,6 +164,7 @@ class PayloadMemoryTest {
 
   /** Whatever comes in whatever order: what the replica takes for held is held. */
   @Property(seed = "1")
+  @Tag("slow")
   void theReplicaCountsOnNothingThatIsNotThere(@ForAll long seed) {
     Random random = new Random(seed);
     PayloadMemory memory = memory();

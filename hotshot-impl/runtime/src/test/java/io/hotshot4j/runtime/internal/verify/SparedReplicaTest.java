@@ -113,6 +113,7 @@ class SparedReplicaTest {
   }
 
   @Property(tries = 15, shrinking = ShrinkingMode.OFF, seed = "1")
+  @Tag("slow")
   void doesTheSame(@ForAll long seed) {
     Node told = new Node(false);
     Node spared = new Node(true);

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AgreementTest {
@@ -160,6 +161,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aKeyThatClaimsToBeReadyAndThatTheEngineNeverHearsIsLeftOut() {
     nameFirstStep(10, 10, 10, 10, 9_000);
     net.engines.remove(key(8));
@@ -171,6 +173,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aMemberThatTheEngineNeverHearsGainsNothingAndBlocksNoChange() {
     net.seal(10, 10, 10, 10, 9_000);
     net.start(0, 9);

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PlanTest {
@@ -111,6 +112,7 @@ class PlanTest {
   }
 
   @Test
+  @Tag("slow")
   void anyTableIsReachedInFewSafeSteps() {
     long base = Long.getLong("seed", 54);
     System.out.println("seed " + base);
@@ -202,6 +204,7 @@ class PlanTest {
   }
 
   @Test
+  @Tag("slow")
   void faultyKeysBelowAThirdOfTheFloorNeverReachAThird() {
     long base = Long.getLong("seed", 54);
     System.out.println("seed " + base);

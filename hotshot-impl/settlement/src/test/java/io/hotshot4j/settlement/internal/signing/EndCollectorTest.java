@@ -35,6 +35,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -330,6 +331,7 @@ class EndCollectorTest {
   }
 
   @Test
+  @Tag("slow")
   void falseSignaturesAndReceiptsDoNotCount() throws IOException {
     start(0, 1);
     change(keys(4, 8));

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +91,7 @@ class StoredStateTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"0,false", "1,false", "1,true", "2,false", "2,true"})
   void anInterruptedRestoreLeavesTheOldState(int writes, boolean crashes) throws Exception {
     Driver source = new Driver(1);

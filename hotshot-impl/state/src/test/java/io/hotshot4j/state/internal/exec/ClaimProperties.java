@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Random deposits, refunds, withdrawals and rollbacks. */
 class ClaimProperties {
@@ -23,6 +24,7 @@ class ClaimProperties {
       List.of("", "", "", "; boom", "; keep; pay 1 1; boom", "; keep; later", "; never");
 
   @Property(tries = 20)
+  @Tag("slow")
   void everyClaimLeadsToTheRootThatTheAccountHadAtItsCount(@ForAll long seed) {
     Random random = new Random(seed);
     Chain chain = new Chain(Chain.SECOND, new Teller());

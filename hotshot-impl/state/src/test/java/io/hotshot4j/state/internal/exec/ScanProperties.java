@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Scans in both directions, amid writes and rollbacks. */
 class ScanProperties {
@@ -33,6 +34,7 @@ class ScanProperties {
   }
 
   @Property(tries = 150)
+  @Tag("slow")
   void scansAgreeWithASortedMap(@ForAll long seed) {
     Random random = new Random(seed);
     TreeMap<Bytes, Bytes> model = new TreeMap<>();

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The check, priorities and eviction, in virtual time. */
@@ -213,6 +214,7 @@ class AdmissionTest {
   }
 
   @Test
+  @Tag("slow")
   void aFullNodeWithoutACheckEvictsForSmallerCallsAndServesReads() {
     Driver plain = new Driver(0);
     ManualNode other = new ManualNode();
@@ -261,6 +263,7 @@ class AdmissionTest {
   }
 
   @Test
+  @Tag("slow")
   void copiesOfARequestEvictNobody() {
     var cheap = wallet("add fee 1");
     Request large = sign("add fee " + "0".repeat(1_000_000) + "2");

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the trie with a sorted map. */
@@ -67,6 +68,7 @@ class TrieProperties {
   }
 
   @Property(tries = 200)
+  @Tag("slow")
   void behavesAsASortedMapWhoseCommitmentDependsOnlyOnItsContent(@ForAll long seed) {
     Random random = new Random(seed);
     TreeMap<Bytes, Bytes> model = new TreeMap<>();

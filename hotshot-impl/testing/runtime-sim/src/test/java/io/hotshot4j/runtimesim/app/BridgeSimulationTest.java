@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Guarantees B1 and B2 in each block that any node executes, under crashes and restores. */
@@ -114,6 +115,7 @@ class BridgeSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void eachDepositOfAThrowingMachineIsCreditedOrRefundedOnce() {
     simulate(true, 2);
   }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StateMachineSimulationTest {
@@ -203,6 +204,7 @@ class StateMachineSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void aHandlerOfMessagesMustExistBeDeterministicAndHaveAnOutcome() {
     long[] count = {0};
     assertReported(new Votes(), "has no onL1Message");

@@ -190,6 +190,7 @@ class FailingBlocksTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"1, 1, 1, true", "2, 2, 1, true", "1, 1, 20, false"})
   void disputedRequestsDelayNoOthersBy5Seconds(
       int protocol, int rules, int perSecond, boolean hasNewKeys) {

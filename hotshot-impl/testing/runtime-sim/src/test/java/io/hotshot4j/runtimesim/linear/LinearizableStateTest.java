@@ -27,6 +27,7 @@ class LinearizableStateTest {
   private static final int MAX_EXTRA_SEEDS = 40;
 
   @Test
+  @Tag("slow")
   void fixedSeeds() {
     run(5, 2);
   }
@@ -65,6 +66,7 @@ class LinearizableStateTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource(names = {"LOCAL_READS", "RETRIES_AS_NEW_REQUESTS"})
   void aWrongClientFailsTheChecker(Variant variant) {
     Violation found = assertThrows(Violation.class, new Cluster(1, variant, null)::play, "seed 1");

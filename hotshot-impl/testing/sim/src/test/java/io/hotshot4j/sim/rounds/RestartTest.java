@@ -13,6 +13,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class RestartTest {
   private static final int WHEN = 8;
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(ints = {4, 7})
   @DisplayName(
       "C-14 C-15 I-8 I-10: m of n restart; it stalls exactly when less than a quorum is up")
@@ -132,6 +134,7 @@ class RestartTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("C-19 I-1 I-3: a quorum restarts between lock and decide")
   void betweenLockAndDecide() {
     lockAndDecide(Mutant.NONE);

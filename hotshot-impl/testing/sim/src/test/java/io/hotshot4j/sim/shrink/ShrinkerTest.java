@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class ShrinkerTest {
   private static final int RUNS = 150;
 
   @Test
+  @Tag("slow")
   void whatFailsWithThousandsOfFaultsFailsWithAFew(@TempDir Path directory) throws IOException {
     SimReport failing = failing(Mutant.VOTE_AFTER_TIMEOUT);
     Shrinker shrinker = new Shrinker(failing, RUNS);

@@ -49,6 +49,7 @@ class TwinsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName(
       "B-01 B-09 B-39 I-1 I-10: one twin of four, random long scenarios with restarts and losses")
   void randomScenariosAmongFour() {
@@ -56,6 +57,7 @@ class TwinsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("I-1 I-10: two twins of seven, random long scenarios with restarts and losses")
   void randomScenariosAmongSeven() {
     sample(7, 2, 1, 0, FAST_SAMPLE / 4);

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -43,6 +44,7 @@ class MeshAddressesTest {
   }
 
   @Test
+  @Tag("slow")
   void oneSeedLeadsToAllAndLargeBroadcastsTakePieces() throws Exception {
     MeshTransport seed = network.open(network.options(0).withPiecesFrom(0));
     List<Inbox> inboxes = new ArrayList<>(List.of(Inbox.of(seed)));
@@ -142,6 +144,7 @@ class MeshAddressesTest {
   }
 
   @Test
+  @Tag("slow")
   void membersThatMetAtTheCdnServerOutliveIt() throws Exception {
     FallbackTransport first = network.fallback(0);
     FallbackTransport second = network.fallback(1);

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLServerSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -177,6 +178,7 @@ class MeshAdmissionTest {
   }
 
   @Test
+  @Tag("slow")
   void aVisitorCanSendNothingButEndsAndIsRefusedAfterwards() throws Exception {
     MeshTransport mesh = network.open(network.options(0));
     mesh.onEpochEnd(endNaming(0, 6));

@@ -111,6 +111,7 @@ class MeshLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void aSlowMemberLosesItsOldestPayloadsAndGetsVotesAtOnce() throws Exception {
     RawPeer control = join(1, Lane.CONTROL);
     RawPeer bulk = join(1, Lane.BULK);

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,6 +142,7 @@ class HostilePeerTest {
 
   /** Until the network is known, what those present as it who are not in it is kept: 16 MiB. */
   @Test
+  @Tag("slow")
   void genesisOfStrangersHasABound() throws IOException, DecodeException {
     Genesis genesis =
         Genesis.of(

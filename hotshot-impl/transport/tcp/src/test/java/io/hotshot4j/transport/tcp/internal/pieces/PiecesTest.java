@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One origin and six recipients, of which four restore a frame. The test carries the frames. */
@@ -123,6 +124,7 @@ class PiecesTest {
   }
 
   @Test
+  @Tag("slow")
   void theLargestBlockIsRestoredFromPieces() throws DecodeException {
     byte[] block = new byte[Genesis.MOST_BLOCK_BYTES];
     new Random(0).nextBytes(block);
