@@ -48,7 +48,7 @@ class ReleasedHomesTest {
 
   @Test
   void theNetworkContinuesAndSwitchesToTheSecondRules() throws IOException {
-    unpack();
+    unpack("/homes-1a0ed743.zip", directory);
     for (int i = 0; i < 4; i++) {
       nodes.add(start(i, Backend.jdbc("jdbc:sqlite:" + home(i).resolve("state.db"))));
       assertEquals(COMMITMENT, nodes.get(i).summary().commitment().toString());
@@ -93,8 +93,8 @@ class ReleasedHomesTest {
         .start();
   }
 
-  private void unpack() throws IOException {
-    try (var zip = new ZipInputStream(getClass().getResourceAsStream("/homes-1a0ed743.zip"))) {
+  static void unpack(String resource, Path directory) throws IOException {
+    try (var zip = new ZipInputStream(ReleasedHomesTest.class.getResourceAsStream(resource))) {
       for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = directory.resolve(entry.getName());
         Files.createDirectories(file.getParent());
