@@ -9,10 +9,14 @@ import java.io.UncheckedIOException;
 /**
  * Creation bytecode. A transaction that deploys a contract has it as its data, followed by the
  * arguments of the constructor, each of them 32 bytes: numbers and addresses with zeros in front.
- * The light client's code is in {@code hotshot-settlement}.
  */
 public final class Contracts {
   private Contracts() {}
+
+  /** {@code LightClient(bytes32 genesis, uint64 epoch, bytes32 committee)}. */
+  public static Bytes lightClient() {
+    return bytecode("LightClient");
+  }
 
   /**
    * {@code Rollup(uint64 namespace, address lightClient, address operator, uint64 firstHeight,

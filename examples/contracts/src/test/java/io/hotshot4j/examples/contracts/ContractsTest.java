@@ -8,7 +8,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.settlement.internal.l1.Deployer;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,5 +42,18 @@ class ContractsTest {
         new CanonicalWriter(0).raw(Deployer.code(contract)).sha256().toString().substring(2, 18),
         "once this code is released, nodes must still recognize it, or they stop serving the"
             + " contracts that are deployed");
+  }
+
+  /** Users' scripts deploy these files, so their paths must not change. */
+  @Test
+  void everyContractOfTheLibraryIsAlsoOfferedHere() throws IOException {
+    assertEquals(Deployer.lightClientCode(), Contracts.lightClient());
+    try (Stream<Path> files = Files.list(ForgeTest.PUBLISHED)) {
+      for (Path file : files.toList()) {
+        Path copy = ForgeTest.COMMITTED.resolve(file.getFileName());
+        assertTrue(
+            Files.exists(copy) && Files.mismatch(file, copy) < 0, "copy " + file + " to " + copy);
+      }
+    }
   }
 }

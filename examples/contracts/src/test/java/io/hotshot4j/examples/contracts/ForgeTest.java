@@ -20,9 +20,8 @@ import org.junit.jupiter.api.Test;
 class ForgeTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path TARGET = Path.of("target").toAbsolutePath();
-  private static final Path COMMITTED =
-      Path.of("src/main/resources/io/hotshot4j/examples/contracts");
-  private static final Path PUBLISHED =
+  static final Path COMMITTED = Path.of("src/main/resources/io/hotshot4j/examples/contracts");
+  static final Path PUBLISHED =
       Path.of(
           "../../hotshot-impl/settlement/src/main/resources/io/hotshot4j/settlement/internal/l1");
 
