@@ -60,7 +60,7 @@ class GasTest {
       }
     }
     assertTrue(
-        Files.readString(Path.of("README.md")).contains(table),
+        Files.readString(Path.of("README.md")).replace("\r\n", "\n").contains(table),
         () -> "the table in README.md is not what was measured:\n" + table);
   }
 

@@ -110,7 +110,7 @@ class InboxContractTest {
 
     measureMessages(bridge.address().toString());
     assertTrue(
-        Files.readString(Path.of("README.md")).contains(table),
+        Files.readString(Path.of("README.md")).replace("\r\n", "\n").contains(table),
         () -> "the table in README.md is not what was measured:\n" + table);
   }
 

@@ -237,7 +237,9 @@ class StakeTableTest {
     assertEquals(100, table.lastSeal().orElseThrow().members().size());
     assertFalse(table.stake(member(0)).orElseThrow().isSeated());
     assertTrue(
-        Files.readString(Path.of("../../doc/spec/stake-table.md")).contains(rows),
+        Files.readString(Path.of("../../doc/spec/stake-table.md"))
+            .replace("\r\n", "\n")
+            .contains(rows),
         () -> "the table in stake-table.md is not what was measured:\n" + rows);
   }
 

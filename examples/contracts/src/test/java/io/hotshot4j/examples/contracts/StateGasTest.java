@@ -103,7 +103,7 @@ class StateGasTest {
     claim("`claim`, the first among 256 indexes", bridge, vector("claim-0"));
     claim("`claim`, the others", bridge, vector("claim-1"));
     assertTrue(
-        Files.readString(Path.of("README.md")).contains(table),
+        Files.readString(Path.of("README.md")).replace("\r\n", "\n").contains(table),
         () -> "the table in README.md is not what was measured:\n" + table);
   }
 

@@ -73,7 +73,7 @@ record HeadlineReport(Samples samples) {
   }
 
   private static String replaced(Path page, String region) throws IOException {
-    String text = Files.readString(page);
+    String text = Files.readString(page).replace("\r\n", "\n");
     int begin = text.indexOf(BEGIN);
     int end = text.indexOf(END, begin);
     if (begin < 0 || end < 0) {

@@ -80,10 +80,10 @@ final class SourceTree {
     return sources;
   }
 
-  /** The content of a text file. */
+  /** The content of a text file, with LF line ends. */
   static String text(Path file) {
     try {
-      return Files.readString(file);
+      return Files.readString(file).replace("\r\n", "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(file + " is not readable as UTF-8", e);
     }

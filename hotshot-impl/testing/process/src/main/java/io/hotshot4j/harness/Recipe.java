@@ -39,7 +39,7 @@ public record Recipe(String page, String text) {
     Path file = Program.launchers().resolve("../../doc/guide").resolve(page);
     try {
       return Pattern.compile("(?ms)^( *)```" + language + "\n(.*?)^ *```")
-          .matcher(Files.readString(file))
+          .matcher(Files.readString(file).replace("\r\n", "\n"))
           .results()
           .map(block -> new Recipe(page, block.group(2).replaceAll("(?m)^" + block.group(1), "")))
           .toList();

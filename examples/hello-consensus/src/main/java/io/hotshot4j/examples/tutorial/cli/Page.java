@@ -40,7 +40,7 @@ record Page(Map<String, String> files, List<Step> steps) {
   static Page parse(String markdown) {
     Page page = new Page(new LinkedHashMap<>(), new ArrayList<>());
     String heading = "";
-    for (Matcher part = PART.matcher(markdown); part.find(); ) {
+    for (Matcher part = PART.matcher(markdown.replace("\r\n", "\n")); part.find(); ) {
       if (part.group("heading") != null) {
         heading = part.group("heading");
       } else if (part.group("path") != null) {
@@ -48,6 +48,9 @@ record Page(Map<String, String> files, List<Step> steps) {
       } else {
         page.steps.add(new Step(heading, part.group("commands")));
       }
+    }
+    if (page.steps.isEmpty()) {
+      throw new IllegalStateException("the tutorial has no steps: no ```sh block was found");
     }
     return page;
   }

@@ -77,9 +77,9 @@ public final class TutorialProgram {
           "ports %d to %d are not all free; choose another --port"
               .formatted(port, port + PORTS - 1));
     }
+    Page page = Page.parse(Files.readString(root.resolve("doc/guide/tutorial.md")));
     System.out.println("installing anvil (first run only) ...");
     Path anvil = Tools.anvil(state.resolve("tools"));
-    Page page = Page.parse(Files.readString(root.resolve("doc/guide/tutorial.md")));
     Path work = state.resolve("demo-exchange");
     prepare(work, page);
 
