@@ -44,8 +44,12 @@ say() {
   echo "$(basename "$0"): $*" >&2
 }
 
+is_built() {
+  [ -f "$jar" ] && [ -d "$(dirname "$jar")/lib" ]
+}
+
 require_build() {
-  if [ ! -f "$jar" ] || [ ! -d "$(dirname "$jar")/lib" ]; then
+  if ! is_built; then
     say "not built yet; run this first:  cd $root && mvn -DskipTests package"
     exit 1
   fi

@@ -23,9 +23,7 @@ record ReadinessAnswer(Reason reason, String detail) implements NodeReadiness {
           "joining: %s; %s"
               .formatted(
                   status.rejoining().get(),
-                  status.connected()
-                      ? "members with intact state must be running and connected"
-                      : withoutQuorum(status)));
+                  status.connected() ? "waiting for the other members" : withoutQuorum(status)));
     }
     if (!status.connected()) {
       return new ReadinessAnswer(Reason.NOT_CONNECTED, withoutQuorum(status));

@@ -385,8 +385,10 @@ public final class Demo {
     return node.get("/readyz").filter(answer -> answer.status() == 200).isPresent();
   }
 
+  /** Omits the advice to operators after the semicolon: the demo starts every process itself. */
   private static String waiting(NodeClient.Answer answer) {
-    return answer.status() == 200 ? "" : " (" + answer.body().path("message").asText() + ")";
+    String cause = answer.body().path("message").asText().split(";", 2)[0];
+    return answer.status() == 200 ? "" : " (" + cause + ")";
   }
 
   private static long height(NodeClient node) {

@@ -7,6 +7,7 @@ import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
+import io.hotshot4j.support.internal.time.WaitLog;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -41,6 +42,7 @@ final class Health {
   private final Since waiting = new Since();
   private final Since failing = new Since();
   private final Since standing = new Since();
+  private final Since joining = new Since();
   private final CatchUp catchUp = new CatchUp();
   private long height = -1;
   private long applied = -1;
@@ -62,6 +64,7 @@ final class Health {
     NodeReadiness engine = node.readiness();
     NodeStatus status = node.status();
     observe(status, now);
+    joining.observe(engine.reason() == NodeReadiness.Reason.REJOINING, now);
     standing.observe(
         engine.reason() == NodeReadiness.Reason.CATCHING_UP
             && status.appliedHeight().value() == applied,
@@ -73,7 +76,12 @@ final class Health {
     }
     catchUp.end();
     if (!engine.isReady()) {
-      return new Readiness(false, engine.detail() + warning());
+      // Every member of a new network joins briefly, which needs no advice.
+      String advice =
+          joining.isLongerThan(WaitLog.AT_START)
+              ? "; members with intact state must be running and connected"
+              : "";
+      return new Readiness(false, engine.detail() + advice + warning());
     }
     Duration patience = PATIENCE.plus(PATIENCE_PER_MEMBER.multipliedBy(members.getAsInt()));
     if (waiting.isLongerThan(patience.plus(prescribed(status)))

@@ -1,13 +1,17 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Timing;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,5 +114,16 @@ class ReadinessLogTest {
         "[INFO] not ready: waiting for a quorum",
         "[WARN] not ready: waiting for a quorum",
         "[INFO] ready again after 5");
+  }
+
+  @Test
+  void aJoiningMemberGetsAdviceOnlyAfterAMinute() {
+    node.rejoining = Optional.of(new Rejoining(List.of(), 0, 3, Optional.empty()));
+    start();
+    pass(59);
+    assertLines("[INFO] not ready: joining");
+    assertFalse(logged.list.toString().contains("must"), logged.list::toString);
+    pass(10);
+    assertTrue(logged.list.toString().contains("members with intact state must be running"));
   }
 }

@@ -45,4 +45,28 @@ class LauncherTest {
       assertEquals(143, network.cdn().stop(Duration.ofSeconds(30)));
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "-h", "--rollup --help", "--help status"})
+  void theDemoHasHelpBeforeABuild(String arguments) {
+    String help = runUnbuiltDemo(arguments);
+    assertTrue(help.contains("examples/demo --background") && !help.contains("mvn"), help);
+  }
+
+  @Test
+  void theDemoShowsTheOutputOfItsBuild() {
+    String output = runUnbuiltDemo("|| true");
+    assertTrue(output.contains("mvn -B") && !output.contains(" -q"), output);
+  }
+
+  /** Runs a copy of the script, with a Maven that prints its arguments and fails. */
+  private String runUnbuiltDemo(String arguments) {
+    String script =
+        """
+        mkdir "$1/examples" && cp -R ../demo ../bin "$1/examples" && cd "$1" || exit
+        echo 'echo mvn "$@"; exit 1' > mvn && chmod +x mvn
+        PATH=$1:$PATH sh examples/demo\s""";
+    return Program.run(
+        new ProcessBuilder("sh", "-c", script + arguments, "sh", directory.toString()));
+  }
 }
