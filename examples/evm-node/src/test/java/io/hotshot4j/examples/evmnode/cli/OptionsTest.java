@@ -181,4 +181,9 @@ class OptionsTest {
     assertTrue(help.contains("evm-node " + command), help);
     assertFalse(help.contains("sequencer " + command), help);
   }
+
+  @Test
+  void thePortIsRequired() {
+    Command.run("--cdn-url=tcp://127.0.0.1:4").assertFails(2, "missing", "--port");
+  }
 }

@@ -72,7 +72,9 @@ final class CdnServerArguments {
       description =
           "Size of the data availability (DA) committee, whose members store full payloads: 1 to"
               + " --num-nodes. Other members store shares; the shares of more than a third of the"
-              + " members can reconstruct a payload. [default: all members store all payloads]")
+              + " members can reconstruct a payload. The choice is permanent. Such a network cannot"
+              + " use pruning, settlement, L1 messages, staking, the Java client, the L2 adaptor,"
+              + " state machines or EVM chains. [default: all members store all payloads]")
   @Nullable Integer daCommittee;
 
   @Option(

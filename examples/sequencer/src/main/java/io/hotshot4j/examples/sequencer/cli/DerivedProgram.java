@@ -36,10 +36,21 @@ public record DerivedProgram(
   /** Creates the command line that runs the node. */
   public CommandLine commandLine(NodeProgram program, Map<String, String> environment) {
     CommandSpec spec = CommandSpec.forAnnotatedObject(program);
+    requirePort(spec);
     adaptArguments(spec);
     Map<String, String> all = new HashMap<>(SequencerArguments.VARIABLES);
     all.putAll(variables);
-    return Programs.commandLine(spec, all, environment);
+    return OptionGroups.apply(Programs.commandLine(spec, all, environment));
+  }
+
+  /** Only the sequencer chooses its own port and state directory. */
+  private static void requirePort(CommandSpec spec) {
+    OptionSpec port = spec.findOption("--port");
+    OptionSpec storage = spec.findOption("--storage");
+    spec.remove(port).remove(storage);
+    spec.addOption(
+        port.toBuilder().required(true).description("Port of the HTTP API. Required.").build());
+    spec.addOption(storage.toBuilder().description(SequencerArguments.STORAGE_HELP + "]").build());
   }
 
   /**

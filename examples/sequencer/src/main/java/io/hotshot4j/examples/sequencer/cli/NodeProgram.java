@@ -52,10 +52,10 @@ public abstract class NodeProgram extends Program {
     }
     if (settings.host().isEmpty()) {
       LOG.warn(
-          "the HTTP API listens on all interfaces, so anyone who can reach port {} can use it: set"
+          "the HTTP API listens on all interfaces, so anyone who can reach {} can use it: set"
               + " --host 127.0.0.1 for local access only, or --host 0.0.0.0 to suppress this"
               + " warning",
-          settings.port());
+          settings.port() == 0 ? "its port" : "port " + settings.port());
     }
   }
 

@@ -26,6 +26,11 @@ final class SequencerArguments {
   /** The environment variable that holds the password for {@code --query-db}. */
   static final String QUERY_DB_PASSWORD_VARIABLE = "ESPRESSO_SEQUENCER_QUERY_DB_PASSWORD";
 
+  /** The help of {@code --storage}, without its closing bracket. */
+  static final String STORAGE_HELP =
+      "Directory for the node's state, or 'memory' to store nothing on disk. [default:"
+          + " .state/sequencer-PORT";
+
   /** Options and their environment variables. */
   static final Map<String, String> VARIABLES =
       ServiceArguments.variables(
@@ -50,10 +55,11 @@ final class SequencerArguments {
 
   @Option(
       names = "--port",
-      required = true,
       paramLabel = "PORT",
       converter = Converters.Port.class,
-      description = "Port of the HTTP API. Required.")
+      description =
+          "Port of the HTTP API. [default: a free port, the same after a restart if possible; the"
+              + " node prints its URL]")
   int port;
 
   @Option(
@@ -109,8 +115,9 @@ final class SequencerArguments {
       names = "--storage",
       paramLabel = "DIR",
       description =
-          "Directory for the node's state, or 'memory' to store nothing on disk. [default:"
-              + " .state/sequencer-PORT]")
+          STORAGE_HELP
+              + "; without --port, the first .state/cdn-HOST-PORT/sequencer-N"
+              + " that is not in use]")
   @Nullable Storage storage;
 
   @Option(

@@ -1,9 +1,16 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import com.google.common.base.Throwables;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.Sources;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.transport.cdn.CdnRefusedException;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,11 +25,15 @@ import picocli.CommandLine.ParameterException;
     name = "sequencer",
     sortOptions = false,
     usageHelpAutoWidth = true,
-    description =
-        "Runs a sequencer node, which joins the network and serves the HTTP API. It needs"
-            + " --cdn-url, or --genesis with --peers or --nats-url. The timing options, from"
-            + " --block-spacing to --round-start-delay, are for a node without --cdn-url. An"
-            + " option overrides its environment variable.",
+    description = {
+      "Runs a sequencer node, which joins the network and serves the HTTP API. It needs"
+          + " --cdn-url, or --genesis with --peers or --nats-url. An option overrides its"
+          + " environment variable.",
+      "",
+      "Example: four nodes on this machine, each of which prints its URL",
+      "  cdn-server -p 20000 -n 4 &",
+      "  for i in 1 2 3 4; do sequencer --cdn-url tcp://localhost:20000 & done"
+    },
     footer = {
       "",
       "Commands for a state directory, each with its own --help:",
@@ -60,8 +71,9 @@ public final class SequencerProgram extends NodeProgram {
   }
 
   static CommandLine commandLine(Map<String, String> environment) {
-    return Programs.commandLine(
-        new SequencerProgram(environment), SequencerArguments.VARIABLES, environment);
+    return OptionGroups.apply(
+        Programs.commandLine(
+            new SequencerProgram(environment), SequencerArguments.VARIABLES, environment));
   }
 
   @Override
@@ -70,13 +82,63 @@ public final class SequencerProgram extends NodeProgram {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     SequencerSettings settings = settings();
     if (provider != null && settings.l1().isEmpty()) {
       throw new ParameterException(
           program(), "--l1-provider requires --l1-inbox, the address of the inbox contract");
     }
-    prepare(settings);
-    return runUntilEnd(() -> Sequencer.start(settings));
+    if (settings.port() != 0) {
+      prepare(settings);
+      return runUntilEnd(() -> Sequencer.start(settings));
+    }
+    if (Sources.whereSet(program().getCommandSpec(), "--storage").isPresent()) {
+      return runOnFreePort(settings);
+    }
+    Path network = networkDirectory(settings);
+    try (NodeSlot slot = NodeSlot.claim(network)) {
+      return runOnFreePort(settings.withPlace(0, Optional.of(slot.directory())));
+    } catch (ProgramException e) {
+      if (Throwables.getRootCause(e) instanceof CdnRefusedException) {
+        throw new ProgramException(
+            e.getMessage()
+                + "; to start a new network, use another port for the CDN server, or"
+                + " stop all nodes and delete "
+                + network,
+            e);
+      }
+      throw e;
+    }
+  }
+
+  /** Only interchangeable nodes may take whichever state directory is free. */
+  private Path networkDirectory(SequencerSettings settings) {
+    if (settings.network().cdn().isEmpty()
+        || settings.key().isPresent()
+        || settings.startMode() != StartMode.JOINING) {
+      throw new ParameterException(
+          program(),
+          "missing --port (or ESPRESSO_SEQUENCER_API_PORT) or --storage: a node needs a fixed state"
+              + " directory if it has --key, --existing-network, --first-start, --rejoin or"
+              + " --force-rejoin, or no --cdn-url");
+    }
+    return NodeSlot.network(Programs.stateRoot(), settings.network().cdn().get());
+  }
+
+  private int runOnFreePort(SequencerSettings given) {
+    prepare(given);
+    Optional<Path> storage = given.storage();
+    return runUntilEnd(
+        () -> {
+          Sequencer node =
+              Sequencer.start(given.withPlace(storage.map(ApiPort::previous).orElse(0), storage));
+          storage.ifPresent(directory -> ApiPort.store(directory, node.port()));
+          say(
+              "HTTP API at %s with state in %s"
+                  .formatted(
+                      ApiPort.url(given, node.port()),
+                      storage.map(Path::toString).orElse("memory")));
+          return node;
+        });
   }
 }

@@ -60,6 +60,32 @@ public record SequencerSettings(
     EpochOptions epochs,
     Optional<L1Settings> l1) {
 
+  /** Returns a copy with this port and state directory. */
+  public SequencerSettings withPlace(int port, Optional<Path> storage) {
+    return new SequencerSettings(
+        chainId,
+        host,
+        port,
+        trustedProxies,
+        pageOrigins,
+        access,
+        network,
+        key,
+        keyPassword,
+        storage,
+        genesis,
+        startMode,
+        forceRejoin,
+        retrieval,
+        spinWait,
+        voteBroadcastLimit,
+        retention,
+        version,
+        queryServer,
+        epochs,
+        l1);
+  }
+
   /** Returns the settings of the HTTP API. */
   ApiSettings api() {
     return new ApiSettings(host, port, trustedProxies, pageOrigins, access, version);

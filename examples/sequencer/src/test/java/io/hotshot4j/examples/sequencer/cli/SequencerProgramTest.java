@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -175,7 +176,7 @@ class SequencerProgramTest {
   void missingOptionsAreNamed() {
     Run run = run();
     assertEquals(2, run.exitCode());
-    assertOneLine(run, "--port", "ESPRESSO_SEQUENCER_API_PORT");
+    assertOneLine(run, "--cdn-url");
     Run alone = run("--port=1");
     assertEquals(2, alone.exitCode());
     assertOneLine(alone, "--cdn-url", "ESPRESSO_SEQUENCER_CDN_URL", "--peers", "--nats-url");
@@ -272,6 +273,38 @@ class SequencerProgramTest {
     assertEquals(1, run.exitCode());
     assertOneLine(run, directory.toString(), "no genesis.json", "--genesis");
     assertFalse(run.err().contains("delete"), run.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--peers=localhost:1",
+        CDN + " --key=k.pem",
+        CDN + " --rejoin",
+        CDN + " --first-start"
+      })
+  void aParticularNodeDoesNotTakeAnyFreeDirectory(String options) {
+    Run run = run(options.split(" "));
+    assertEquals(2, run.exitCode());
+    assertOneLine(run, "--port", "ESPRESSO_SEQUENCER_API_PORT", "--storage");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--host=0.0.0.0, http://localhost:7",
+    "--host=::1, http://[::1]:7",
+    "--tls-certificate=a --tls-key=b, https://localhost:7"
+  })
+  void thePrintedUrlFollowsTheOptions(String options, String url) {
+    assertEquals(url, ApiPort.url(settings(Map.of(), (CDN + " " + options).split(" ")), 7));
+  }
+
+  @Test
+  void helpStartsWithAnExampleAndHasEveryOptionInAGroup() {
+    List<String> lines = run("--help").out().lines().toList();
+    assertTrue(lines.stream().limit(10).anyMatch(line -> line.startsWith("  cdn-server -p")));
+    assertTrue(lines.containsAll(List.of("Network:", "HTTP API:", "Logging:")));
+    assertFalse(lines.contains("Options:"), "add the new option to OptionGroups");
   }
 
   private static void check(SequencerSettings settings) {

@@ -1,0 +1,49 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import com.google.common.net.HostAndPort;
+import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lets a node without {@code --port} keep its URL across restarts. */
+final class ApiPort {
+  private static final Logger LOG = LoggerFactory.getLogger(ApiPort.class);
+  static final String FILE = ".api-port";
+
+  private ApiPort() {}
+
+  /** Returns the port of the previous run if it is known and free, and otherwise 0. */
+  static int previous(Path storage) {
+    try (var probe =
+        new ServerSocket(Integer.parseInt(Files.readString(storage.resolve(FILE)).strip()))) {
+      return probe.getLocalPort();
+    } catch (IOException | IllegalArgumentException e) {
+      return 0;
+    }
+  }
+
+  /** Stores the port. A failure, such as a full disk, does not stop the node. */
+  static void store(Path storage, int port) {
+    try {
+      Files.writeString(storage.resolve(FILE), port + "\n");
+    } catch (IOException e) {
+      LOG.info("cannot store the port, so the next start takes another: {}", e.toString());
+    }
+  }
+
+  /** Returns the URL at which a client on this machine reaches the API. */
+  static String url(SequencerSettings settings, int port) {
+    String host =
+        settings
+            .host()
+            .filter(it -> !List.of("0.0.0.0", "::", "[::]").contains(it))
+            .orElse("localhost");
+    String scheme = settings.access().tls().isPresent() ? "https" : "http";
+    return scheme + "://" + HostAndPort.fromParts(host, port);
+  }
+}

@@ -1,0 +1,54 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.support.internal.file.DirectoryLock;
+import io.hotshot4j.transport.cdn.CdnAddress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A numbered state directory for a node that has neither {@code --port} nor {@code --storage}.
+ * Nodes that start together get different directories, and a restarted node gets that of a stopped
+ * one, with its key. The operating system releases the lock if the process is killed.
+ */
+record NodeSlot(Path directory, DirectoryLock lock) implements AutoCloseable {
+  /** Returns the parent of the directories of a CDN server's nodes. Each network has its own. */
+  static Path network(Path root, CdnAddress server) {
+    String host = server.host().toLowerCase(Locale.ROOT);
+    boolean isLocal = List.of("127.0.0.1", "::1").contains(host);
+    String name = isLocal ? "localhost" : host.replaceAll("[^a-z0-9.-]", "_");
+    return root.resolve("cdn-" + name + "-" + server.port());
+  }
+
+  /** Reserves the first directory of a network that no running node uses. */
+  static NodeSlot claim(Path network) {
+    try {
+      Directories.createForState(network);
+      for (int number = 1; ; number++) {
+        String name = "sequencer-" + number;
+        Optional<DirectoryLock> lock = DirectoryLock.tryLock(network, "." + name + ".lock");
+        if (lock.isPresent()) {
+          // A node that names the directory with --storage holds only the directory's own lock.
+          if (!NodeHome.of(network.resolve(name)).isInUse()) {
+            return new NodeSlot(network.resolve(name), lock.get());
+          }
+          lock.get().close();
+        }
+      }
+    } catch (IOException | NodeException e) {
+      throw new ProgramException(
+          "cannot use %s: %s; choose a state directory with --storage".formatted(network, e), e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
+  }
+}
