@@ -6,7 +6,7 @@
 
   <groupId>io.hotshot4j</groupId>
   <artifactId>hotshot-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
 
   <name>HotShot for the JVM</name>
@@ -38,6 +38,8 @@
   </modules>
 
   <properties>
+    <!-- The version of all modules. A release sets it: mvn clean deploy -Dpublish -Drevision=1.0.0 -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
@@ -452,6 +454,33 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Writes the version into the pom that is installed, because other builds cannot resolve the property. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>revision</id>
+            <phase>install</phase>
+            <goals><goal>flatten</goal></goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <flattenedPomFilename>installed.pom</flattenedPomFilename>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The default execution would run before the plugin above, which "mvn verify" does not need. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution><id>default-install</id><phase>none</phase></execution>
+          <execution><id>install</id><phase>install</phase><goals><goal>install</goal></goals></execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -505,6 +534,8 @@
                 <phase>process-resources</phase>
                 <goals><goal>flatten</goal></goals>
               </execution>
+              <!-- For the parent poms, which the execution above leaves as they are. It must precede signing. -->
+              <execution><id>revision</id><phase>post-integration-test</phase></execution>
             </executions>
           </plugin>
           <plugin>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.hotshot4j</groupId>
     <artifactId>hotshot-examples</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>hotshot-l2-adaptor</artifactId>
@@ -83,10 +83,14 @@
         <configuration>
           <archive>
             <manifest>
+              <mainClass>io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram</mainClass>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
             </manifest>
+            <manifestEntries>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

@@ -5,7 +5,7 @@
   <!-- No parent: importing this must manage only the versions of our own modules. -->
   <groupId>io.hotshot4j</groupId>
   <artifactId>hotshot-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>hotshot-bom</name>
   <description>A bill of materials with the versions of all published modules.</description>
@@ -27,6 +27,11 @@
     <connection>scm:git:https://hotshot4j.example/hotshot4j.git</connection>
     <url>https://hotshot4j.example/hotshot4j.git</url>
   </scm>
+
+  <properties>
+    <!-- The same default as in the parent POM; a test compares them. -->
+    <revision>0.1.0-SNAPSHOT</revision>
+  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -184,6 +189,27 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-gpg-plugin</artifactId><version>3.2.8</version></plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <!-- Writes the version into the pom that is installed, because other builds cannot resolve the property. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <id>revision</id>
+            <phase>post-integration-test</phase>
+            <goals><goal>flatten</goal></goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <flattenedPomFilename>installed.pom</flattenedPomFilename>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

@@ -16,10 +16,9 @@ import org.junit.jupiter.api.Test;
 /** The bill of materials names every published module, and no other, at the parent's version. */
 class BomTest {
   private static final Pattern ARTIFACT = Pattern.compile("<artifactId>([^<]+)</artifactId>");
-  private static final Pattern VERSION = Pattern.compile("<version>([^<]+)</version>");
+  private static final Pattern VERSION = Pattern.compile("<revision>([^<]+)</revision>");
   private static final Pattern PLUGIN =
-      Pattern.compile(
-          "<artifactId>(maven-[a-z]+-plugin)</artifactId>\\s*<version>([^<]+)</version>");
+      Pattern.compile("<artifactId>([a-z-]+-plugin)</artifactId>\\s*<version>([^<]+)</version>");
   private static final Path BOM = SourceTree.root().resolve("hotshot-impl/bom/pom.xml");
 
   @Test
@@ -47,6 +46,18 @@ class BomTest {
     assumeTrue(Files.exists(BOM), "there is no bill of materials yet");
     assertEquals(
         first(SourceTree.text(SourceTree.root().resolve("pom.xml"))), first(SourceTree.text(BOM)));
+  }
+
+  /** The two independent projects show what a user writes, so they name the default version. */
+  @Test
+  void onePropertySetsTheVersionOfEveryModule() {
+    String standard = first(SourceTree.text(BOM));
+    for (Path file : SourceTree.files(SourceTree.root(), "pom.xml")) {
+      String pom = SourceTree.text(file);
+      boolean isIndependent = pom.contains("<groupId>org.example</groupId>");
+      assertEquals(isIndependent, pom.contains("<version>" + standard + "<"), file::toString);
+      assertEquals(!isIndependent, pom.contains("<version>${revision}<"), file::toString);
+    }
   }
 
   /** It has no parent to take them from, and a plugin of another version may publish otherwise. */
