@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "headline",
     description = {
       "Measures the engine, Aeron Cluster, the sequencers and etcd in interleaved rounds. Then"
-          + " rewrites the figures in README.md and doc/bench/results.md, and their plot. Needs"
+          + " rewrites the figures in README.md and doc/reference/performance.md. Needs"
           + " etcd on the PATH.",
       "Each sample is saved at once. If a start fails, the other figures are still written, and"
           + " the exit code is 1."

@@ -62,14 +62,8 @@ record HeadlineReport(Samples samples) {
   /** Returns the new content of each file. */
   Map<Path, String> documents(Path root) throws IOException {
     Path readme = root.resolve("README.md");
-    Path results = root.resolve("doc/bench/results.md");
-    return Map.of(
-        readme,
-        replaced(readme, summary()),
-        results,
-        replaced(results, results()),
-        root.resolve("doc/bench/headline.svg"),
-        chart().svg());
+    Path results = root.resolve("doc/reference/performance.md");
+    return Map.of(readme, replaced(readme, summary()), results, replaced(results, results()));
   }
 
   private static String replaced(Path page, String region) throws IOException {
@@ -170,7 +164,7 @@ record HeadlineReport(Samples samples) {
   private void ratio(MarkdownTable table, String title, String key, String base, String baseKey) {
     table
         .row()
-        .cell("With default settings", title)
+        .cell("Figure", title)
         .cell("Relative to", base)
         .cell("Ratio", samples.ratio(key, baseKey));
   }
@@ -210,21 +204,5 @@ record HeadlineReport(Samples samples) {
     MarkdownTable table = new MarkdownTable();
     facts.forEach((name, fact) -> table.row().cell("Condition", name).cell("Value", fact));
     return table.toString();
-  }
-
-  private BarChart chart() {
-    BarChart chart =
-        new BarChart(
-            "Transactions of 1 KiB per second, all processes on one machine",
-            "Medians and ranges. Aeron Cluster and etcd tolerate only crash faults: 3 replicas,"
-                + " no signatures.");
-    chart.add("hotshot4j engine", "in memory", samples.spread(memory.key(RATE)));
-    chart.add("hotshot4j engine", "synced", samples.spread(durable.key(RATE)));
-    chart.add("Aeron Cluster", "not synced", samples.spread(aeronMemory.key(RATE)));
-    chart.add("Aeron Cluster", "synced", samples.spread(aeronDurable.key(RATE)));
-    chart.add("hotshot4j over HTTP", "in batches", samples.spread(defaults.key(BATCHES)));
-    chart.add("hotshot4j over HTTP", "one per request", samples.spread(defaults.key(SINGLE)));
-    chart.add("etcd over HTTP", "one per request", samples.spread(etcd.key(SINGLE)));
-    return chart;
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class HeadlineTest {
   private static final String README = "README.md";
-  private static final String RESULTS = "doc/bench/results.md";
+  private static final String RESULTS = "doc/reference/performance.md";
   private static final String PAGE =
       "before\n" + HeadlineReport.BEGIN + "stale\n" + HeadlineReport.END + "after\n";
 
@@ -81,7 +81,6 @@ class HeadlineTest {
       assertEquals(0, render().exitCode());
       assertEquals(expected, read(README));
     }
-    assertContains(read("doc/bench/headline.svg"), "75,000 synced");
   }
 
   @Test
@@ -161,7 +160,7 @@ class HeadlineTest {
     saved.append("# A page\n");
     assertRefused(render(), "expected round, name and value");
     Files.writeString(root.resolve(RESULTS), "no markers\n");
-    assertRefused(headline("--starts=memory"), "results.md must have the lines");
+    assertRefused(headline("--starts=memory"), "performance.md must have the lines");
     assertEquals(PAGE, read(README));
     assertFalse(Files.exists(root.resolve("target")), "nothing was measured");
   }
