@@ -32,10 +32,13 @@
   <!-- end:bom -->
 
   <dependencies>
+    <!-- snippet:starter -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
     </dependency>
+    <!-- end:starter -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-engine-api</artifactId>
