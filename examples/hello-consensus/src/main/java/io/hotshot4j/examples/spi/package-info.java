@@ -1,0 +1,5 @@
+/** The transport and the storage of {@code doc/guide/spi.md}. Thread-safe. */
+@NullMarked
+package io.hotshot4j.examples.spi;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,15 @@
+package io.hotshot4j.examples.spi;
+
+import io.hotshot4j.testkit.TransportLifecycleTck;
+import io.hotshot4j.transport.Transport;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+class UnixTransportLifecycleTest extends TransportLifecycleTck {
+  @TempDir private Path directory = Path.of(".");
+
+  @Override
+  protected Transport endpoint(int number) {
+    return new UnixTransport(peer(number), directory, "node" + number);
+  }
+}
