@@ -76,7 +76,7 @@
 
   <profiles>
     <profile>
-      <!-- Hosts have a protobuf of their own: decision 23. -->
+      <!-- Hosts have a protobuf of their own; see doc/design/packaging.md#relocated-libraries. -->
       <id>publish</id>
       <activation><property><name>publish</name></property></activation>
       <build>

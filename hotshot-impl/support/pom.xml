@@ -51,7 +51,7 @@
 
   <profiles>
     <profile>
-      <!-- Hosts have a Jackson of their own: decision 23. -->
+      <!-- Hosts have a Jackson of their own; see doc/design/packaging.md#relocated-libraries. -->
       <id>publish</id>
       <activation><property><name>publish</name></property></activation>
       <properties>

@@ -63,7 +63,8 @@
 
   <profiles>
     <profile>
-      <!-- The published jar uses the relocated Netty in hotshot-transport-netty; see ADR 23. -->
+      <!-- The published jar uses the relocated Netty in hotshot-transport-netty;
+           see doc/design/packaging.md#relocated-libraries. -->
       <id>publish</id>
       <activation><property><name>publish</name></property></activation>
       <properties>

@@ -38,7 +38,7 @@
 
   <profiles>
     <profile>
-      <!-- Applications may have their own version of Netty; see ADR 23. -->
+      <!-- Applications may have their own version of Netty; see doc/design/packaging.md#relocated-libraries. -->
       <id>publish</id>
       <activation><property><name>publish</name></property></activation>
       <properties>

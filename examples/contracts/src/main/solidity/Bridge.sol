@@ -8,7 +8,7 @@ import {SettledBlock} from "./SettledBlock.sol";
 import {SignedTransactions} from "./SignedTransactions.sol";
 
 /// Holds the ether behind the coin of an EVM chain on HotShot. It relies on that chain executing every entry of
-/// namespace 2, so it is of no use to other networks. It has no owner. See doc/spec/bridge.md.
+/// namespace 2, so it is of no use to other networks. It has no owner. See doc/spec/bridges.md.
 contract Bridge is Inbox {
     /// A deposit is a whole number of gwei, from 1 to 2^63 - 1.
     error InvalidAmount(uint256 amountWei);

@@ -6,7 +6,7 @@ import {LightClient} from "./LightClient.sol";
 import {MessageQueue} from "./MessageQueue.sol";
 import {SettledBlock, SettledBlocks} from "./SettledBlock.sol";
 
-/// The queue of a network whose headers have an L1 position. See doc/spec/bridge.md.
+/// The queue of a network whose headers have an L1 position. See doc/spec/bridges.md.
 contract Inbox is MessageQueue {
     // u8 3 | inbox (20) | L1 number i64 | L1 hash | L1 time i64 | next i64
     uint256 private constant POSITION = 77;

@@ -4,7 +4,7 @@ pragma solidity 0.8.37;
 import {LightClient} from "./LightClient.sol";
 
 /// A queue of messages for one HotShot network, whose members read it and deliver the messages in order. It has no
-/// owner, and never changes or removes a message. A subclass proves what has been delivered. See doc/spec/bridge.md.
+/// owner, and never changes or removes a message. A subclass proves what has been delivered. See doc/spec/bridges.md.
 abstract contract MessageQueue {
     /// `step` must be 1 to 1,024 blocks, and `window` 1 second to 30 days.
     error InvalidSetting(uint64 given);

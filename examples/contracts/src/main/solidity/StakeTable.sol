@@ -4,7 +4,7 @@ pragma solidity 0.8.37;
 import {LightClient} from "./LightClient.sol";
 
 /// Holds the stakes of a HotShot network's members, and the lists from which the members choose their successors. A
-/// stake is only ever paid to the account that paid it in. There is no slashing. See doc/spec/stake-table.md.
+/// stake is only ever paid to the account that paid it in. There is no slashing. See doc/spec/staking.md.
 contract StakeTable {
     /// The period or the delay is not from 1 second to 365 days, or the minimum or the floor is out of range.
     error InvalidTerms();

@@ -9,7 +9,7 @@ import {StateProofs} from "./StateProofs.sol";
 
 /// Holds the ether of a replicated state machine: queues its deposits, and pays the withdrawals in its settled states.
 /// It has no owner. It never reads a header, because a leader chooses the first bytes of a state machine's header.
-/// See doc/spec/state-bridge.md.
+/// See doc/spec/bridges.md#the-bridge-of-a-state-machine.
 contract StateBridge is MessageQueue {
     /// The bridge was meant for an L1 with another chain id.
     error WrongChain(uint256 given, uint256 actual);

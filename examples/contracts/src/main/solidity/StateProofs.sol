@@ -5,7 +5,7 @@ import {FinalizedState} from "./FinalizedState.sol";
 import {LightClient} from "./LightClient.sol";
 
 /// Verifies the value of a key in a replicated state machine, or its absence. It accepts exactly the encodings of a
-/// `StateProof` that hotshot-light accepts, and reverts on all others. See doc/spec/state-proofs.md.
+/// `StateProof` that hotshot-light accepts, and reverts on all others. See doc/spec/state.md#proofs-of-state.
 library StateProofs {
     /// The light client has not accepted this state, or no longer has it in this slot of its history.
     error UnknownState();

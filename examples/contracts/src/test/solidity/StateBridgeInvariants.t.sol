@@ -125,7 +125,7 @@ contract StateBridgeInvariantsTest {
         targets[0] = address(world);
     }
 
-    /// B4 and B5 of doc/spec/state-bridge.md.
+    /// B4 and B5 of doc/spec/bridges.md#the-bridge-of-a-state-machine.
     function invariant_nothingIsPaidTwiceAndTheBalanceCoversAllClaims() public view {
         VM.assertTrue(world.eachRecipientHasAtMostOnePayment(), "payments");
         uint256 claims = world.held() + world.undelivered() + world.unpaid();

@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
  *
  * <p>Which is faster depends on the processor and on the JIT compiler, so both are timed as they
  * work. The one with the best recent time is used, except for one group of messages in {@link
- * #TRIAL_PERIOD}. The result is the same either way. See ADR 63.
+ * #TRIAL_PERIOD}. The result is the same either way. See {@code
+ * doc/design/consensus.md#hashing-in-lanes}.
  */
 final class Sha256Batch {
   /** Loops over fewer lanes spend most of their time outside of vector instructions. */

@@ -23,9 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The client's default scheme accepts exactly what {@code doc/spec/ed25519.md} allows, including
- * for the keys and signatures on which libraries differ. Each case is verified by a new scheme and
- * by one that has seen the key often enough to use its precomputed table.
+ * The client's default scheme accepts exactly what {@code
+ * doc/spec/protocol.md#ed25519-validation-rules} allows, including for the keys and signatures on
+ * which libraries differ. Each case is verified by a new scheme and by one that has seen the key
+ * often enough to use its precomputed table.
  */
 class MemberKeysTest {
   private static final BigInteger SECRET = new BigInteger("987654321987654321");

@@ -38,7 +38,8 @@ import java.util.Set;
  * <p>Not thread-safe.
  */
 public final class Replica implements Input.Visitor {
-  // Internal inputs. Input is sealed and released, so it cannot get more subtypes (ADR 25).
+  // Internal inputs. Input is sealed and released, so it cannot get more subtypes.
+  // See doc/design/packaging.md#internal-effects.
   private record EndReceived(EpochEnd end, Committee latest, Set<PeerId> present) {}
 
   private record MembersNamed(Set<PeerId> peers) {}

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With a factor z of 128 bits for each signature, it checks that [8] of the sum of [z]([k]A + R
  * - [S]B) is neutral. That holds if each signature satisfies the cofactored equation of {@code
- * doc/spec/ed25519.md}, and otherwise with a probability of 2^-128, because the factors are hashes
- * of all inputs. A failure says nothing about any one signature.
+ * doc/spec/protocol.md#ed25519-validation-rules}, and otherwise with a probability of 2^-128,
+ * because the factors are hashes of all inputs. A failure says nothing about any one signature.
  */
 final class CombinedCheck {
   /** Fewer signatures are verified faster one by one. */

@@ -11,7 +11,10 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 
-/** The Ed25519 suite. {@code doc/spec/ed25519.md} defines exactly which signatures it accepts. */
+/**
+ * The Ed25519 suite. {@code doc/spec/protocol.md#ed25519-validation-rules} defines exactly which
+ * signatures it accepts.
+ */
 public final class Ed25519 {
   private Ed25519() {}
 

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * members sign again and again. For public data only. Any thread.
  *
  * <p>It answers yes to a signature (R, S) if R is the encoding of [S]B - [k]A. Each of these
- * fulfils the rule of {@code doc/spec/ed25519.md}; a signer can make others that do, too, with a
- * part of small order. So "no" decides nothing: the whole rule has to be asked then.
+ * fulfils the rule of {@code doc/spec/protocol.md#ed25519-validation-rules}; a signer can make
+ * others that do, too, with a part of small order. So "no" decides nothing: the whole rule has to
+ * be asked then.
  */
 final class KeyTable {
 

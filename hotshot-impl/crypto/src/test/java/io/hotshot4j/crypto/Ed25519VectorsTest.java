@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pins the variant of {@code doc/spec/ed25519.md}. */
+/** Pins the variant of {@code doc/spec/protocol.md#ed25519-validation-rules}. */
 class Ed25519VectorsTest {
   private final Ed25519Verifier verifier = new Ed25519Verifier(new KeyCache());
   private final Ed25519Verifier forClients = verifier.forClients();

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads an inbox over JSON-RPC. It uses neither logs nor old state, which providers limit. Clients
- * word their errors differently (doc/guide/l1-providers.md), so an error's text only selects the
+ * word their errors differently (doc/guide/l1.md#providers), so an error's text only selects the
  * advice that is added to it.
  */
 record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The codes and texts of errors are those in doc/guide/l1-providers.md. */
+/** The codes and texts of errors are those in doc/guide/l1.md#providers. */
 @Timeout(60)
 class RpcProviderTest {
   private static final String SECRET = "made-up-api-key";

@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /**
  * Decodes and creates the records that nodes store, for tools that inspect a storage or populate a
- * new one. {@code doc/spec/records.md} specifies the formats. Thread-safe.
+ * new one. {@code doc/spec/storage-format.md#stored-records} specifies the formats. Thread-safe.
  */
 public final class StoredRecords {
   private StoredRecords() {}

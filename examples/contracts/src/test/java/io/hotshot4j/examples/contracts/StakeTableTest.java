@@ -238,8 +238,8 @@ class StakeTableTest {
     assertEquals(100, table.lastSeal().orElseThrow().members().size());
     assertFalse(table.stake(member(0)).orElseThrow().isSeated());
     assertTrue(
-        Files.readString(Path.of("../../doc/spec/stake-table.md")).contains(rows),
-        () -> "the table in stake-table.md is not what was measured:\n" + rows);
+        Files.readString(Path.of("../../doc/spec/staking.md")).contains(rows),
+        () -> "the table in staking.md is not what was measured:\n" + rows);
   }
 
   private static void row(StringBuilder rows, String call, Json receipt) throws IOException {

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** State machines take their members from a stake table on anvil, as in doc/guide/stake.md. */
+/** State machines take their members from a stake table on anvil, as in doc/guide/staking.md. */
 @Tag("slow")
 class StakedStateTest {
   private static final Duration POLL = Duration.ofMillis(200);

@@ -90,7 +90,6 @@ class StateRollupTest {
 
   /** Credits a deposit to the name in its data. A withdrawal is an address and an amount. */
   private static final class Bank implements StateMachine<Long> {
-    // snippet:machine
     @Override
     public void onL1Message(Store state, L1Message message, BlockInfo block) {
       if (!message.data().equals(ALICE)) {
@@ -106,8 +105,6 @@ class StateRollupTest {
       add(state, account, -gwei);
       return Outcome.done(state.withdraw(to, gwei));
     }
-
-    // end:machine
 
     @Override
     public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {

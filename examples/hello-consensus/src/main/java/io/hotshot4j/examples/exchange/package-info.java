@@ -1,4 +1,4 @@
-/** An exchange for outside wallets; see {@code doc/guide/state-wallets.md}. Any thread. */
+/** An exchange for outside wallets; see {@code doc/guide/wallets.md}. Any thread. */
 @NullMarked
 package io.hotshot4j.examples.exchange;
 

@@ -1,4 +1,7 @@
-/** Signs with a key in a hardware security module; see {@code doc/guide/hsm.md}. Thread-safe. */
+/**
+ * Signs with a key in a hardware security module; see {@code doc/guide/node.md#keys-in-an-hsm}.
+ * Thread-safe.
+ */
 @NullMarked
 package io.hotshot4j.examples.hsm;
 

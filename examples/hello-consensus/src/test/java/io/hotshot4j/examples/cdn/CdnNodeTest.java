@@ -118,7 +118,7 @@ class CdnNodeTest {
     network.transfer();
     network.transfer();
     assertTrue(registry.get("hotshot.height.decided").gauge().value() > height);
-    String guide = Files.readString(Path.of("../../doc/guide/metrics.md"));
+    String guide = Files.readString(Path.of("../../doc/reference/monitoring.md"));
     registry.forEachMeter(
         meter ->
             assertTrue(

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The code of state-start.md: on each transport, nodes start, change their members and restart. */
+/** The code of node.md: on each transport, nodes start, change their members and restart. */
 @Timeout(180)
 class StateStartTest {
   private final Path directory;
@@ -97,7 +97,7 @@ class StateStartTest {
 
   @Test
   void theGuidesGenesisFileIsValid() throws IOException {
-    String page = Files.readString(Path.of("../../doc/guide/state-start.md"));
+    String page = Files.readString(Path.of("../../doc/guide/node.md"));
     Genesis genesis = GenesisFile.parse(page.split("```json")[1].split("```")[0]);
     assertEquals(3, genesis.committee().totalStake());
     assertEquals(StateRules.second(genesis), genesis);

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.View;
 
 /**
  * An effect that is not part of the public API. The replica returns it in an {@link EffectList}.
- * See {@code doc/adr/0025-internal-effects.md}.
+ * See {@code doc/design/packaging.md#internal-effects}.
  */
 public sealed interface InternalEffect {
   /** Calls the visitor's method for this effect. */

@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
-/** Constants of the chain file format, specified in {@code doc/spec/chain-file.md}. */
+/**
+ * Constants of the chain file format, specified in {@code doc/spec/storage-format.md#chain-files}.
+ */
 final class ChainFile {
   static final byte CHAIN = 1;
   static final byte MEMBER = 2;

@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Builds and validates what blocks of {@link ChainFormat#BLOCK_TREE} have from L1, as
- * doc/spec/l1-sequencer.md describes. In the other formats there is no position and no source, so
- * this changes nothing. Only the objections to transactions may be used off the application thread.
+ * doc/spec/l1.md#l1-in-the-sequencer describes. In the other formats there is no position and no
+ * source, so this changes nothing. Only the objections to transactions may be used off the
+ * application thread.
  */
 final class L1Delivery {
   private static final Logger LOG = LoggerFactory.getLogger(L1Delivery.class);

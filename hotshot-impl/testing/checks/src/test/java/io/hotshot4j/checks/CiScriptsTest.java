@@ -85,7 +85,7 @@ class CiScriptsTest {
     "b/src/main/resources/two words, b c",
     "a/src/test/java/ATest.java, a",
     "a/src/test/java/Fixture.java, a b c",
-    "doc/page.md, b",
+    "doc/README.md, b",
     ".mvn/jvm.config, . a b c",
     CHECKS + "/src/shared/java/Tier.java, . a b c"
   })

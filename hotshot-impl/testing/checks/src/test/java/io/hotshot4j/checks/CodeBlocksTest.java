@@ -8,12 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every fenced block of the README and the guides is covered by the build. */
+/** Every fenced block of the README, the guides and the reference is covered by the build. */
 class CodeBlocksTest {
   private static final Path ROOT = SourceTree.root();
   private static final String CHECKED = "<!-- checked: PageTest.java -->\n```json\n{}\n```\n";
@@ -24,9 +25,15 @@ class CodeBlocksTest {
 
   @Test
   void everyBlockIsCovered() throws Exception {
-    List<String> complaints =
-        new ArrayList<>(CodeBlocks.uncovered(ROOT, ROOT.resolve("README.md")));
-    SourceTree.files(ROOT.resolve("doc/guide"), ".md")
+    List<String> complaints = new ArrayList<>();
+    Stream.of(
+            "README.md",
+            "doc/overview.md",
+            "doc/security.md",
+            "doc/guide",
+            "doc/reference",
+            "doc/contributing/testing.md")
+        .flatMap(path -> SourceTree.files(ROOT.resolve(path), ".md").stream())
         .forEach(page -> complaints.addAll(CodeBlocks.uncovered(ROOT, page)));
     assertEquals(List.of(), complaints);
     Outcome shell = guideCommands("sequencer");

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * stands as a word, or at the beginning of a test method's name ({@code b17_...}).
  */
 final class Conformance {
-  static final String PAGE = "doc/conformance.md";
+  static final String PAGE = "doc/contributing/conformance.md";
 
   /** How many cases each family has; numbers begin with 1. */
   static final Map<String, Integer> FAMILIES = families();
@@ -30,7 +30,7 @@ final class Conformance {
 
   private static final Pattern ROW =
       Pattern.compile("\\| ([A-Z]{1,2}-?\\d+) \\| (.*) \\| (.*) \\|");
-  private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(\\.\\./([^)]+)\\)");
+  private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(\\.\\./\\.\\./([^)]+)\\)");
   private static final Pattern FIGURES =
       Pattern.compile(
           "Of (\\d+) cases (\\d+) are covered, (\\d+) are not applicable and (\\d+) are open");

@@ -68,9 +68,12 @@ class ConformanceTest {
   @Test
   void filesThatAreNotThereOrDoNotNameTheCaseAreFound() {
     String row = "(\\| " + CASE + " \\| .* \\| )\\[[^\n]*";
-    assertTrue(complaintsAfter(row, "$1[A](../nowhere/A.java) |").get(0).endsWith("is not there"));
     assertTrue(
-        complaintsAfter(row, "$1[A](../LICENSE) |").get(0).startsWith(CASE + " does not stand in"));
+        complaintsAfter(row, "$1[A](../../nowhere/A.java) |").get(0).endsWith("is not there"));
+    assertTrue(
+        complaintsAfter(row, "$1[A](../../LICENSE) |")
+            .get(0)
+            .startsWith(CASE + " does not stand in"));
     assertTrue(complaintsAfter(row, "$1soon |").get(0).startsWith(CASE + " names neither"));
   }
 
@@ -123,7 +126,8 @@ class ConformanceTest {
     Path test = elsewhere.resolve("a/src/test/ATest.java");
     Files.createDirectories(test.getParent());
     Files.writeString(test, "void b17_foo() {} // " + "L" + "-16 and B" + "-18");
-    String page = "| " + CASE + " | x | [A](../a) |\n| B" + "-18 | x | open: not covered yet |\n";
+    String page =
+        "| " + CASE + " | x | [A](../../a) |\n| B" + "-18 | x | open: not covered yet |\n";
     assertEquals(2, Conformance.unlistedClaims(elsewhere, page).size());
   }
 }

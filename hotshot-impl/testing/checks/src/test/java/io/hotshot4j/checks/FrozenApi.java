@@ -16,7 +16,10 @@ import javassist.bytecode.ClassFile;
 final class FrozenApi {
   private static final String CLOSED = "io/hotshot4j/(core|sim)/.*";
 
-  /** Release 3 has it as an internal case of an exported sealed interface; see ADR 25. */
+  /**
+   * Release 3 has it as an internal case of an exported sealed interface; see
+   * doc/design/packaging.md#internal-effects.
+   */
   private static final String MOVED = "io/hotshot4j/core/message/CommitVote.class";
 
   private FrozenApi() {}

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * that the program uses.
  */
 final class LogLines {
-  static final String PAGE = "doc/guide/log.md";
+  static final String PAGE = "doc/reference/log.md";
 
   /** Programs that operators run, and the libraries in them. */
   private static final List<String> LOGGING =

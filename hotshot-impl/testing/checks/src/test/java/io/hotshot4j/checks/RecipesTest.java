@@ -23,9 +23,14 @@ class RecipesTest {
   private static final String TESTS =
       "examples/sequencer/src/test/java/io/hotshot4j/examples/sequencer/process";
 
-  /** Pages for embedders that operators are sent to. The index lists the others. */
+  /** Pages that operators are sent to, besides those that the index lists for them. */
   private static final List<String> MORE_PAGES =
-      List.of("backup.md", "committee.md", "hsm.md", "recovery.md", "transports.md", "tuning.md");
+      List.of(
+          "application.md",
+          "node.md",
+          "../reference/log.md",
+          "../reference/monitoring.md",
+          "../contributing/testing.md");
 
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^( *<!-- not run: \\S[^\n]* -->\n)? *```sh\n(.*?)^ *```");

@@ -9,8 +9,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The jobs that only {@code support} does (decision 52). The rule reads sources, so that it also
- * covers the programs. Each exception is a pattern for the end of a path, with its reason.
+ * The jobs that only {@code support} does (doc/design/packaging.md#the-support-module). The rule
+ * reads sources, so that it also covers the programs. Each exception is a pattern for the end of a
+ * path, with its reason.
  */
 enum SharedCode {
   RENAME(

@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,9 +46,9 @@ final class Tidy {
           "(?m)^ *@(Test|TestFactory|ParameterizedTest|RepeatedTest|Property|Example)\\b");
   private static final Pattern LINK = Pattern.compile("\\]\\(<?([^)\\s>]+)>?\\)");
   private static final Pattern DOCUMENT =
-      Pattern.compile("\\bdoc/[a-z0-9/-]+\\.(md|puml|svg|txt)\\b");
+      Pattern.compile(
+          "\\b(doc/[a-z0-9/-]*(?:README)?\\.(?:md|png|puml|svg|txt))\\b(?:#([\\w-]+))?");
   private static final Pattern FIGURE = Pattern.compile("\\| (\\d[^|]* (?:tx/s|ms)) (?=\\|)");
-  private static final Pattern ADR = Pattern.compile("(\\d{4})-[a-z0-9-]+\\.md");
 
   private Tidy() {}
 
@@ -154,6 +152,7 @@ final class Tidy {
   /** The anchors that GitHub gives to the headings of a page. */
   private static List<String> anchors(Path page) {
     return SourceTree.text(page)
+        .replaceAll("(?s)```.*?```", "")
         .lines()
         .filter(line -> line.matches("#+ .*"))
         .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
@@ -172,51 +171,44 @@ final class Tidy {
             .toList();
   }
 
-  /** Documents that the code refers to and that do not exist. */
+  /** Documents and headings that any file names by their full path, and that do not exist. */
   static List<String> missingDocuments(Path root) {
     List<String> complaints = new ArrayList<>();
-    for (Path file : SourceTree.files(root, ".java")) {
-      Matcher matcher = DOCUMENT.matcher(SourceTree.text(file));
+    for (Path file : SourceTree.files(root)) {
+      Matcher matcher = DOCUMENT.matcher(SourceTree.bytes(file));
       while (matcher.find()) {
-        if (!Files.exists(root.resolve(matcher.group()))) {
+        Path document = root.resolve(matcher.group(1));
+        String anchor = matcher.group(2);
+        if (!Files.exists(document)) {
           complaints.add(file + ": no such file: " + matcher.group());
+        } else if (anchor != null && !anchors(document).contains(anchor)) {
+          complaints.add(file + ": no such heading: " + matcher.group());
         }
       }
     }
     return complaints;
   }
 
-  /** Decision records with a number twice, another name, or not in the index. */
-  static List<String> misnumberedAdrs(Path directory) {
-    Map<String, String> numbers = new TreeMap<>();
+  /** Pages that their index does not link to: the README.md beside them, or else the top one. */
+  static List<String> notInIndex(Path directory) {
     List<String> complaints = new ArrayList<>();
-    for (Path file : SourceTree.files(directory, ".md")) {
-      String name = String.valueOf(file.getFileName());
-      Matcher matcher = ADR.matcher(name);
-      if (name.equals("README.md")) {
-        continue;
+    for (Path page : SourceTree.files(directory, ".md")) {
+      Path index = page.resolveSibling("README.md");
+      if (index.equals(page) || !Files.exists(index)) {
+        index = directory.resolve("README.md");
       }
-      if (!matcher.matches()) {
-        complaints.add(file + ": not named NNNN-title.md");
-        continue;
-      }
-      String other = numbers.put(matcher.group(1), name);
-      if (other != null) {
-        complaints.add(file + ": has the number of " + other);
+      if (!index.equals(page) && !linksTo(index, page)) {
+        complaints.add(page + ": not in " + index);
       }
     }
-    complaints.addAll(notInIndex(directory));
     return complaints;
   }
 
-  /** Pages beside a README.md that it does not link to. */
-  static List<String> notInIndex(Path directory) {
-    String index = SourceTree.text(directory.resolve("README.md"));
-    return SourceTree.files(directory, ".md").stream()
-        .filter(file -> !file.endsWith("README.md"))
-        .filter(file -> !index.contains("(" + directory.relativize(file) + ")"))
-        .map(file -> file + ": not in the index")
-        .toList();
+  private static boolean linksTo(Path index, Path page) {
+    return LINK.matcher(withoutCode(SourceTree.text(index)))
+        .results()
+        .map(link -> link.group(1).split("#", 2)[0])
+        .anyMatch(link -> !link.contains(":") && index.resolveSibling(link).equals(page));
   }
 
   static List<String> jqwikVersions(String parentPom) {

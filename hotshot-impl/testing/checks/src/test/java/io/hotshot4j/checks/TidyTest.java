@@ -82,7 +82,7 @@ class TidyTest {
 
   @Test
   void theReadmeQuotesTheHeadlineFigures() {
-    String results = SourceTree.text(ROOT.resolve("doc/bench/results.md"));
+    String results = SourceTree.text(ROOT.resolve("doc/reference/performance.md"));
     String readme = SourceTree.text(ROOT.resolve("README.md"));
     assertEquals(List.of(), Tidy.unsupportedFigures(readme, results));
     assertEquals(List.of("1 ms"), Tidy.unsupportedFigures(readme + "| a | 1 ms |", results));
@@ -91,9 +91,13 @@ class TidyTest {
   @Test
   void documentsOfTheCodeExist() throws IOException {
     assertEquals(List.of(), Tidy.missingDocuments(ROOT));
-    write("do" + "c/a.md", "");
+    write("do" + "c/a.md", "## A part\n```sh\n# comment\n```\n");
     write("A.java", "/** See do" + "c/a.md and do" + "c/b.md. */");
     assertEquals(1, Tidy.missingDocuments(untidy).size());
+    write("A.sol", "/// See do" + "c/a.md#a-part.");
+    assertEquals(1, Tidy.missingDocuments(untidy).size());
+    write("run", "# See do" + "c/a.md#comment and do" + "c/old/README.md.");
+    assertEquals(3, Tidy.missingDocuments(untidy).size());
   }
 
   @Test
@@ -111,24 +115,17 @@ class TidyTest {
   }
 
   @Test
-  void decisionRecordsAreNumbered() throws IOException {
-    assertEquals(List.of(), Tidy.misnumberedAdrs(ROOT.resolve("doc/adr")));
-    write("README.md", "[1](0001-a.md) [2](0001-b.md)");
-    write("0001-a.md", "");
-    write("0001-b.md", "");
-    write("0002-c.md", "");
-    write("later.md", "");
-    List<String> complaints = Tidy.misnumberedAdrs(untidy);
-    assertEquals(4, complaints.size(), complaints::toString);
-  }
-
-  @Test
-  void specificationsAreInTheIndex() throws IOException {
-    assertEquals(List.of(), Tidy.notInIndex(ROOT.resolve("doc/spec")));
-    write("README.md", "[a](a.md)");
-    write("a.md", "");
-    write("b.md", "");
-    assertEquals(1, Tidy.notInIndex(untidy).size());
+  void everyPageIsInAnIndex() throws IOException {
+    assertEquals(List.of(), Tidy.notInIndex(ROOT.resolve("doc")));
+    write("README.md", "[a](guide/a.md#part) [specifications](spec/README.md) [c](spec/c.md)");
+    write("guide/a.md", "");
+    write("spec/README.md", "[b](b.md)");
+    write("spec/b.md", "");
+    assertEquals(List.of(), Tidy.notInIndex(untidy));
+    write("guide/b.md", "");
+    write("spec/c.md", "");
+    write("other/README.md", "");
+    assertEquals(3, Tidy.notInIndex(untidy).size());
   }
 
   @Test

@@ -11,7 +11,7 @@ public final class GuideCommands {
   /**
    * Returns the arguments of each call of a program. There must be at least one.
    *
-   * @param pages file names in {@code doc/guide}; none for all documents
+   * @param pages paths from {@code doc/guide}; none for all pages but those for contributors
    */
   public static List<List<String>> of(String program, String... pages) {
     Path root = Program.launchers().resolve("../..");

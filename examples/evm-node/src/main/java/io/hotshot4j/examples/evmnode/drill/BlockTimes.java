@@ -11,7 +11,8 @@ import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 
 /**
- * The calls on a block's critical path, as doc/bench/evm.md defines it. Times are microseconds.
+ * The calls on a block's critical path, as doc/contributing/benchmarking.md#evm-chain defines it.
+ * Times are microseconds.
  *
  * @param slot the start of the block's slot
  * @param buildTime the configured time in which the client fills the block

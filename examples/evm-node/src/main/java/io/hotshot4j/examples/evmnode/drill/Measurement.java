@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Measures the time to finality and the members' share of it; see doc/bench/evm.md. */
+/**
+ * Measures the time to finality and the members' share of it; see
+ * doc/contributing/benchmarking.md#evm-chain.
+ */
 public final class Measurement {
   /** Any 100 consecutive transactions arrive at every 10 ms of a slot. */
   private static final long INTERVAL_MILLIS = 730;

@@ -323,7 +323,7 @@ class BridgeCommandsTest {
 
   @Test
   void theCommandsOfTheGuideAreParsed() throws Exception {
-    List<List<String>> calls = GuideCommands.of("evm-node", "bridge.md");
+    List<List<String>> calls = GuideCommands.of("evm-node", "bridges.md");
     assertEquals(5, calls.size());
     for (List<String> call : calls) {
       assertEquals(

@@ -24,8 +24,7 @@ import picocli.CommandLine;
 class GuideChainTest {
   @Test
   void everyCallOfTheNodeIsParsed() throws Exception {
-    for (List<String> call :
-        GuideCommands.of("evm-node", "evm.md", "evm-operations.md", "evm-takeover.md")) {
+    for (List<String> call : GuideCommands.of("evm-node", "evm.md", "evm-operations.md")) {
       UnaryOperator<CommandLine> onlyParse =
           program ->
               program.setExecutionStrategy(
@@ -44,7 +43,7 @@ class GuideChainTest {
     for (List<String> call : GuideCommands.of("demo", "evm.md")) {
       new CommandLine(new EvmDemoProgram()).parseArgs(call.toArray(String[]::new));
     }
-    for (List<String> call : GuideCommands.of("evm-drill", "evm-clients.md")) {
+    for (List<String> call : GuideCommands.of("evm-drill", "evm.md")) {
       EvmDrillProgram.commandLine().parseArgs(call.toArray(String[]::new));
     }
   }
@@ -62,7 +61,7 @@ class GuideChainTest {
 
   @Test
   void theQbftChainIsOnPragueAfterItsAnchor(@TempDir Path directory) throws IOException {
-    String genesis = "{" + json("evm-takeover.md") + "}";
+    String genesis = "{" + json("evm-operations.md") + "}";
     Path file = Files.writeString(directory.resolve("genesis"), genesis);
     assertEquals(Fork.PRAGUE, ForkSchedule.read(file).at(1798562507));
   }

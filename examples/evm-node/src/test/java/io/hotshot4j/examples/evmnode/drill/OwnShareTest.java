@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Measures the members' share of a block with scripted clients, which leave the processors to the
- * members. See doc/bench/evm.md.
+ * members. See doc/contributing/benchmarking.md#evm-chain.
  */
 @Tag("slow")
 @EnabledIfSystemProperty(named = "evm.share", matches = "true")

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
 import java.util.Optional;
 
-/** Reads the L1 position that a header names, as doc/spec/l1-sequencer.md places it. */
+/** Reads the L1 position that a header names, as doc/spec/l1.md#l1-in-the-sequencer places it. */
 public final class HeaderPosition {
   /** An ending starts with its kind, two hashes, a sequence number and a link. */
   private static final int ENDING_BYTES = 1 + 2 * Hash.LENGTH + 2 * Long.BYTES;

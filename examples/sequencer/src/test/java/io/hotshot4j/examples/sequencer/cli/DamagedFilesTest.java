@@ -45,8 +45,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Damages each file of a state directory in each way, and starts a sequencer on it. The rules are
- * those of doc/guide/damage.md. {@code -Ddamage.seed}, {@code -Ddamage.seeds} and {@code
- * -Ddamage.files} set the first seed, the number of seeds and a pattern for the files.
+ * those of doc/guide/recovery.md#damaged-files. {@code -Ddamage.seed}, {@code -Ddamage.seeds} and
+ * {@code -Ddamage.files} set the first seed, the number of seeds and a pattern for the files.
  */
 @Tag("slow")
 class DamagedFilesTest {

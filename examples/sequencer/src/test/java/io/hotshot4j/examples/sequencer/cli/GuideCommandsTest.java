@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,9 @@ class GuideCommandsTest {
 
   @Test
   void sequencerTakesItsOptions() throws Exception {
-    for (List<String> call : GuideCommands.of("sequencer")) {
+    List<List<String>> calls = new ArrayList<>(GuideCommands.of("sequencer"));
+    calls.addAll(GuideCommands.of("sequencer", "../contributing/testing.md"));
+    for (List<String> call : calls) {
       if (call.contains("--config")) {
         // The recipes create these files, and are run with them.
         continue;
@@ -92,14 +95,15 @@ class GuideCommandsTest {
 
   @Test
   void theGenesisIsRead() throws IOException {
-    assertEquals(7, GenesisFile.parse(Guides.block("operator.md", "json")).chainId());
+    assertEquals(7, GenesisFile.parse(Guides.block("deploy.md", "json")).chainId());
   }
 
   @Test
   @Tag("slow")
   void prometheusTakesItsConfiguration() throws Exception {
     Files.copy(ROOT.resolve("examples/monitoring/alerts.yml"), directory.resolve("alerts.yml"));
-    Files.writeString(directory.resolve("prometheus.yml"), Guides.block("maintenance.md", "yaml"));
+    Files.writeString(
+        directory.resolve("prometheus.yml"), Guides.block("../reference/monitoring.md", "yaml"));
     Guides.run(directory, "promtool", List.of("check", "config", "prometheus.yml"));
   }
 

@@ -28,9 +28,9 @@ final class Operator {
   static List<Machine> prepareMembers(Site site) {
     List<Machine> members =
         IntStream.rangeClosed(1, 4).mapToObj(n -> site.machine("member" + n)).toList();
-    List<Program> keygens = onEach(members, Recipe.of("operator.md", "keygen --member"));
+    List<Program> keygens = onEach(members, Recipe.of("deploy.md", "keygen --member"));
     String entries = keygens.stream().map(it -> it.awaitSuccess().output()).collect(joining(","));
-    String genesis = Recipe.file("operator.md", "json").with("\\{\"key\".*}", entries).text();
+    String genesis = Recipe.file("deploy.md", "json").with("\\{\"key\".*}", entries).text();
     members.forEach(member -> member.cd(HOME).write("genesis.json", genesis));
     return members;
   }

@@ -40,10 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ProductionRecipesTest {
   private static final String SAMPLE_KEY = "\\p{XDigit}{64}";
 
-  private final Recipe start = Recipe.of("operator.md", "sequencer.conf\n");
-  private final Recipe backup = Recipe.of("disaster-recovery.md", "sequencer backup");
-  private final Recipe clear = Recipe.of("disaster-recovery.md", "! -name key.pem");
-  private final Recipe restore = Recipe.of("disaster-recovery.md", "sequencer restore");
+  private final Recipe start = Recipe.of("deploy.md", "sequencer.conf\n");
+  private final Recipe backup = Recipe.of("recovery.md", "sequencer backup");
+  private final Recipe clear = Recipe.of("recovery.md", "! -name key.pem");
+  private final Recipe restore = Recipe.of("recovery.md", "sequencer restore");
   private final Recipe status = Recipe.of("members.md", "members status");
 
   private final Site site;
@@ -81,11 +81,11 @@ class ProductionRecipesTest {
 
   private void setUp() {
     members.addAll(prepareMembers(site));
-    Program cdn = prepare(site, "cdn").start(Recipe.of("operator.md", "-n 4 --genesis"));
+    Program cdn = prepare(site, "cdn").start(Recipe.of("deploy.md", "-n 4 --genesis"));
     cdn.awaitLog("listening");
-    bootstrap(members, Recipe.of("operator.md", "--first-start"));
+    bootstrap(members, Recipe.of("deploy.md", "--first-start"));
     assertNoWarning(cdn);
-    String answers = first.run(Recipe.of("operator.md", "/v0/submit/submit")).output();
+    String answers = first.run(Recipe.of("deploy.md", "/v0/submit/submit")).output();
     oldest = answers.replaceFirst("(?s).*\"(0x\\w{64})\"\\s*$", "$1");
     for (Machine member : members) {
       member.api(API).awaitTransaction(oldest);
@@ -94,21 +94,21 @@ class ProductionRecipesTest {
   }
 
   private static void configure(Machine member) {
-    member.write("sequencer.conf", member.localize(Recipe.file("operator.md", "ini")));
+    member.write("sequencer.conf", member.localize(Recipe.file("deploy.md", "ini")));
   }
 
   /** Its state directory has its key, which stays there while a backup is restored. */
   private void addAnObserver() {
     Machine observer = prepare(site, "api");
-    first.run(Recipe.of("operator.md", "sequencer export"));
-    startHealthy(observer, Recipe.of("operator.md", "--storage /var/lib/sequencer --existing"));
+    first.run(Recipe.of("deploy.md", "sequencer export"));
+    startHealthy(observer, Recipe.of("deploy.md", "--storage /var/lib/sequencer --existing"));
     assertDecides(List.of(observer, first));
     String key = observer.read("/var/lib/sequencer/key.pem");
     observer.run(backup);
     stop(observer);
     observer.run(clear);
     observer.run(restore);
-    observer.run(Recipe.of("disaster-recovery.md", "sequencer check"));
+    observer.run(Recipe.of("recovery.md", "sequencer check"));
     assertEquals(key, observer.read("/var/lib/sequencer/key.pem"));
   }
 
@@ -119,15 +119,14 @@ class ProductionRecipesTest {
     try (PostgresServer server = PostgresServer.own()) {
       server.offerTls(observer.path("db-ca.pem"), observer.path("db.key"));
       site.machine("db").serve(5432, URI.create("//" + server.host()).getPort());
-      Recipe.file("postgresql.md", "sql")
+      Recipe.file("storage.md", "sql")
           .with("(?<=ROLE |OWNER )hotshot", PostgresServer.GUARDED)
           .text()
           .lines()
           .forEach(server::execute);
       startHealthy(
           observer,
-          Recipe.of("postgresql.md", "--query-db")
-              .with("(?<=user=)hotshot", PostgresServer.GUARDED));
+          Recipe.of("storage.md", "--query-db").with("(?<=user=)hotshot", PostgresServer.GUARDED));
       observer.api(API).awaitTransaction(oldest);
       assertFalse(Files.exists(observer.path("/var/lib/sequencer/query/chain.sqlite")));
       stop(observer);
@@ -137,7 +136,7 @@ class ProductionRecipesTest {
   private void restartBehindNat() {
     stop(first);
     Program node = first.start(Recipe.of("networking.md", "--peer-address"));
-    first.run(Recipe.of("maintenance.md", "/readyz"));
+    first.run(Recipe.of("deploy.md", "--retry-connrefused"));
     assertNoWarning(node);
     node.await("all paths are direct", () -> ready(first).at("/paths/direct").size() == 3);
     assertDecides(members);
@@ -151,7 +150,7 @@ class ProductionRecipesTest {
     assertRejoins(wiped, start);
     Machine rolledBack = members.get(2);
     rolledBack.kill();
-    assertRejoins(rolledBack, Recipe.of("disaster-recovery.md", " --rejoin"));
+    assertRejoins(rolledBack, Recipe.of("recovery.md", " --rejoin"));
   }
 
   private void assertRejoins(Machine member, Recipe recipe) {
@@ -167,7 +166,7 @@ class ProductionRecipesTest {
     stop(old);
     assertDecides(members);
     assertSameChain();
-    old.run(Recipe.of("disaster-recovery.md", "ssh new.example mkdir"));
+    old.run(Recipe.of("recovery.md", "ssh new.example mkdir"));
     Machine moved = site.machine("new").cd(Operator.HOME);
     // The copy has the paths and ports that stand for those of the old machine.
     configure(moved);
@@ -221,7 +220,7 @@ class ProductionRecipesTest {
     member.kill();
     member.run(clear);
     member.run(restore);
-    awaitMember(member.start(Recipe.of("disaster-recovery.md", "--force-rejoin")), member);
+    awaitMember(member.start(Recipe.of("recovery.md", "--force-rejoin")), member);
     member.api(API).awaitTransaction(later);
     assertDecides(members);
   }
@@ -229,7 +228,7 @@ class ProductionRecipesTest {
   private void raiseTheVersion() {
     for (Machine member : members) {
       stop(member);
-      Program node = startHealthy(member, Recipe.of("fast-finality.md", "protocol-version"));
+      Program node = startHealthy(member, Recipe.of("tuning.md", "protocol-version"));
       // Two of these members were observers of the first epoch.
       assertFalse(node.log().contains("observer"), node::log);
     }
@@ -269,10 +268,10 @@ class ProductionRecipesTest {
     certify(first, "fullchain.pem", "privkey.pem");
     first.write("ca.pem", first.read("fullchain.pem"));
     stop(first);
-    Program node = first.start(Recipe.of("operator.md", "--submit-tokens"));
+    Program node = first.start(Recipe.of("deploy.md", "--submit-tokens"));
     node.awaitLog("\"ready: ");
     assertNoWarning(node);
-    first.run(Recipe.of("operator.md", "keytool"));
+    first.run(Recipe.of("deploy.md", "keytool"));
     assertEquals("401", submitWith("wrong"));
     assertEquals("200", submitWith(first.read("tokens").strip().split(" ")[1]));
   }
@@ -284,7 +283,7 @@ class ProductionRecipesTest {
         curl --cacert ca.pem -o answer.json -w '%{http_code}' -H "Authorization: Bearer $TOKEN" \\
           -d '{"namespace": 1, "payload": "dGxz"}' https://member1.example:20001/v0/submit/submit
         """;
-    return first.set("TOKEN", token).run(new Recipe("operator.md", request)).output();
+    return first.set("TOKEN", token).run(new Recipe("deploy.md", request)).output();
   }
 
   /** Without the proofs, which may have other signers. */

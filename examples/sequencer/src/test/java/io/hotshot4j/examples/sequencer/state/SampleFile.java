@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Files of chains as {@code doc/spec/chain-file.md} says, byte by byte. */
+/** Files of chains as {@code doc/spec/storage-format.md#chain-files} says, byte by byte. */
 final class SampleFile {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 

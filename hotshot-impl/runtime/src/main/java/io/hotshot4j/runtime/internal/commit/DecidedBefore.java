@@ -13,8 +13,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Tells a new pool what was decided shortly before this start, so that a client's retry is still
- * recognized as a duplicate. The limits bound the start time; doc/guide/transactions.md states
- * them.
+ * recognized as a duplicate. The limits bound the start time; doc/guide/application.md#transactions
+ * states them.
  */
 public final class DecidedBefore {
   private static final int MOST_BLOCKS = 2_048;

@@ -1,4 +1,6 @@
-/** The stored forms, see {@code doc/spec/records.md}. Stateless, any thread. */
+/**
+ * The stored forms, see {@code doc/spec/storage-format.md#stored-records}. Stateless, any thread.
+ */
 @NullMarked
 package io.hotshot4j.runtime.internal.record;
 

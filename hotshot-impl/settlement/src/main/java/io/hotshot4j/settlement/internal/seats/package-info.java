@@ -1,5 +1,6 @@
 /**
- * Turns the seals of a stake table into approved changes of members (doc/spec/staked-members.md).
+ * Turns the seals of a stake table into approved changes of members
+ * (doc/spec/staking.md#staked-members).
  *
  * <p>One thread reads the table and another runs the rounds, so a slow provider delays no frame.
  * Transport threads only store frames.

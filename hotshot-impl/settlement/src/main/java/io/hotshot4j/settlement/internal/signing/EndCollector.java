@@ -36,10 +36,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's part in the exchange of end signatures that doc/spec/finalized-state.md describes. It
- * signs the ends of its own epochs, fetches the certificates that it lacks, and counts the current
- * members that have stored them. It has no thread and no clock: one thread calls {@link #tick}
- * regularly, and any thread may call the other methods.
+ * One node's part in the exchange of end signatures that doc/spec/proofs.md#finalized-states
+ * describes. It signs the ends of its own epochs, fetches the certificates that it lacks, and
+ * counts the current members that have stored them. It has no thread and no clock: one thread calls
+ * {@link #tick} regularly, and any thread may call the other methods.
  */
 final class EndCollector {
   private static final Logger LOG = LoggerFactory.getLogger(EndCollector.class);

@@ -6,12 +6,14 @@ import org.junit.jupiter.api.Test;
 
 /** The programs take the options that the guides give them. */
 class GuideCommandsTest {
+  private static final String PAGE = "../contributing/testing.md";
+
   @Test
   void optionsAreParsed() throws Exception {
-    for (List<String> call : GuideCommands.of("chaos-proxy")) {
+    for (List<String> call : GuideCommands.of("chaos-proxy", PAGE)) {
       ChaosProxyProgram.commandLine().parseArgs(call.toArray(String[]::new));
     }
-    for (List<String> call : GuideCommands.of("restart-matrix")) {
+    for (List<String> call : GuideCommands.of("restart-matrix", PAGE)) {
       RestartMatrixProgram.commandLine().parseArgs(call.toArray(String[]::new));
     }
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipe of the operator's guide that needs this module's jar, word for word. */
+/** The recipe of the page on testing that needs this module's jar, word for word. */
 @Tag("slow")
 class ProxyRecipesTest {
   @Test
@@ -21,7 +21,7 @@ class ProxyRecipesTest {
       network.cdn().start();
       Machine laptop = site.machine("laptop");
       laptop.serve(20000, network.cdnPort());
-      Program shell = laptop.start(Recipe.of("operator.md", "chaos-proxy"));
+      Program shell = laptop.start(Recipe.of("../contributing/testing.md", "chaos-proxy"));
       NodeApi api = laptop.api(20005);
       shell.await("the node is ready", api::isReady);
       api.awaitTransaction(api.submit(1, "through the proxy"));

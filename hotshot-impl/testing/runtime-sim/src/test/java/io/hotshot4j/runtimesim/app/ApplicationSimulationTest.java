@@ -185,7 +185,7 @@ class ApplicationSimulationTest {
   @Test
   void theGuideShowsARealReport() throws IOException {
     String report = failure(durable(Defect.LOSES_STATE_AT_RESTART));
-    String guide = Files.readString(Path.of("../../../doc/guide/testkit.md"));
+    String guide = Files.readString(Path.of("../../../doc/guide/testing.md"));
     assertTrue(shape(guide).contains("```text\n" + shape(report) + "\n```"), report);
   }
 

@@ -139,7 +139,7 @@ class AccessTest {
     Path ca = certificate("server");
     String configuration =
         "MEMBER_PASSWORD: \"m-secret\"\nOBSERVER_PASSWORD: \"o-secret\"\n"
-            + Guide.block("nats.md", "conf").replace("/etc/nats", directory.toString());
+            + Guide.block("networking.md", "conf").replace("/etc/nats", directory.toString());
     try (NatsServer server = NatsServer.start(configuration)) {
       String url = "tls://localhost:" + server.port;
       NatsOptions member = Nodes.options(2, url).withUser("member", "m-secret");

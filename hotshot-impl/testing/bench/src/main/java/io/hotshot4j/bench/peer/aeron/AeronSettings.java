@@ -19,7 +19,10 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 
-/** Settings of Aeron that suit a few cores shared by all replicas; doc/bench/README.md has them. */
+/**
+ * Settings of Aeron that suit a few cores shared by all replicas;
+ * doc/contributing/benchmarking.md#other-systems has them.
+ */
 final class AeronSettings {
   static final int LOG_TERM = 16 << 20;
   static final int SEGMENT = 128 << 20;

@@ -1,4 +1,4 @@
-/** The frames of the mesh; see doc/spec/mesh.md. */
+/** The frames of the mesh; see doc/spec/cdn-protocol.md#mesh-protocol. */
 @NullMarked
 package io.hotshot4j.transport.tcp.internal.wire;
 
