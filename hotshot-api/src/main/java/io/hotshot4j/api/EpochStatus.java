@@ -21,7 +21,8 @@ public interface EpochStatus {
    * become one, a connected quorum of the current committee has confirmed that it is up to date,
    * and that committee has certified a block. If payloads are dispersed, the current members must
    * also have taken over the payloads that this node stored as a member, whole or as shares. Until
-   * then, a former member must keep running.
+   * then, a former member must keep running. If the chain settles on L1, also wait until {@code
+   * reasonToStay()} of its {@code Settlement} or {@code Rollup} is empty.
    */
   boolean mayLeave();
 

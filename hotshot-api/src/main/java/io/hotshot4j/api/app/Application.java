@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The replicated state machine. The package documentation defines threading and rules A1 to A7. */
+/**
+ * Builds, validates and applies the blocks of a chain. The package documentation defines threading
+ * and rules A1 to A7.
+ */
 public interface Application {
   /**
    * Provides the schedule that names the proposer of any block. Keep it if your state depends on

@@ -18,7 +18,7 @@
  *   <li><b>A6</b> Rejections are permanent: a transaction that {@code objectionTo} or {@code
  *       objectionToPending} has rejected is invalid in every later block.
  *   <li><b>A7</b> {@code committee} is a deterministic function of the state, and keeps naming the
- *       same members until they have taken over or the change is withdrawn. If payloads are
+ *       same members until they have taken over or the change is canceled. If payloads are
  *       dispersed, it must follow from headers alone.
  * </ul>
  *

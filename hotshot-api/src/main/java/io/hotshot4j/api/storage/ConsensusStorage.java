@@ -39,7 +39,8 @@ public interface ConsensusStorage extends AutoCloseable {
 
   /**
    * Appends a batch atomically. Stages complete in call order. A failure is permanent: all later
-   * appends also fail, a failed sync is never retried, and the node stops.
+   * appends also fail, a failed sync is never retried, and the node stops. A decision at a height
+   * that is already decided is ignored.
    */
   CompletionStage<Void> append(WriteBatch batch, Durability durability);
 

@@ -132,9 +132,9 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   /**
-   * Returns the genesis of a new network, with the members' Ethereum addresses, the {@linkplain
-   * StateRules second rules} and a random chain id. Create it once, and give it to all nodes. Never
-   * use a genesis for a second chain.
+   * Returns the genesis of a new network, with the members' Ethereum addresses, {@linkplain
+   * StateRules state rules version 2} and a random chain id. Create it once, and give it to all
+   * nodes. Never use a genesis for a second chain.
    *
    * @throws IllegalArgumentException unless every member has an address with a valid proof
    */
@@ -306,7 +306,8 @@ public final class Rollup<R> implements AutoCloseable {
 
   /**
    * Returns why a former member must keep running, or empty if the bridge no longer needs it. If
-   * too many members stop earlier, no further withdrawal can be confirmed.
+   * too many members stop earlier, no further withdrawal can be confirmed. It is also empty while
+   * the node is still a member, so first wait for {@link io.hotshot4j.api.EpochStatus#mayLeave}.
    */
   public Optional<String> reasonToStay() {
     return signing.latest().flatMap(SignatureExchange::obstacle);

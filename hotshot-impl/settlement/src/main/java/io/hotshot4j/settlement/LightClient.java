@@ -179,7 +179,8 @@ public final class LightClient implements AutoCloseable {
      * Makes the {@link #payer} also prove to an inbox or bridge which messages the chain has
      * delivered: the first at once, and later ones when half of the contract's window has passed. A
      * bridge accepts deposits only while some node does this. It needs {@link
-     * Settlement.Builder#paths}, and does nothing if the inbox has no light client.
+     * Settlement.Builder#paths}, and does nothing if the inbox has no light client. It does not
+     * work for a state machine.
      *
      * @param address the contract's address
      */

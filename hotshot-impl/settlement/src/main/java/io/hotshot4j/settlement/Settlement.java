@@ -124,7 +124,8 @@ public final class Settlement implements NodeExtension {
 
   /**
    * Returns why a former member must keep running, or empty if contracts no longer need it. If too
-   * many members stop earlier, no contract can follow the change.
+   * many members stop earlier, no contract can follow the change. It is also empty while the node
+   * is still a member, so first wait for {@link io.hotshot4j.api.EpochStatus#mayLeave}.
    */
   public Optional<String> reasonToStay() {
     return signing.latest().flatMap(SignatureExchange::obstacle);

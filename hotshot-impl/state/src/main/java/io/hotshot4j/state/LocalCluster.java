@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * A network in this JVM, for tests and experiments. Its members have new keys and equal stakes, and
- * keep everything in memory. It has the {@linkplain StateRules second rules} and the machine's
+ * keep everything in memory. It has {@linkplain StateRules state rules version 2} and the machine's
  * latest version. Thread-safe.
  *
  * @param <R> the type of the state machine's results

@@ -87,8 +87,8 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * code then stop. The consent lasts until a minute after this node stops. {@link #summary} shows
    * the switch. Does nothing if the switch has been made.
    *
-   * @param machineVersion the version after the switch; 1 for the switch to the {@linkplain
-   *     StateRules second rules}
+   * @param machineVersion the version after the switch; 1 for the switch to {@linkplain StateRules
+   *     state rules version 2}
    * @throws IllegalStateException if this node is not a member or lacks that version, or if an
    *     earlier switch or migration must come first
    */

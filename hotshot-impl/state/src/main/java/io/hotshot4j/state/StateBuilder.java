@@ -175,9 +175,9 @@ public final class StateBuilder<R> {
 
   /**
    * Reads an inbox on L1, whose messages go to {@link StateMachine#onL1Message}. They arrive while
-   * members with more than two thirds of the stake do this, and the network has the {@linkplain
-   * StateRules second rules}. The first batch fixes the inbox for good. Every node executes
-   * messages, with or without this setting.
+   * members with more than two thirds of the stake do this, and the network has {@linkplain
+   * StateRules state rules version 2}. The first batch fixes the inbox for good. Every node
+   * executes messages, with or without this setting.
    *
    * <p>{@link #start} fails if blocks are too small for a batch, if the view timeout is below 128
    * microseconds for each unit of a call's work limit (32 s for the default limit), or if the

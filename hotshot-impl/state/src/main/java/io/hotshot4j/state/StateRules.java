@@ -4,21 +4,21 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
 
 /**
- * Selects the rules with which a network starts. The second rules limit work, allow upgrades of the
- * state machine, and do not distinguish a refusal from an exception. A genesis that names no rules
- * means the first, until the operators {@linkplain ReplicatedState#approveUpgrade switch}.
+ * Selects the rules with which a network starts. The rules of version 2 limit work, allow upgrades
+ * of the state machine, and do not distinguish a refusal from an exception. A genesis that names no
+ * rules means the first, until the operators {@linkplain ReplicatedState#approveUpgrade switch}.
  */
 public final class StateRules {
   private StateRules() {}
 
-  /** Returns a genesis with the second rules, and version 1 of the state machine. */
+  /** Returns a genesis with state rules version 2, and version 1 of the state machine. */
   public static Genesis second(Genesis genesis) {
     return second(genesis, 1);
   }
 
   /**
-   * Returns a genesis with the second rules. They are stored at the end of its application data, so
-   * call {@link Genesis#withApplication} first.
+   * Returns a genesis with state rules version 2. The rules are stored at the end of its
+   * application data, so call {@link Genesis#withApplication} first.
    *
    * @param machineVersion the first {@linkplain
    *     io.hotshot4j.state.machine.StateMachine#machineVersion version}, at least 1

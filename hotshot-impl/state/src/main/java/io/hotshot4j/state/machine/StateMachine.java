@@ -19,11 +19,12 @@ public interface StateMachine<R> {
   default void genesis(Store state) {}
 
   /**
-   * Executes one transaction. Its writes are kept only if the outcome is {@link Outcome#done}.
+   * Executes one transaction. Its writes are kept if the outcome is {@link Outcome#done}. After a
+   * refusal or an exception, only those made before {@link Store#keep} remain.
    *
    * @param transaction untrusted bytes; {@link BlockInfo#client} tells who has sent them
-   * @throws Exception to fail the transaction. Its writes are discarded, the caller gets the
-   *     exception, and the node continues
+   * @throws Exception to fail the transaction. Its writes are discarded, except those made before
+   *     {@link Store#keep}. The caller gets the exception, and the node continues
    */
   Outcome<R> execute(Store state, Transaction transaction, BlockInfo block) throws Exception;
 
@@ -74,16 +75,16 @@ public interface StateMachine<R> {
     throw new UnsupportedOperationException("this state machine has no onL1Message");
   }
 
-  /** Returns the limits on work for a version of this machine. The first rules have none. */
+  /** Returns the limits on work for a version of this machine. State rules version 1 has none. */
   default WorkLimits workLimits(int machineVersion) {
     return WorkLimits.DEFAULT;
   }
 
   /**
-   * Returns the highest version that this code implements, counting from 1. Under the second rules,
-   * the network switches to the next version once all members have it. The code must keep the
-   * behavior of earlier versions while {@link StateView#machineVersion} names them, for as long as
-   * their blocks may be replayed.
+   * Returns the highest version that this code implements, counting from 1. Under state rules
+   * version 2, the network switches to the next version once all members have it. The code must
+   * keep the behavior of earlier versions while {@link StateView#machineVersion} names them, for as
+   * long as their blocks may be replayed.
    */
   default int machineVersion() {
     return 1;

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
     name = "l2-adaptor deploy",
     description =
         "Deploys the rollup contract on L1 and, for phase 2, its light client. Prints their"
-            + " addresses. If the rollup is new, also activates rules 2 in its namespace.")
+            + " addresses. If the rollup is new, also activates derivation version 2"
+            + " in its namespace.")
 final class DeployProgram extends Subcommand {
   private static final String OTHER_TERMS =
       "Omit --fee-recipient and --block-time to adopt them, or deploy a new rollup with another"

@@ -39,7 +39,7 @@ import picocli.CommandLine.Mixin;
       "  deploy        Deploy a rollup's contracts.",
       "  deploy-inbox  Deploy a network's inbox, for forced transactions.",
       "  force         Send a signed transaction through the inbox on L1.",
-      "  upgrade       Move an existing rollup to rules 2.",
+      "  upgrade       Move an existing rollup to derivation version 2.",
       "  rebuild       Feed a rollup node from a phase 1 contract, without HotShot.",
       "  operator      Show or replace the operator of a phase 1 contract."
     })

@@ -10,14 +10,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The parameters that a rollup chooses once, when it activates rules 2. */
+/** The parameters that a rollup chooses once, when it activates derivation version 2. */
 final class TermsArguments {
   @Option(
       names = "--fee-recipient",
       paramLabel = "ADDRESS",
       converter = Values.Address.class,
       description =
-          "L2 account that receives the priority fees. Fixed when the rollup activates rules 2. "
+          "L2 account that receives the priority fees. Fixed when the rollup activates"
+              + " derivation version 2. "
               + "[default: the mnemonic's first account]")
   private @Nullable EthereumAddress feeRecipient;
 
@@ -27,7 +28,7 @@ final class TermsArguments {
       converter = Converters.Timeout.class,
       description =
           "Time between empty L2 blocks, in whole seconds up to 1h. Fixed when the rollup "
-              + "activates rules 2. [default: 2s]")
+              + "activates derivation version 2. [default: 2s]")
   private @Nullable Duration blockTime;
 
   /** Returns the terms, with the defaults for options that were not given. */

@@ -26,14 +26,15 @@ import picocli.CommandLine.Option;
 @Command(
     name = "l2-adaptor upgrade",
     description = {
-      "Moves a rollup from rules 1 to rules 2. Needs the mnemonic that deployed its contract, and"
+      "Moves a rollup from derivation version 1 to 2, which messages call rules 1 and 2."
+          + " Needs the mnemonic that deployed its contract, and"
           + " costs no gas. Existing blocks keep their hashes.",
       UpgradeProgram.WARNING
     })
 final class UpgradeProgram extends Subcommand {
   static final String WARNING =
       "WARNING: every adaptor of this rollup must first run this release with --rollup-address."
-          + " Any other adaptor stays on rules 1, and its rollup node stops or forks. The upgrade"
+          + " Any other adaptor stays on version 1, and its rollup node stops or forks. The upgrade"
           + " cannot be undone.";
 
   /** Limits the search for the deployment's nonce, whatever a provider claims. */

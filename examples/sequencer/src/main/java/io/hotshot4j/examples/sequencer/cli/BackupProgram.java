@@ -44,7 +44,8 @@ final class BackupProgram extends StateProgram {
     if (Files.isDirectory(exits)) {
       say(
           ("the backup does not include the proofs of withdrawals: copy %s now, and put it into"
-                  + " the restored directory before the node starts")
+                  + " the restored directory before the node starts. With --retain, that may not be"
+                  + " enough; see doc/guide/recovery.md#limits-with-a-bridge")
               .formatted(exits));
     }
     if (!withKey) {
