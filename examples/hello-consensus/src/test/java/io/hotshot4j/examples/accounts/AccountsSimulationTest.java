@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 class AccountsSimulationTest {
   private static final Map<String, Long> BALANCES = Map.of("alice", 1_000L, "bob", 0L);
 
+  @Tag("slow")
   // snippet:simulation
   @Test
-  @Tag("slow")
   void survivesCrashesAndLostMessages() {
     ApplicationSimulation.of(() -> new Accounts(BALANCES))
         .initialState(Accounts.initialState(BALANCES))
