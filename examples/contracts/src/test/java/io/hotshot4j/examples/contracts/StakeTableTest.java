@@ -238,10 +238,10 @@ class StakeTableTest {
     assertEquals(100, table.lastSeal().orElseThrow().members().size());
     assertFalse(table.stake(member(0)).orElseThrow().isSeated());
     assertTrue(
-        Files.readString(Path.of("../../doc/spec/stake-table.md"))
+        Files.readString(Path.of("../../doc/spec/staking.md"))
             .replace("\r\n", "\n")
             .contains(rows),
-        () -> "the table in stake-table.md is not what was measured:\n" + rows);
+        () -> "the table in staking.md is not what was measured:\n" + rows);
   }
 
   private static void row(StringBuilder rows, String call, Json receipt) throws IOException {
