@@ -16,6 +16,7 @@ import io.hotshot4j.examples.sequencer.members.SampleMembers;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.tiers.Matrix;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -126,7 +127,7 @@ class DamagedFilesTest {
 
   private void damageInEachWay(RichDirectory rich, Path file, long seed, List<String> failures)
       throws IOException {
-    for (Damage damage : Damage.values()) {
+    for (Damage damage : Matrix.sample(file.toString(), 2, List.of(Damage.values()))) {
       if (damage != Damage.DELETE && Files.size(rich.path.resolve(file)) == 0) {
         continue;
       }

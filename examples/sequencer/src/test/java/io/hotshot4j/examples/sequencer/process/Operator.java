@@ -32,7 +32,23 @@ final class Operator {
     String entries = keygens.stream().map(it -> it.awaitSuccess().output()).collect(joining(","));
     String genesis = Recipe.file("deploy.md", "json").with("\\{\"key\".*}", entries).text();
     members.forEach(member -> member.cd(HOME).write("genesis.json", genesis));
+    members.forEach(Operator::makeKeyQuickToOpen);
     return members;
+  }
+
+  /**
+   * Encrypts the key again with few rounds, because those of keygen cost seconds at each start and
+   * approval. Members that join later keep the file that keygen wrote.
+   */
+  private static void makeKeyQuickToOpen(Machine member) {
+    String commands =
+        """
+        umask 077
+        openssl pkey -in key.pem -passin file:password |
+          openssl pkcs8 -topk8 -v2 aes-256-cbc -iter 1000 -passout file:password -out quick.pem
+        mv quick.pem key.pem
+        """;
+    member.run(new Recipe("deploy.md", commands));
   }
 
   /** Returns a further machine that has the genesis. */

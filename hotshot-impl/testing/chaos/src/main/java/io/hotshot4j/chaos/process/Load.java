@@ -36,6 +36,7 @@ final class Load {
   private static final int MOST_OPEN = 6;
   private static final int NAMESPACES = 3;
   private static final int TO_ALL_ONE_IN = 10;
+  private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
   private static final long RETRY_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final ProcessNetwork network;
@@ -61,7 +62,8 @@ final class Load {
       Random random = new Random(seed + i);
       Map<Submission, Long> open = new LinkedHashMap<>();
       if (retries) {
-        workers.repeat("client-" + i, interval / 1_000_000, () -> retryingRound(random, open));
+        workers.repeat(
+            "client-" + i, interval / 1_000_000, () -> retryingRound(random, interval, open));
       } else {
         workers.repeat("client-" + i, 0, () -> steadyRound(random, interval));
       }
@@ -112,7 +114,7 @@ final class Load {
   }
 
   /** {@code open} has the undecided transactions, each with the time of its last submission. */
-  private boolean retryingRound(Random random, Map<Submission, Long> open) {
+  private boolean retryingRound(Random random, long interval, Map<Submission, Long> open) {
     // Load during a member's boot tests nothing new, and makes the boot twice as long.
     if (network.isBooting()) {
       return !open.isEmpty();
@@ -123,8 +125,11 @@ final class Load {
       open.put(next, System.nanoTime());
       (isToAll ? targets : Set.of(anyTarget(random))).forEach(to -> next.submit(network.api(to)));
     }
-    int node = anyTarget(random);
-    open.keySet().removeIf(each -> isDecided(each, node));
+    // Asking in every round would cost the nodes more CPU time than consensus does.
+    if (random.nextLong(POLL_NANOS) < interval) {
+      int node = anyTarget(random);
+      open.keySet().removeIf(each -> isDecided(each, node));
+    }
     for (Map.Entry<Submission, Long> each : open.entrySet()) {
       if (System.nanoTime() - each.getValue() > RETRY_NANOS) {
         each.setValue(System.nanoTime());

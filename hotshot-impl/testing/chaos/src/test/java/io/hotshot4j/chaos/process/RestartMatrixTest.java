@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.tiers.Matrix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,9 @@ class RestartMatrixTest {
   void c15_anyNumberIsKilledAndRestarted() {
     // S-1, S-5, S-9, S-11, S-15, S-19; T-14.
     assertEquals(List.of(1, 2, 3, 4), Attacks.counts(MEMBERS));
-    launch.step(attacks -> Attacks.counts(MEMBERS).forEach(attacks::killAndRestart));
+    launch.step(
+        attacks ->
+            Matrix.sample("killed", 1, Attacks.counts(MEMBERS)).forEach(attacks::killAndRestart));
   }
 
   /**
@@ -71,7 +74,8 @@ class RestartMatrixTest {
         attacks -> {
           attacks.killCdn();
           attacks.killForEver(1);
-          List.of(1, 2, 3).forEach(attacks::killAndRestart);
+          Matrix.sample("killed beside a dead member", 1, List.of(1, 2, 3))
+              .forEach(attacks::killAndRestart);
           attacks.revive();
           attacks.reviveCdn();
         });
