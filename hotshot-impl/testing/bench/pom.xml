@@ -157,10 +157,6 @@
             -XX:Tier4CompileThreshold=200000 -XX:Tier4BackEdgeThreshold=400000
             --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
           </argLine>
-          <environmentVariables>
-            <!-- The tests start dozens of JVMs for seconds each: the optimizing compiler would take most of that. -->
-            <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
-          </environmentVariables>
           <systemPropertyVariables>
             <bench.peers>${project.build.directory}/peers</bench.peers>
             <bench.errors>${project.build.directory}/child-errors.log</bench.errors>
@@ -232,4 +228,24 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <!-- The tests start dozens of JVMs for seconds each: the optimizing compiler would take most of that. -->
+                <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

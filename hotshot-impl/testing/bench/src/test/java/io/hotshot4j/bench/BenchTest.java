@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.bench.Programs.Outcome;
 import io.hotshot4j.bench.peer.Peer;
+import io.hotshot4j.tiers.Matrix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow-network")
 class BenchTest {
@@ -117,8 +118,12 @@ class BenchTest {
     assertTrue(number(outcome.lines().get(0), "txPerSecond") < 80);
   }
 
+  static List<Peer> peers() {
+    return Matrix.sample("peers", 1, List.of(Peer.values()));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("peers")
   @Tag("slow")
   void measuresAPeerAndSaysWhatDoesNotApply(Peer peer) {
     String json = measured(1, 2, "--peer", peer.name(), "--storage", "durable");

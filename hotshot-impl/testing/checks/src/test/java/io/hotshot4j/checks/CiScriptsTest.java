@@ -42,7 +42,7 @@ class CiScriptsTest {
       assertTrue(line.matches(" *\\d+ +\\d+ +\\S.*"), line);
       List<String> words = List.of(line.strip().split(" +"));
       Set<Path> sources = SourceTree.files(SourceTree.root().resolve(words.get(2) + "/src/test"));
-      for (String name : words.stream().skip(3).filter(word -> !word.startsWith("-")).toList()) {
+      for (String name : words.stream().skip(3).filter(word -> !word.contains("=")).toList()) {
         assertTrue(sources.stream().anyMatch(file -> file.endsWith(name + ".java")), name);
         assertTrue(named.add(words.get(2) + " " + name), name + " is in two jobs");
       }
@@ -52,13 +52,13 @@ class CiScriptsTest {
   @Test
   @Tag("slow")
   void classesThatNoJobNamesRunToo() throws Exception {
-    write(".ci/jobs", "9 99999 a ATest BTest\n5 0 a CTest -Dflag\n1 50 a\n");
-    testModule("a", "echo \"a $2 $3\" >>ran; " + PASS);
+    write(".ci/jobs", "9 99999 a ATest BTest\n5 0 a CTest SET=x\n1 50 a\n");
+    testModule("a", "echo \"a $2 $3$SET\" >>ran; " + PASS);
     testModule("b", "echo \"b $2 $3\" >>ran; " + PASS);
 
     assertTrue(run(".ci/tests slow", 0).endsWith("\n8 passed, 0 failed, 4 skipped"));
     assertEquals(
-        List.of("a .* -|ATest|BTest|CTest", "a ATest|BTest -", "a CTest -", "b .* -"),
+        List.of("a .* -|ATest|BTest|CTest", "a ATest|BTest -", "a CTest -x", "b .* -"),
         Files.readAllLines(project.resolve("ran")).stream().sorted().toList());
   }
 

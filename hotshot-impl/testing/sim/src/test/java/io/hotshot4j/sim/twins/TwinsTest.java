@@ -30,8 +30,8 @@ class TwinsTest {
   private static final int VERSION = Integer.getInteger("twins.version", 1);
   private static final int SAMPLE = Integer.getInteger("twins.sample", 2_000);
 
-  /** The fast tier plays this many scenarios of seed 1 among four, and a quarter among seven. */
-  private static final int FAST_SAMPLE = 200;
+  /** The short runs play this many scenarios of seed 1 among four, and a quarter among seven. */
+  private static final int SHORT_SAMPLE = 200;
 
   @Test
   @Tag("slow")
@@ -53,34 +53,34 @@ class TwinsTest {
   @DisplayName(
       "B-01 B-09 B-39 I-1 I-10: one twin of four, random long scenarios with restarts and losses")
   void randomScenariosAmongFour() {
-    sample(4, 1, 1, 0, FAST_SAMPLE);
+    sample(4, 1, 1, 0, SHORT_SAMPLE);
   }
 
   @Test
   @Tag("slow")
   @DisplayName("I-1 I-10: two twins of seven, random long scenarios with restarts and losses")
   void randomScenariosAmongSeven() {
-    sample(7, 2, 1, 0, FAST_SAMPLE / 4);
+    sample(7, 2, 1, 0, SHORT_SAMPLE / 4);
   }
 
   @Test
   @Tag("slow")
   void moreRandomScenariosAmongFour() {
-    sample(4, 1, 1, FAST_SAMPLE, SAMPLE);
+    sample(4, 1, 1, SHORT_SAMPLE, SAMPLE);
     sample(4, 1, FreshSeeds.first("twins of 4"), 0, SAMPLE);
   }
 
   @Test
   @Tag("slow")
   void moreRandomScenariosAmongSeven() {
-    sample(7, 2, 1, FAST_SAMPLE / 4, SAMPLE / 4);
+    sample(7, 2, 1, SHORT_SAMPLE / 4, SAMPLE / 4);
     sample(7, 2, FreshSeeds.first("twins of 7"), 0, SAMPLE / 4);
   }
 
   /** Plays the scenarios of a seed whose index is at least {@code from} and below {@code to}. */
   private static void sample(int members, int count, long seed, int from, int to) {
     if (to <= from) {
-      return; // twins.sample is so small that the fast tier has played them all.
+      return; // twins.sample is so small that the short runs have played them all.
     }
     Twins twins = new Twins(Members.of(members), Mutant.NONE);
     Twins committing = new Twins(Members.of(members).withProtocolVersion(2), Mutant.NONE);

@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.sequencer.members.SampleMembers;
+import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.NamespacedTransaction;
@@ -46,7 +46,7 @@ final class L1Simulation implements AutoCloseable {
   final Dice dice;
   final Universe universe;
   final List<KeyPair> keys = IntStream.range(0, 6).mapToObj(SampleMembers::key).toList();
-  final Genesis genesis = SampleMembers.genesis(0, 4);
+  final Genesis genesis = genesisOf(roster(0, 4));
   final SimulatedInbox inbox = new SimulatedInbox(genesis, keys);
   final SimNet net;
   final List<L1Machine> machines;
@@ -155,7 +155,7 @@ final class L1Simulation implements AutoCloseable {
             first.committee(),
             1,
             now().plus(Duration.ofDays(1)),
-            SampleMembers.roster(1, 5));
+            roster(1, 5));
     for (KeyPair key : keys.subList(0, 3)) {
       change = change.approvedBy(Ed25519.signer(key));
     }
@@ -225,5 +225,16 @@ final class L1Simulation implements AutoCloseable {
   @Override
   public void close() {
     machines.forEach(L1Machine::kill);
+  }
+
+  private static Roster roster(int from, int until) {
+    return new Roster(
+        IntStream.range(from, until).mapToObj(Ed25519::insecureKeyPair).map(Seat::of).toList());
+  }
+
+  private static Genesis genesisOf(Roster roster) {
+    var addresses = roster.seats().stream().map(seat -> seat.ethereum().orElseThrow()).toList();
+    return Genesis.of(roster.committee())
+        .withApplication(new MemberAddresses().of(roster.committee(), addresses));
   }
 }
