@@ -13,6 +13,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** The root against the recursive definition of RFC 6962, section 2.1. */
@@ -29,6 +30,7 @@ class MerkleTreeProperties {
   }
 
   @Property
+  @Tag("slow")
   void equalsTheRecursiveDefinition(@ForAll("transactions") List<Bytes> transactions) {
     List<Hash> leaves = transactions.stream().map(bytes -> Transaction.of(bytes).hash()).toList();
     assertEquals(naive(transactions), MerkleTree.root(leaves));

@@ -84,6 +84,7 @@ class SlowBlockTest {
 
   /** An earlier leader of the round has used the whole budget, as a faulty one can. */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"7, 1000, 1390, 1100", "19, 500, 1490, 550", "31, 500, 2290, 550"})
   void withoutTheBudgetItCostsOneTimeoutMoreForEachToleratedFault(
       int members, long timeout, long earlierBuild, long build) {

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class BridgeWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void confirmsOnlyToOpenForWithdrawalsAndForLateMessages() throws Exception {
     assertEquals(Optional.of(new Confirm(post(writer, OneMember.OTHER), 0)), confirm());
     bridge.isOpen = true;
@@ -107,6 +109,7 @@ class BridgeWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void confirmsItsOwnStateBehindThoseOfAnotherWriter() throws Exception {
     BridgeWriter other = newWriter();
     post(other, OneMember.OTHER);
@@ -118,6 +121,7 @@ class BridgeWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void searchesOnlyOnceForAStateThatCameTooLate() throws Exception {
     execute(OneMember.WITHDRAW);
     update(writer).orElseThrow();

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -101,6 +102,7 @@ class BlockStampTest {
 
   /** Blocks of 3 transactions count as full, so leaders also build ahead. */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"OWN,false", "DEFAULT,false", "FAILING,false", "OWN,true", "DEFAULT,true"})
   void everyCallSeesTheSameStamp(Build build, boolean dispersed) {
     Availability availability = dispersed ? Availability.committee(2) : Availability.ALL;

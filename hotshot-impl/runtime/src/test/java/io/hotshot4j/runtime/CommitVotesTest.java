@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -112,6 +113,7 @@ class CommitVotesTest {
   }
 
   @Test
+  @Tag("slow")
   void membersAndAnObserverRestartOnAStoredCommitCertificate() {
     startFounders();
     decide(1);
@@ -149,6 +151,7 @@ class CommitVotesTest {
   }
 
   @Test
+  @Tag("slow")
   void anObserverJoinsFromASnapshotWithACommitCertificate() {
     network.with(network.options.withSnapshotEvery(1).withStartMode(StartMode.FOUNDING));
     List<Tally> members = IntStream.range(0, 4).mapToObj(this::startTally).toList();

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -210,6 +211,7 @@ class DivergenceTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(strings = {"keeps the parent's state", "rejects", "throws", "asserts"})
   void anObserverWhoseValidateIsAPlaceholderKeepsFollowing(String style) {
     startCorrect(4);

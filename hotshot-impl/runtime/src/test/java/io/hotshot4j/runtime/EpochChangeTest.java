@@ -81,6 +81,7 @@ class EpochChangeTest {
   }
 
   @Test
+  @Tag("slow")
   void lostPayloadsDoNotHoldUpLaterOnes() {
     try (var network = new ChangingNetwork(new Availability(2))) {
       network.losesReceipts = true;

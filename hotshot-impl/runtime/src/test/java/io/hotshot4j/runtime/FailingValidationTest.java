@@ -14,6 +14,7 @@ import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FailingValidationTest {
@@ -34,6 +35,7 @@ class FailingValidationTest {
   }
 
   @Test
+  @Tag("slow")
   void theViewEndsWithoutWaitingForTheConfiguredTimeout() {
     Timing timing = Timing.defaults().withViewTimeout(Duration.ofHours(1));
     try (TestNetwork network = TestNetwork.of(4)) {

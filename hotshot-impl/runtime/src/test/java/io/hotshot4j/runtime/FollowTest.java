@@ -8,6 +8,7 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Transaction;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Observers, restarts and nodes that come late. */
@@ -28,6 +29,7 @@ class FollowTest {
 
   /** C-03: a node that was away catches up, far behind as well. */
   @Test
+  @Tag("slow")
   void aRestartedNodeCatchesUp() {
     try (TestNetwork network = TestNetwork.of(4).startAll()) {
       network.submit(0, "first ", 5);

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each option has its effect. */
@@ -213,6 +214,7 @@ class OptionsTest {
   }
 
   @Test
+  @Tag("slow")
   void aLargeBlockTravels() {
     try (TestNetwork network = TestNetwork.of(4).startAll()) {
       String large = "x".repeat(900_000);

@@ -237,6 +237,7 @@ class RejoinTest {
 
   /** The file is older than the log, which knows that a later record was durable. */
   @Test
+  @Tag("slow")
   void c11ASafetyFileOlderThanItsLogIsRefusedAndRejoiningIsTheWayOut() throws IOException {
     try (TestNetwork network = four()) {
       Path file = directory.resolve("2-0").resolve("safety");

@@ -339,6 +339,7 @@ class SnapshotJoinTest {
 
   /** C-05: the application has its state, and nothing else tells where the chain was to begin. */
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource(Damage.class)
   void c05ASnapshotThatIsDamagedOnTheWayIsFetchedAgain(Damage damage) throws IOException {
     startMember(0);

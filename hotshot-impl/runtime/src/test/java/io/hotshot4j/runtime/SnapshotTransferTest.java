@@ -79,6 +79,7 @@ class SnapshotTransferTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(ints = {2, 3, 10})
   void lostRequestsAreRepeated(int every) {
     SnapshotLinks links = new SnapshotLinks(50, 128 * MIB);
@@ -116,6 +117,7 @@ class SnapshotTransferTest {
 
   /** At 1 byte per second they are silent. */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"1, 1, 12", "1, 102400, 12", "10, 1, 12", "10, 102400, 12"})
   void membersThatOfferTheHighestAndTrickleAreOvertaken(int faulty, int rate, int seconds) {
     SnapshotLinks links = new SnapshotLinks(100, 2 * MIB);

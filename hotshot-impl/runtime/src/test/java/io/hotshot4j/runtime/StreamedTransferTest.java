@@ -35,6 +35,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -220,6 +221,7 @@ class StreamedTransferTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource
   void usesAnotherOfferIfOnlyAFaultyMemberHasTheState(Fault kind) throws IOException {
     members(2, 1, 1);

@@ -37,6 +37,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +100,7 @@ class BridgeAccessTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @ValueSource(strings = {"", "jdbc:sqlite:%s", "jdbc:h2:%s;WRITE_DELAY=0"})
   void aNodeWithoutHistoryProvesAMovingChainAndAfterARestart(String backend) throws Exception {
     inbox.send(index -> new L1Message(index, address(7), 0, 3, Bytes.ofUtf8("boom")));

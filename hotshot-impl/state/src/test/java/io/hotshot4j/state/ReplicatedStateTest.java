@@ -103,6 +103,7 @@ class ReplicatedStateTest {
   }
 
   @Test
+  @Tag("slow")
   void aRetryThroughANodeThatWasRestoredFromASnapshotRunsOnce() throws Exception {
     start(node -> 0, options -> options.withSnapshotEvery(4));
     Instant expiry = nodes.get(0).prepare(Transaction.ofUtf8("")).expiry();

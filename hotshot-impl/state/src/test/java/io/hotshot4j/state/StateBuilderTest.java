@@ -123,6 +123,7 @@ class StateBuilderTest {
   }
 
   @Test
+  @Tag("slow")
   void aSecondNodeInAHomeDoesNotReachItsBackend() {
     try (ReplicatedState<Long> first =
         builder().genesis(genesis).storage(MemoryStorage.create()).start()) {

@@ -91,6 +91,7 @@ class VidProperties {
   }
 
   @Property(tries = 300)
+  @Tag("slow")
   void whateverIsAlteredIsRejected(@ForAll("cases") Case given) {
     VidScheme scheme = given.scheme();
     Dispersal dispersal = scheme.disperse(given.payload(), given.namespaces());

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class SpiNetworkTest {
   @TempDir private Path directory = Path.of(".");
 
   @Test
+  @Tag("slow")
   void theChainContinuesAfterAllMembersRestart() throws Exception {
     runAndDecide(StartMode.FOUNDING, "alice 1 bob 70");
     runAndDecide(StartMode.EXISTING, "bob 1 alice 70"); // valid only after the first transfer

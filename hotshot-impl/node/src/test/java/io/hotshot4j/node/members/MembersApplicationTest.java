@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How headers carry a change, and what voters refuse. */
@@ -269,6 +270,7 @@ class MembersApplicationTest {
   }
 
   @Test
+  @Tag("slow")
   void approvalsSpanHeadersAndEachProposerHasOneTally() {
     SampleNode large = new SampleNode(genesis(250, 950));
     Membership in = large.membership();

@@ -75,6 +75,7 @@ class StoredMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void aRestartAtAnyHeightGivesTheSameState() throws Throwable {
     history(() -> {});
     List<Object> expected = observed(node);
@@ -116,6 +117,7 @@ class StoredMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void aPrunedNodeRestartsFromItsSnapshot() throws Throwable {
     history(
         () -> {

@@ -155,6 +155,7 @@ class HotShotAutoConfigurationTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"hotshot.home, Set hotshot.home", "hotshot.mesh.prot, hotshot.mesh.prot"})
   void namesAMissingOrUnknownProperty(String property, String expected) {
     var failure =

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damage that is no torn write is never repaired in silence. */
@@ -136,6 +137,7 @@ class DiskStorageDamageTest {
 
   /** C-05: neither the newest safety record nor the older one may change unnoticed. */
   @Test
+  @Tag("slow")
   void everyFlippedByteOfTheSafetyFileIsNoticedOrDoesNotMatter() throws IOException {
     byte[] whole = disk.content(SafetyFile.NAME);
     for (int i = 0; i < whole.length; i++) {

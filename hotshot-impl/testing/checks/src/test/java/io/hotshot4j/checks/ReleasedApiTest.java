@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ class ReleasedApiTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsMissingIsFound() throws IOException {
     Map<String, byte[]> library = library();
     library.remove("io/hotshot4j/api/HotShotNode.class");

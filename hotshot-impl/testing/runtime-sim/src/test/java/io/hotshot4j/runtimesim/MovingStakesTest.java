@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An epoch ends although the application keeps naming other committees. */
@@ -23,6 +24,7 @@ class MovingStakesTest {
   }
 
   @Test
+  @Tag("slow")
   void aSilentMemberDelaysAChangeOnlyByThePatience() {
     try (var network = new QuietNetwork(1, 4, 4, Availability.ALL, 1)) {
       network.start(0, 1, 2, 3);

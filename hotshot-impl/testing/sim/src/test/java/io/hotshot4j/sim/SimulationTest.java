@@ -95,6 +95,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void membersChangeUnderFaultsAndGiveTheSameTraceTwice() throws InterruptedException, IOException {
     List<SimConfig> configs = CHANGING_SEEDS.stream().map(SimConfig::swarmWithChanges).toList();
     List<SimReport> reports = Runs.inParallel(configs, THREADS, report -> {});

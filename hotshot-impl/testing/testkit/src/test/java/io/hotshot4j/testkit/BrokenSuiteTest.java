@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ class BrokenSuiteTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource
   void defectIsFoundByTheRightChecks(SuiteDefect defect) {
     Set<String> failed = new TreeSet<>(Kit.failedChecks(Suite.class, defect, any -> true));

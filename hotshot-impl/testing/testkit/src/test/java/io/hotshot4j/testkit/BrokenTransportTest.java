@@ -130,6 +130,7 @@ class BrokenTransportTest {
   }
 
   @Test
+  @Tag("slow")
   void everyCheckFindsADefect() {
     Set<String> checks = new TreeSet<>(Kit.checksOf(Frames.class, TransportDefect.NONE));
     checks.addAll(Kit.checksOf(Lifecycle.class, TransportDefect.NONE));

@@ -111,6 +111,7 @@ class SetupTest {
   }
 
   @Test
+  @Tag("slow")
   @Timeout(120)
   void aNewNetworkContinuesTheChainOfOneThatHasLostItsQuorum() throws IOException {
     chain.nodes().forEach(Node::start);

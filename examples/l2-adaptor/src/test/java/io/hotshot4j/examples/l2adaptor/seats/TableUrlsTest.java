@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every URL leads to this test's own server, whose first path segment says how it answers. */
@@ -79,6 +80,7 @@ class TableUrlsTest {
   }
 
   @Test
+  @Tag("slow")
   void theListRotatesAndFollowsTheSeatsEvenWithoutL1() throws InterruptedException {
     try (TableUrls urls = table(Reach.LOOPBACK, "a", "b")) {
       urls.poll();

@@ -60,6 +60,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -346,6 +347,7 @@ class EpochEndsTest {
 
   /** One after the other, the silent nodes would take 30 s. */
   @Test
+  @Tag("slow")
   @Timeout(25)
   void silentNodesHoldUpNeitherThisRequestNorTheNext() throws Exception {
     StateBatches batches =

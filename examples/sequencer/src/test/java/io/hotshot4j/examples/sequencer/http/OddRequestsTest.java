@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds the API to the table of odd requests, {@code odd-requests.txt}. */
@@ -71,6 +72,7 @@ class OddRequestsTest {
   }
 
   @Test
+  @Tag("slow")
   void eachGetsWhatTheTableSays() throws IOException {
     String table = table();
     assertTrue(table.lines().filter(line -> LINE.matcher(line).matches()).count() >= FEWEST);

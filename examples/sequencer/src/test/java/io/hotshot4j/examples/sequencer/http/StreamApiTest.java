@@ -79,6 +79,7 @@ class StreamApiTest {
 
   /** More than fit into one turn, for readers who begin at different heights. */
   @Test
+  @Tag("slow")
   void everyReaderGetsEachHeightOnceAndInOrder() throws Exception {
     int blocks = 3 * StreamHub.TURN_MESSAGES;
     List<StreamClient> clients = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ThrottleTest {
@@ -87,6 +88,7 @@ class ThrottleTest {
 
   /** An answer without end: no buffer between the two takes all of it. */
   @Test
+  @Tag("slow")
   void whoDoesNotReadMakesRoomForWhoWaits() throws Exception {
     Throttle throttle = new Throttle(1, Duration.ofSeconds(15));
     CountDownLatch writing = new CountDownLatch(1);

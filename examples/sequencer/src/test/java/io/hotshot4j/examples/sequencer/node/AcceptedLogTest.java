@@ -267,6 +267,7 @@ class AcceptedLogTest {
   }
 
   @Test
+  @Tag("slow")
   void aFullFileRefusesInsteadOfDroppingAny() throws IOException {
     AcceptedLog log = open(SMALL);
     for (int i = 0; i < 8; i++) {
@@ -366,6 +367,7 @@ class AcceptedLogTest {
 
   /** The same when a snapshot takes the place of all blocks at once. */
   @Test
+  @Tag("slow")
   void whatWasDecidedBeforeASnapshotIsNotSubmittedAgain() {
     SampleChain chain = new SampleChain();
     try (QueryDatabase database = QueryDatabase.inMemory()) {

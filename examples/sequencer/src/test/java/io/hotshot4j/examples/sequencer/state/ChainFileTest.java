@@ -141,6 +141,7 @@ class ChainFileTest {
 
   /** A job begins again with what is left, whatever it has written. */
   @Test
+  @Tag("slow")
   void blocksThatTheNodeDropsMeanwhileAreLeftOut() {
     List<DecidedBlock> chain = SampleFile.blocks(300);
     for (String job : List.of("backup", "check")) {

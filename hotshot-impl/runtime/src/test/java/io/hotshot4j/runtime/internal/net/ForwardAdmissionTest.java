@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class ForwardAdmissionTest {
   }
 
   @Test
+  @Tag("slow")
   void aFaultyMemberTakesNothingFromTheOthers() throws DecodeException {
     for (int i = 1; i <= 100; i++) {
       view = new View(i);

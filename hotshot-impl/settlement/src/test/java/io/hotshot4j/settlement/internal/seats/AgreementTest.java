@@ -131,6 +131,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aKeyThatStopsAfterItWasNamedIsLeftOut() {
     nameFirstStep(10, 10, 10, 10, 9_000);
     net.stop(8);
@@ -151,6 +152,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aLargeMemberThatStopsBetweenStepsGainsNoMore() {
     net.seal(10, 10, 10, 10, 9_000);
     net.start(0, 9);
@@ -207,6 +209,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aManualChangeStaysUntilItExpiresOnEitherClockOrTheTableHasAStep() {
     net.start(0, 8);
     net.seal(10);
@@ -226,6 +229,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aStaleSealUndoesAManualChangeOnlyUntilItExpires() {
     net.seal(10, 10, 10, 10);
     net.start(0, 8);
@@ -263,6 +267,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void laggingProvidersRestartsAndClocksOnlyDelayAChange() {
     Sealed old = net.seal(90, 10, 10, 10, 10);
     net.seal(10, 10, 10, 10);

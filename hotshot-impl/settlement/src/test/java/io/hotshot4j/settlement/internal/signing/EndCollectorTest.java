@@ -227,6 +227,7 @@ class EndCollectorTest {
   }
 
   @Test
+  @Tag("slow")
   void aLeaverStaysUntilAQuorumHasSignedAndAQuorumHasStored() throws IOException {
     start(0, 1, 4, 5);
     change(keys(4, 8));

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What callers are told, in virtual time. */
@@ -294,6 +295,7 @@ class FrontendTest {
   }
 
   @Test
+  @Tag("slow")
   void aFullNodeRefusesCallsUntilOthersHaveCompleted() {
     Transaction large = Transaction.of(Bytes.wrap(new byte[1_000_000]));
     var admitted = Stream.generate(() -> front.execute(large)).limit(33).toList();

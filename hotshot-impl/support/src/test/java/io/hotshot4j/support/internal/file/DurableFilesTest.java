@@ -16,6 +16,7 @@ import java.util.List;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class DurableFilesTest {
 
   /** The flight recorder reports every sync, with the path that was opened. */
   @Test
+  @Tag("slow")
   void syncsTheContentAndThenTheDirectory() throws IOException {
     assumePosix();
     Path events = directory.resolve("events.jfr");

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,7 @@ class ApplicationSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void snapshotsAreRestoredAndASeedRepeats() {
     List<Result> results = withSnapshots(Defect.NONE).seeds(1, SEEDS).run();
     results.forEach(result -> assertTrue(result.restores() > 0, result::toString));
@@ -92,6 +94,7 @@ class ApplicationSimulationTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({
     "VALIDATE_VARIES, A1, rejected the block: the price feed is stale",
     "BUILDS_ANOTHER_STATE, A3, built the block with state",

@@ -110,6 +110,7 @@ class BridgeSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void aGreedyMachineGetsNoMoreThanWasDeposited() {
     simulate(false, 1);
   }

@@ -59,6 +59,7 @@ class StateMachineSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void everyOutcomePassesAndADownloadIsInterrupted() {
     StateMachine<Reply> machine =
         (state, transaction, block) -> {

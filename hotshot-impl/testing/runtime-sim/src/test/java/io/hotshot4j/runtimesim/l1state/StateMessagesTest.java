@@ -13,6 +13,7 @@ import io.hotshot4j.sim.kit.Dice;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -86,6 +87,7 @@ class StateMessagesTest {
   }
 
   @Test
+  @Tag("slow")
   void callsContinueBesideAMessageOnWhichMembersDisagree() {
     try (InboxNetwork network = new InboxNetwork(SEED, NodeOptions.defaults())) {
       network.pass(3 * SECOND);

@@ -130,6 +130,7 @@ class FailingBlocksTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource({"1, 1, costly, 1000", "2, 2, costly, 1000", "1, 1, trap, 1", "1, 2, wrong, 1"})
   void aFaultyLeaderDelaysNoCallBy5Seconds(int protocol, int rules, String text, int calls) {
     start(protocol, rules);

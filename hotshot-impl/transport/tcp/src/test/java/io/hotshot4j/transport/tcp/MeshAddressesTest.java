@@ -64,6 +64,7 @@ class MeshAddressesTest {
   }
 
   @Test
+  @Tag("slow")
   void membersRestartFromTheirFilesAndFollowOneThatHasMoved(@TempDir Path directory)
       throws Exception {
     MeshOptions zero = network.options(0).withAddressFile(directory.resolve("0"));

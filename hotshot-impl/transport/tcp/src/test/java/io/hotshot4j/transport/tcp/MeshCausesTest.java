@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -44,6 +45,7 @@ class MeshCausesTest {
   }
 
   @Test
+  @Tag("slow")
   void movesFromLoopbackWhenTheNamesResolve() throws Exception {
     Optional<InetAddress> own =
         Interfaces.all().stream()

@@ -197,6 +197,7 @@ class MeshLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void recordsBeyondAPeersBudgetAreSkippedAndRequestedAgain() throws Exception {
     RawPeer member = join(1, Lane.CONTROL);
     Signature wrong = RawPeer.sign(network.genesis, 1, Hash.ZERO);

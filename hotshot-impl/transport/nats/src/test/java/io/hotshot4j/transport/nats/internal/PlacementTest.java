@@ -20,6 +20,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes on three servers whose routes fail, in ticks of 500 ms that begin with the failure. */
@@ -175,6 +176,7 @@ class PlacementTest {
   }
 
   @Test
+  @Tag("slow")
   void everyPlacementOfUpToSixMembersGathersAQuorumWithinSixSeconds() {
     for (int size = 1; size <= 6; size++) {
       Committee committee = committee(size);

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Threads race each other and the event loop for the socket of a dialled connection. */
@@ -77,6 +78,7 @@ class ManySendersTest {
   }
 
   @Test
+  @Tag("slow")
   void framesArriveWholeAndInTheOrderOfTheirSender() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Connection connection = dial(server);
