@@ -92,6 +92,12 @@ public final class SequencerProgram extends NodeProgram {
       prepare(settings);
       return runUntilEnd(() -> Sequencer.start(settings));
     }
+    if (settings.storage().isEmpty() && settings.key().isPresent()) {
+      throw new ParameterException(
+          program(),
+          "missing --port (or ESPRESSO_SEQUENCER_API_PORT): with --key and --storage memory, only"
+              + " a fixed port keeps the same command from starting a second node with that key");
+    }
     if (Sources.whereSet(program().getCommandSpec(), "--storage").isPresent()) {
       return runOnFreePort(settings);
     }

@@ -282,6 +282,7 @@ class SequencerProgramTest {
       strings = {
         "--peers=localhost:1",
         CDN + " --key=k.pem",
+        CDN + " --key=k.pem --storage=memory",
         CDN + " --rejoin",
         CDN + " --first-start"
       })
