@@ -34,6 +34,11 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-sim</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-query</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
@@ -13,7 +14,6 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.NamespacedTransaction;
@@ -23,6 +23,8 @@ import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.net.SimNet;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -45,8 +47,8 @@ final class L1Simulation implements AutoCloseable {
 
   final Dice dice;
   final Universe universe;
-  final List<KeyPair> keys = IntStream.range(0, 6).mapToObj(SampleMembers::key).toList();
-  final Genesis genesis = genesisOf(roster(0, 4));
+  final List<KeyPair> keys = IntStream.range(0, 6).mapToObj(Ed25519::insecureKeyPair).toList();
+  final Genesis genesis = genesisOf(keys.subList(0, 4));
   final SimulatedInbox inbox = new SimulatedInbox(genesis, keys);
   final SimNet net;
   final List<L1Machine> machines;
@@ -155,7 +157,7 @@ final class L1Simulation implements AutoCloseable {
             first.committee(),
             1,
             now().plus(Duration.ofDays(1)),
-            roster(1, 5));
+            new Roster(keys.subList(1, 5).stream().map(Seat::of).toList()));
     for (KeyPair key : keys.subList(0, 3)) {
       change = change.approvedBy(Ed25519.signer(key));
     }
@@ -227,14 +229,14 @@ final class L1Simulation implements AutoCloseable {
     machines.forEach(L1Machine::kill);
   }
 
-  private static Roster roster(int from, int until) {
-    return new Roster(
-        IntStream.range(from, until).mapToObj(Ed25519::insecureKeyPair).map(Seat::of).toList());
-  }
-
-  private static Genesis genesisOf(Roster roster) {
-    var addresses = roster.seats().stream().map(seat -> seat.ethereum().orElseThrow()).toList();
-    return Genesis.of(roster.committee())
-        .withApplication(new MemberAddresses().of(roster.committee(), addresses));
+  private static Genesis genesisOf(List<KeyPair> members) {
+    Committee committee = Committee.ofEqualStake(Ed25519.publicKeys(members));
+    var addresses =
+        members.stream()
+            .map(key -> Optional.of(MemberAddress.of(key.publicKey(), key::deriveSecret)))
+            .toList();
+    return Genesis.of(committee)
+        .withApplication(
+            assertDoesNotThrow(() -> EthereumCommittee.genesisOf(committee, addresses)));
   }
 }
