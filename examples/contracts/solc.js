@@ -15,12 +15,18 @@ function compile(input) {
   }
   const checkoutNeutral = input.replaceAll(__dirname, '');
   const file = path.join(cache, 'solc-' + crypto.createHash('sha256').update(solc.version() + checkoutNeutral).digest('hex'));
-  if (!fs.existsSync(file)) {
-    fs.mkdirSync(cache, { recursive: true });
-    fs.writeFileSync(`${file}.${process.pid}`, solc.compile(input), { flush: true });
-    fs.renameSync(`${file}.${process.pid}`, file);
+  if (fs.existsSync(file)) {
+    return fs.readFileSync(file);
   }
-  return fs.readFileSync(file);
+  const output = solc.compile(input);
+  try {
+    fs.mkdirSync(cache, { recursive: true });
+    fs.writeFileSync(`${file}.${process.pid}`, output, { flush: true });
+    fs.renameSync(`${file}.${process.pid}`, file);
+  } catch (error) {
+    console.error(`cannot write to HOTSHOT4J_CACHE: ${error.message}`);
+  }
+  return output;
 }
 
 if (process.argv.includes('--version')) {

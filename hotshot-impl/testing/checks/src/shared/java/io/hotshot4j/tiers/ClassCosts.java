@@ -19,7 +19,8 @@ import org.junit.platform.launcher.TestIdentifier;
 /**
  * Appends a line for each test class to the file in the system property {@code test.costs}: seconds
  * elapsed, seconds of CPU time, tier and name. The CPU time is that of the JVM and of the processes
- * that it has waited for, and is 0 except on Linux.
+ * that it has waited for, and is 0 except on Linux. Classes that run concurrently count each
+ * other's.
  */
 public final class ClassCosts implements TestExecutionListener {
   private static final Path STAT = Path.of("/proc/self/stat");
@@ -34,7 +35,7 @@ public final class ClassCosts implements TestExecutionListener {
   public void executionStarted(TestIdentifier test) {
     if (!file.isEmpty()
         && test.getSource().orElse(null) instanceof ClassSource source
-        && !source.getClassName().contains("$")) {
+        && test.getUniqueIdObject().getSegments().size() == 2) {
       running.put(test, new Start(source.getClassName(), System.nanoTime(), ticks()));
     }
   }
