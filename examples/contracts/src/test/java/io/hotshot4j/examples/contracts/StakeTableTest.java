@@ -238,9 +238,7 @@ class StakeTableTest {
     assertEquals(100, table.lastSeal().orElseThrow().members().size());
     assertFalse(table.stake(member(0)).orElseThrow().isSeated());
     assertTrue(
-        Files.readString(Path.of("../../doc/spec/staking.md"))
-            .replace("\r\n", "\n")
-            .contains(rows),
+        Files.readString(Path.of("../../doc/spec/staking.md")).replace("\r\n", "\n").contains(rows),
         () -> "the table in staking.md is not what was measured:\n" + rows);
   }
 
