@@ -22,7 +22,12 @@
       <artifactId>jackson-core</artifactId>
       <optional>${copied}</optional>
     </dependency>
-    <!-- Only the Ethereum package needs it, and the modules that use that package depend on it. -->
+    <!-- Only the packages for Ethereum need these two, and the modules that use those depend on them. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>

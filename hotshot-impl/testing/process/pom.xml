@@ -20,6 +20,14 @@
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-testkit</artifactId>
       <!-- Only FreePorts is used, and the drills run without JUnit. -->
       <exclusions>

@@ -5,6 +5,7 @@ module io.hotshot4j.support {
   requires transitive io.hotshot4j.api;
   requires static transitive java.net.http;
   requires static org.bouncycastle.provider;
+  requires static org.slf4j;
   // The published jar contains its own copy.
   requires static com.fasterxml.jackson.core;
 
@@ -41,6 +42,10 @@ module io.hotshot4j.support {
       io.hotshot4j.rollup,
       io.hotshot4j.settlement,
       io.hotshot4j.storage;
+  exports io.hotshot4j.support.internal.l1 to
+      io.hotshot4j.l1,
+      io.hotshot4j.rollup,
+      io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.lifecycle to
       io.hotshot4j.node,
       io.hotshot4j.state;

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Transport;
@@ -157,7 +158,7 @@ public final class L1Follower implements L1Source {
    */
   public Optional<L1Bridge> readBridge() throws IOException {
     try (Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES)) {
-      JsonRpc rpc = new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS);
+      Rpc rpc = new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS);
       return new RpcProvider(rpc, inbox).terms().bridge();
     }
   }

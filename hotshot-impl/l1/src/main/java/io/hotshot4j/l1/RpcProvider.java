@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
  * word their errors differently (doc/guide/l1.md#providers), so an error's text only selects the
  * advice that is added to it.
  */
-record RpcProvider(JsonRpc rpc, EthereumAddress inbox) implements Provider {
+record RpcProvider(Rpc rpc, EthereumAddress inbox) implements Provider {
   static final JsonRpc.Access ACCESS =
       new JsonRpc.Access(
           Optional.empty(),

@@ -1,10 +1,10 @@
 package io.hotshot4j.rollup;
 
 import io.hotshot4j.l1.L1Status;
-import io.hotshot4j.settlement.internal.l1.BatchWriter;
-import io.hotshot4j.settlement.internal.l1.FinalityPoller;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;

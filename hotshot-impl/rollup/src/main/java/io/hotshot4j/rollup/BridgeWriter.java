@@ -3,9 +3,6 @@ package io.hotshot4j.rollup;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
-import io.hotshot4j.settlement.internal.l1.ConfirmCalls;
-import io.hotshot4j.settlement.internal.l1.Contract;
-import io.hotshot4j.settlement.internal.l1.Destination;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
@@ -13,8 +10,11 @@ import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.ConfirmCalls;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Destination;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -83,7 +83,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
   }
 
   @Override
-  public Optional<Bytes> next(JsonRpc provider) throws IOException, InterruptedException {
+  public Optional<Bytes> next(Rpc provider) throws IOException, InterruptedException {
     Confirmed confirmed = Confirmed.read(bridge);
     Optional<BridgeAccess.Account> proved = latest.isDone() ? ifProved(latest) : Optional.empty();
     Optional<Bytes> call = Optional.empty();
@@ -104,7 +104,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
   }
 
   private Optional<Bytes> call(
-      JsonRpc provider, Confirmed confirmed, Optional<BridgeAccess.Account> proved)
+      Rpc provider, Confirmed confirmed, Optional<BridgeAccess.Account> proved)
       throws IOException, InterruptedException {
     StateBridgeContract.Terms terms = bridge.terms();
     // The requests must see one L1 block.

@@ -17,15 +17,10 @@ import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakedMembers;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
-import io.hotshot4j.settlement.internal.l1.Account;
-import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.Deployer;
-import io.hotshot4j.settlement.internal.l1.FinalityPoller;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.SigningExtension;
-import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
@@ -37,7 +32,13 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Account;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -195,7 +196,7 @@ public final class Rollup<R> implements AutoCloseable {
     }
     EthereumKey key = Account.key(payer);
     try (Http http = new Http("hotshot-l1-deploy-http", JsonRpc.MAX_RESPONSE_BYTES)) {
-      JsonRpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
+      Rpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
       BridgeCreation contracts = StateBridgeCode.of(l1).startingWith(first, step, window);
       BridgeCreation.requireProxy(l1);
       contracts.create(new Deployer(l1, key));

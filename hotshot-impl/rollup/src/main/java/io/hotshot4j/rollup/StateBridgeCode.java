@@ -6,17 +6,18 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
-import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.time.Duration;
 
 /** This release's {@code StateBridge} for one L1. */
 record StateBridgeCode(long chainId) implements BridgeKind {
   /** Returns the code for the L1 that a provider serves. */
-  static StateBridgeCode of(JsonRpc provider) throws IOException {
+  static StateBridgeCode of(Rpc provider) throws IOException {
     return new StateBridgeCode(provider.call("eth_chainId").counter());
   }
 
@@ -25,7 +26,7 @@ record StateBridgeCode(long chainId) implements BridgeKind {
       throws IOException {
     AbiWriter arguments = new AbiWriter().word(genesis).address(lightClient).number(step);
     return Deployer.creation(
-        Deployer.code("StateBridge"), arguments.number(window.toSeconds()).number(chainId));
+        ContractCode.code("StateBridge"), arguments.number(window.toSeconds()).number(chainId));
   }
 
   /** Returns the contracts whose light client starts with these members. */

@@ -6,15 +6,15 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ final class StateBridgeContract {
     }
   }
 
-  StateBridgeContract(JsonRpc provider, EthereumAddress address) {
+  StateBridgeContract(Rpc provider, EthereumAddress address) {
     contract = new Contract(provider, address);
     queue = new InboxContract(provider, address);
   }
@@ -68,7 +68,7 @@ final class StateBridgeContract {
     return arguments.bytes(path.toBytes()).call("claim(bytes,uint64,bytes)");
   }
 
-  JsonRpc provider() {
+  Rpc provider() {
     return contract.provider();
   }
 

@@ -4,21 +4,23 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.settlement.internal.l1.Account;
-import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
-import io.hotshot4j.settlement.internal.l1.Deployer;
-import io.hotshot4j.settlement.internal.l1.FinalityPoller;
+import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
-import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Account;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -100,8 +102,9 @@ public final class LightClient implements AutoCloseable {
   private static String deploy(URI provider, String payer, Membership first, Hash committee)
       throws IOException, InterruptedException {
     try (Http http = new Http("hotshot-l1-deploy-http", JsonRpc.MAX_RESPONSE_BYTES)) {
-      JsonRpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
-      return new Deployer(l1, Account.key(payer)).lightClient(first, committee).toString();
+      Rpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
+      return ContractCode.lightClient(new Deployer(l1, Account.key(payer)), first, committee)
+          .toString();
     }
   }
 

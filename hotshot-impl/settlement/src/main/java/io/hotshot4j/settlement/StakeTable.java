@@ -8,20 +8,21 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.members.Members;
-import io.hotshot4j.settlement.internal.l1.Account;
 import io.hotshot4j.settlement.internal.l1.CommitteeSearch;
-import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.KnownCommittees;
 import io.hotshot4j.settlement.internal.l1.LightClientCheck;
 import io.hotshot4j.settlement.internal.l1.Registration;
 import io.hotshot4j.settlement.internal.l1.Seal;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
-import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Account;
+import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -43,7 +44,7 @@ public final class StakeTable implements AutoCloseable {
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
 
   private final Http http;
-  private final JsonRpc provider;
+  private final Rpc provider;
   private final StakeTableContract contract;
   private final StakeTableContract.Terms terms;
   private final Optional<EthereumKey> payer;
@@ -103,7 +104,7 @@ public final class StakeTable implements AutoCloseable {
   public static String deploy(URI provider, String payer, String lightClient, StakeTerms terms)
       throws IOException, InterruptedException {
     try (Http http = http()) {
-      JsonRpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
+      Rpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
       Deployer deployer = new Deployer(l1, Account.key(payer));
       Bytes code =
           StakeTableContract.creation(

@@ -20,6 +20,7 @@ import io.hotshot4j.settlement.internal.seats.TableReader;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Transport;
@@ -61,7 +62,7 @@ public final class StakedMembers implements NodeExtension {
   private final Members members;
   private final L1Follower follower;
   private final Duration pollInterval;
-  private final Function<JsonRpc, TableReader.Source> sources;
+  private final Function<Rpc, TableReader.Source> sources;
   private final TableReader reader;
 
   private volatile @Nullable SeatChannel channel;
@@ -70,7 +71,7 @@ public final class StakedMembers implements NodeExtension {
       new StakeStatus(
           OptionalLong.empty(), 0, List.of(), false, "the node has not started", Optional.empty());
 
-  StakedMembers(Builder builder, Function<JsonRpc, TableReader.Source> sources) {
+  StakedMembers(Builder builder, Function<Rpc, TableReader.Source> sources) {
     this.table = builder.table;
     this.provider = builder.provider;
     this.members = builder.members;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
-import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.ContractCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +21,11 @@ class ContractsTest {
   @Test
   void bytecodeCanBeDeployed() throws IOException {
     for (Bytes code :
-        List.of(Deployer.lightClientCode(), Contracts.rollup(), Contracts.executionBlocks())) {
+        List.of(ContractCode.lightClientCode(), Contracts.rollup(), Contracts.executionBlocks())) {
       assertTrue(code.length() > 1000 && code.length() <= 48 * 1024, code::toString);
       assertNotEquals((byte) 0xef, code.get(0));
     }
-    assertNotEquals(Deployer.lightClientCode(), Contracts.rollup());
+    assertNotEquals(ContractCode.lightClientCode(), Contracts.rollup());
   }
 
   /** Nodes recognize these contracts by addresses that follow from their code. */
@@ -39,7 +39,11 @@ class ContractsTest {
   void codeThatHoldsFundsDoesNotChangeUnnoticed(String contract, String hash) throws IOException {
     assertEquals(
         hash,
-        new CanonicalWriter(0).raw(Deployer.code(contract)).sha256().toString().substring(2, 18),
+        new CanonicalWriter(0)
+            .raw(ContractCode.code(contract))
+            .sha256()
+            .toString()
+            .substring(2, 18),
         "once this code is released, nodes must still recognize it, or they stop serving the"
             + " contracts that are deployed");
   }
@@ -47,7 +51,7 @@ class ContractsTest {
   /** Users' scripts deploy these files, so their paths must not change. */
   @Test
   void everyContractOfTheLibraryIsAlsoOfferedHere() throws IOException {
-    assertEquals(Deployer.lightClientCode(), Contracts.lightClient());
+    assertEquals(ContractCode.lightClientCode(), Contracts.lightClient());
     try (Stream<Path> files = Files.list(ForgeTest.PUBLISHED)) {
       for (Path file : files.toList()) {
         Path copy = ForgeTest.COMMITTED.resolve(file.getFileName());

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.harness.Program;
-import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
@@ -77,7 +77,7 @@ class GasTest {
     String client =
         chain.deploy(
             with(
-                Deployer.lightClientCode(),
+                ContractCode.lightClientCode(),
                 new AbiWriter().word(GENESIS).number(1).word(committee.hash())));
     String rollup =
         chain.deploy(

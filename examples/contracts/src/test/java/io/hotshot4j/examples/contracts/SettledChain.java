@@ -17,7 +17,7 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
-import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.SettledBlock;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
@@ -53,7 +53,8 @@ final class SettledChain implements Confirmations.Chain {
   SettledChain(Anvil l1) throws IOException {
     this.l1 = l1;
     Bytes arguments = new AbiWriter().word(GENESIS).number(1).word(COMMITTEE.hash()).toBytes();
-    Bytes code = new CanonicalWriter(64).raw(Deployer.lightClientCode()).raw(arguments).toBytes();
+    Bytes code =
+        new CanonicalWriter(64).raw(ContractCode.lightClientCode()).raw(arguments).toBytes();
     lightClient = EthereumAddress.parse(l1.deploy(code));
     idle(1);
   }

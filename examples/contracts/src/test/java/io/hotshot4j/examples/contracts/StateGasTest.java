@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.Claim;
-import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
@@ -70,7 +70,7 @@ class StateGasTest {
   void aMillionKeysCostWhatTheReadmeSays() throws Exception {
     EthereumAddress client =
         deploy(
-            Deployer.lightClientCode(),
+            ContractCode.lightClientCode(),
             new AbiWriter().word(GENESIS).number(1).word(COMMITTEE.hash()));
     EthereumAddress bridge =
         deploy(

@@ -14,7 +14,7 @@ enum Part {
       "hotshot-impl/support",
       "support..",
       List.of(API, TRANSPORT),
-      List.of("com.fasterxml.jackson.core..", "org.bouncycastle..")),
+      List.of("com.fasterxml.jackson.core..", "org.bouncycastle..", "org.slf4j..")),
   CORE(
       "hotshot-impl/core",
       "core..",

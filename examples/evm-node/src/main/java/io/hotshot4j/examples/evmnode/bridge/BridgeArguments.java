@@ -13,6 +13,7 @@ import io.hotshot4j.examples.l2adaptor.writer.BridgeDeployment;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -148,14 +149,14 @@ public final class BridgeArguments {
    * @param out receives what will be spent
    */
   public Plan check(
-      JsonRpc l1,
+      Rpc l1,
       EthereumAddress payer,
       Genesis genesis,
       List<URI> nodes,
       Supplier<BridgeDeployment.Chain> chain,
       Consumer<String> out)
       throws IOException, InterruptedException {
-    JsonRpc client = client();
+    Rpc client = client();
     Supply supply =
         Supply.of(
             Objects.requireNonNull(evmGenesis),
@@ -193,12 +194,12 @@ public final class BridgeArguments {
     return new Plan(contracts, funded, missing);
   }
 
-  private JsonRpc client() {
+  private Rpc client() {
     return new JsonRpc(Objects.requireNonNull(ethUrl), L1Arguments.TIMEOUT);
   }
 
   /** Returns the number of a decided block of a chain that can still activate a bridge. */
-  private long decided(JsonRpc client, Genesis genesis, List<URI> urls)
+  private long decided(Rpc client, Genesis genesis, List<URI> urls)
       throws IOException, InterruptedException {
     if (urls.isEmpty()) {
       // A client that was wiped or is syncing also has only block 0.

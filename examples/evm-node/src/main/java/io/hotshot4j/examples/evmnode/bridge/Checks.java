@@ -3,7 +3,7 @@ package io.hotshot4j.examples.evmnode.bridge;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -12,7 +12,7 @@ import java.math.BigInteger;
 final class Checks {
   private Checks() {}
 
-  static BigInteger balance(JsonRpc client, EthereumAddress account) throws IOException {
+  static BigInteger balance(Rpc client, EthereumAddress account) throws IOException {
     return client.call("eth_getBalance", account.toString(), "latest").quantity();
   }
 
@@ -22,7 +22,7 @@ final class Checks {
    * @throws IOException if the client is behind
    * @throws ProgramException if it belongs to another chain
    */
-  static NodeApi.Tip require(JsonRpc client, NodeApi.Tip tip) throws IOException {
+  static NodeApi.Tip require(Rpc client, NodeApi.Tip tip) throws IOException {
     Json block = client.call("eth_getBlockByNumber", Json.quantity(tip.number()), false);
     if (block.isNull()) {
       throw new IOException(
@@ -39,7 +39,7 @@ final class Checks {
   }
 
   /** Code could make a transfer fail, or pass the coins on, and the bridge would still pay. */
-  static void requireNoCode(JsonRpc client, EthereumAddress exit) throws IOException {
+  static void requireNoCode(Rpc client, EthereumAddress exit) throws IOException {
     if (client.call("eth_getCode", exit.toString(), "latest").bytes().length() > 0) {
       throw new ProgramException(
           ("the exit address %s has code on the EVM chain, so this bridge is unsafe; deploy one"

@@ -7,7 +7,7 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.l2adaptor.writer.SettledState;
 import io.hotshot4j.support.internal.ethereum.Keccak;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** Builds the call that has the bridge pay a transfer to its exit address. */
 final class Claim {
   private final Link link;
-  private final JsonRpc client;
+  private final Rpc client;
   private final Hash hash;
   private final Consumer<Place> onPlace;
   private Optional<Place> seen = Optional.empty();
@@ -28,7 +28,7 @@ final class Claim {
   record Place(long number, long index) {}
 
   /** Creates a claim that reports each new place that the transfer's receipt names. */
-  Claim(Link link, JsonRpc client, Hash hash, Consumer<Place> onPlace) {
+  Claim(Link link, Rpc client, Hash hash, Consumer<Place> onPlace) {
     this.onPlace = onPlace;
     this.link = link;
     this.client = client;

@@ -9,7 +9,7 @@ import io.hotshot4j.examples.l2adaptor.writer.BridgeContract;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
@@ -21,9 +21,9 @@ import java.math.BigInteger;
  *
  * @param exit the address on that chain to which withdrawals are sent
  */
-record Link(JsonRpc l1, BridgeContract bridge, EthereumAddress exit, Nodes nodes) {
+record Link(Rpc l1, BridgeContract bridge, EthereumAddress exit, Nodes nodes) {
   /** Checks that the address has a bridge for the nodes' genesis. */
-  static Link of(JsonRpc l1, EthereumAddress address, Nodes nodes) throws IOException {
+  static Link of(Rpc l1, EthereumAddress address, Nodes nodes) throws IOException {
     BridgeContract bridge = new BridgeContract(l1, address);
     String noBridge = address + " is not a bridge; check --bridge";
     EthereumAddress exit;

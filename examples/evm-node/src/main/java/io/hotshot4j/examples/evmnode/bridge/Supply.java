@@ -3,7 +3,7 @@ package io.hotshot4j.examples.evmnode.bridge;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -27,7 +27,7 @@ record Supply(BigInteger allocated, BigInteger destroyed) {
    * @param decided the number of a decided block, whose state the client has
    * @throws ProgramException if that is impossible
    */
-  static Supply of(Path evmGenesis, JsonRpc client, Hash anchor, long decided) throws IOException {
+  static Supply of(Path evmGenesis, Rpc client, Hash anchor, long decided) throws IOException {
     Allocation allocation = Allocation.read(evmGenesis);
     Json first = client.call("eth_getBlockByNumber", "0x0", false);
     if (!first.field("hash").hash().equals(anchor)) {

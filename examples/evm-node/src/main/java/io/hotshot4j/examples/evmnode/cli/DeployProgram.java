@@ -16,7 +16,7 @@ import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ final class DeployProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    JsonRpc provider = l1.clients().get(0);
+    Rpc provider = l1.clients().get(0);
     EthereumKey payer = l1.requiredKey();
     Genesis genesis =
         Programs.expecting(() -> GenesisFile.read(genesisFile), SequencerException.class);

@@ -12,6 +12,7 @@ import io.hotshot4j.examples.l2adaptor.writer.SettledState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
@@ -83,14 +84,14 @@ public final class ProveProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException {
-    JsonRpc l1 = new JsonRpc(providers.get(0), L1Arguments.TIMEOUT);
+    Rpc l1 = new JsonRpc(providers.get(0), L1Arguments.TIMEOUT);
     EthereumAddress lightClient = lightClient(l1);
     // All reads name one block, because the light client may get a new state between them.
     BigInteger l1Number = l1.call("eth_blockNumber").quantity();
     new Nodes(nodes).ask(node -> prove(node, l1, lightClient, l1Number)).forEach(this::say);
   }
 
-  private EthereumAddress lightClient(JsonRpc l1) throws IOException {
+  private EthereumAddress lightClient(Rpc l1) throws IOException {
     try {
       return SettledState.lightClientOf(l1, contract);
     } catch (RpcErrorException e) {
@@ -102,8 +103,7 @@ public final class ProveProgram extends Subcommand {
   }
 
   /** Returns the lines of the result, if the contract accepts this node's proof. */
-  private List<String> prove(
-      NodeApi node, JsonRpc l1, EthereumAddress lightClient, BigInteger l1Number)
+  private List<String> prove(NodeApi node, Rpc l1, EthereumAddress lightClient, BigInteger l1Number)
       throws IOException, DecodeException {
     String l1Block = "0x" + l1Number.toString(16);
     Optional<SettledState> newest = SettledState.read(l1, lightClient, node.genesis(), l1Block);

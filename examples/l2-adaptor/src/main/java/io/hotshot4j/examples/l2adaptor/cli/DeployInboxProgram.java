@@ -7,11 +7,11 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
-import io.hotshot4j.settlement.internal.l1.Contract;
-import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -75,7 +75,7 @@ final class DeployInboxProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    JsonRpc provider = l1.clients().get(0);
+    Rpc provider = l1.clients().get(0);
     Deployer deployer = new Deployer(provider, l1.requiredKey());
     Hash network = network();
     if (!lightClient.equals(EthereumAddress.ZERO)) {
@@ -107,7 +107,7 @@ final class DeployInboxProgram extends Subcommand {
     }
   }
 
-  private void requireLightClient(JsonRpc provider, Hash network) throws IOException {
+  private void requireLightClient(Rpc provider, Hash network) throws IOException {
     Bytes followed = new Contract(provider, lightClient).read("genesis()", 1);
     if (!Hash.of(followed.toByteArray()).equals(network)) {
       throw new ProgramException(

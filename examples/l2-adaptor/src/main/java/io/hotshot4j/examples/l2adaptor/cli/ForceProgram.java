@@ -7,12 +7,13 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.l2adaptor.force.Delivery;
 import io.hotshot4j.examples.l2adaptor.force.ForcedTransaction;
-import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -85,7 +86,7 @@ final class ForceProgram extends Subcommand {
   protected void run() throws IOException, InterruptedException {
     ForcedTransaction forced = ForcedTransaction.parse(hex);
     long target = namespace == null ? forced.chainId() : namespace;
-    JsonRpc provider = l1.clients().get(0);
+    Rpc provider = l1.clients().get(0);
     Deployer payer = new Deployer(provider, l1.requiredKey());
     InboxContract inbox = new InboxContract(provider, address);
     Hash genesis = networkOf(inbox);

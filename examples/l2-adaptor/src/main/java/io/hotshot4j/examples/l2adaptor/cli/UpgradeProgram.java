@@ -12,7 +12,7 @@ import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Map;
@@ -99,7 +99,7 @@ final class UpgradeProgram extends Subcommand {
     }
   }
 
-  private long deploymentNonce(JsonRpc provider, EthereumAddress account) throws IOException {
+  private long deploymentNonce(Rpc provider, EthereumAddress account) throws IOException {
     BigInteger count =
         provider.call("eth_getTransactionCount", account.toString(), "latest").quantity();
     return LongStream.range(0, count.min(MAX_NONCES).longValue())

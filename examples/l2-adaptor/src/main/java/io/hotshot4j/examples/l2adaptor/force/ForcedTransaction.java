@@ -8,7 +8,7 @@ import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -77,7 +77,7 @@ public final class ForcedTransaction {
    * @return a warning, if it depends on other transactions
    * @throws IOException if it would be skipped
    */
-  public Optional<String> check(JsonRpc rollup) throws IOException {
+  public Optional<String> check(Rpc rollup) throws IOException {
     EthereumTransaction content = signed.transaction();
     long chainId = rollup.call("eth_chainId").counter();
     if (chainId != chainId()) {
@@ -106,7 +106,7 @@ public final class ForcedTransaction {
   }
 
   /** Waits for the receipt of the delivered transaction, and returns its block's number. */
-  public long awaitExecution(JsonRpc rollup) throws IOException, InterruptedException {
+  public long awaitExecution(Rpc rollup) throws IOException, InterruptedException {
     long begin = System.nanoTime();
     String reason = "";
     while (System.nanoTime() - begin < EXECUTION_TIMEOUT.toNanos()) {

@@ -7,6 +7,7 @@ import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
@@ -63,7 +64,7 @@ public final class KnownContract {
             .map(KnownContract::load)
             .filter(it -> it.address().equals(address));
     if (stored.isPresent()) {
-      Map<ContractFacts, JsonRpc> answers = ask(providers, address, new ArrayList<>());
+      Map<ContractFacts, Rpc> answers = ask(providers, address, new ArrayList<>());
       if (!answers.isEmpty() && !answers.containsKey(stored.get())) {
         throw new IllegalArgumentException(
             ("the contract at %s is not the one recorded in %s: check --l1-provider or, if the"
@@ -90,11 +91,11 @@ public final class KnownContract {
     List<String> problems = new ArrayList<>();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       problems.clear();
-      Map<ContractFacts, JsonRpc> answers = ask(providers, address, problems);
+      Map<ContractFacts, Rpc> answers = ask(providers, address, problems);
       if (answers.size() > 1) {
         throw new IllegalArgumentException(
             "%s describe different contracts at %s: remove the wrong one from --l1-provider"
-                .formatted(answers.values().stream().map(JsonRpc::server).toList(), address));
+                .formatted(answers.values().stream().map(Rpc::server).toList(), address));
       }
       if (answers.size() == 1) {
         return answers.keySet().iterator().next();
@@ -105,10 +106,10 @@ public final class KnownContract {
             .formatted(String.join("; ", problems)));
   }
 
-  private static Map<ContractFacts, JsonRpc> ask(
+  private static Map<ContractFacts, Rpc> ask(
       List<JsonRpc> providers, EthereumAddress address, List<String> problems) {
-    Map<ContractFacts, JsonRpc> answers = new LinkedHashMap<>();
-    for (JsonRpc provider : providers) {
+    Map<ContractFacts, Rpc> answers = new LinkedHashMap<>();
+    for (Rpc provider : providers) {
       try {
         answers.putIfAbsent(ContractFacts.read(provider, address), provider);
       } catch (IOException e) {

@@ -2,20 +2,20 @@ package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.settlement.internal.l1.Contract;
-import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
 
 /** The bridge of an EVM chain, as its users call it. */
-public record BridgeContract(JsonRpc provider, EthereumAddress address) {
+public record BridgeContract(Rpc provider, EthereumAddress address) {
   /** Returns the exit address that a bridge at this address will have once it is deployed. */
   public EthereumAddress comingExit() throws IOException {
     return InboxContract.exitOf(provider.call("eth_chainId").counter(), address);

@@ -9,7 +9,7 @@ import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -36,8 +36,7 @@ public final class BridgeDeployment {
    *
    * @param chosen the light client's first epoch; empty for the current one
    */
-  public BridgeDeployment(
-      JsonRpc l1, Chain chain, Optional<Epoch> chosen, long step, Duration window)
+  public BridgeDeployment(Rpc l1, Chain chain, Optional<Epoch> chosen, long step, Duration window)
       throws IOException {
     List<Membership> epochs = chain.epochs();
     long first = chosen.map(Epoch::value).orElse((long) epochs.size());
@@ -80,8 +79,8 @@ public final class BridgeDeployment {
   }
 
   /** A bridge's address depends on the epoch, so a repeated command could fund a second one. */
-  private static void requireUnfunded(
-      JsonRpc l1, List<Membership> epochs, long step, Duration window) throws IOException {
+  private static void requireUnfunded(Rpc l1, List<Membership> epochs, long step, Duration window)
+      throws IOException {
     for (Membership earlier : epochs.subList(0, epochs.size() - 1)) {
       EthereumAddress bridge;
       try {

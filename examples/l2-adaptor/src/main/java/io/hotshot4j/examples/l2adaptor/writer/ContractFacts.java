@@ -2,10 +2,10 @@ package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record ContractFacts(
    * Reads a contract. Its code shows which functions it has, because a failed call does not: that
    * may be the provider's fault.
    */
-  public static ContractFacts read(JsonRpc provider, EthereumAddress address) throws IOException {
+  public static ContractFacts read(Rpc provider, EthereumAddress address) throws IOException {
     String code =
         provider.call("eth_getCode", address.toString(), "latest").text().toLowerCase(Locale.ROOT);
     if (!has(code, "sequencedUntil()")) {

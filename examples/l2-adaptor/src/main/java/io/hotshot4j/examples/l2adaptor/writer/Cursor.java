@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -3,14 +3,15 @@ package io.hotshot4j.examples.l2adaptor.writer;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.contracts.Contracts;
-import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class Deployment extends Deployer {
   private final EthereumAddress payer;
 
   /** Creates a deployment that this key pays for. */
-  public Deployment(JsonRpc provider, EthereumKey key) {
+  public Deployment(Rpc provider, EthereumKey key) {
     super(provider, key);
     this.payer = key.address();
   }
@@ -38,7 +39,7 @@ public final class Deployment extends Deployer {
   public EthereumAddress lightClient(Membership first, List<URI> nodes)
       throws IOException, InterruptedException {
     try (HttpCertificates network = new HttpCertificates(first.genesis(), nodes)) {
-      return lightClient(first, network.committee(first));
+      return ContractCode.lightClient(this, first, network.committee(first));
     }
   }
 
@@ -51,7 +52,7 @@ public final class Deployment extends Deployer {
   }
 
   /** Returns the step that suits an inbox on this L1. */
-  public static int defaultStep(JsonRpc provider) throws IOException {
+  public static int defaultStep(Rpc provider) throws IOException {
     try {
       Json client = provider.call("web3_clientVersion");
       return client.isText() && client.text().startsWith("anvil") ? ANVIL_STEP : 1;

@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ public final class OperatorRole {
   }
 
   /** Returns the role in this contract, which must be of phase 1. */
-  public static OperatorRole of(JsonRpc provider, EthereumAddress rollup) throws IOException {
+  public static OperatorRole of(Rpc provider, EthereumAddress rollup) throws IOException {
     boolean isFixed = ContractFacts.read(provider, rollup).isOfRelease2();
     OperatorRole role = new OperatorRole(new Contract(provider, rollup), isFixed);
     if (role.operator().equals(EthereumAddress.ZERO)) {

@@ -5,12 +5,12 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.chain.Inputs;
-import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -69,7 +69,7 @@ public final class PostedBlocks implements AutoCloseable {
    *
    * @param pause how much longer to wait after each consecutive failure of the provider
    */
-  public static PostedBlocks download(JsonRpc provider, EthereumAddress rollup, Duration pause)
+  public static PostedBlocks download(Rpc provider, EthereumAddress rollup, Duration pause)
       throws IOException, InterruptedException {
     Contract contract = new Contract(provider, rollup);
     if (ContractFacts.operator(contract).isEmpty()) {

@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.client.ClientException;
-import io.hotshot4j.settlement.internal.l1.Contract;
-import io.hotshot4j.settlement.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.FinalityPoller;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -31,7 +31,7 @@ public final class RollupReader implements FinalityPoller.Reader {
   }
 
   @Override
-  public void read(JsonRpc provider, long known, LongConsumer found)
+  public void read(Rpc provider, long known, LongConsumer found)
       throws IOException, InterruptedException {
     Contract rollup = new Contract(provider, address);
     boolean operated =

@@ -11,7 +11,7 @@ import io.hotshot4j.settlement.internal.l1.SettledBlock;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -24,15 +24,14 @@ public final class SettledState {
   }
 
   /** Returns the light client that a contract uses. */
-  public static EthereumAddress lightClientOf(JsonRpc provider, EthereumAddress contract)
+  public static EthereumAddress lightClientOf(Rpc provider, EthereumAddress contract)
       throws IOException {
     return LightClientContract.usedBy(provider, contract).address();
   }
 
   /** Reads the state in an L1 block, if the light client of this network has one. */
   public static Optional<SettledState> read(
-      JsonRpc provider, EthereumAddress lightClient, Hash genesis, String block)
-      throws IOException {
+      Rpc provider, EthereumAddress lightClient, Hash genesis, String block) throws IOException {
     return AcceptedState.read(provider, lightClient, genesis, block).map(SettledState::new);
   }
 

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.settlement.internal.l1.Account;
-import io.hotshot4j.settlement.internal.l1.Deployer;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.l1.Account;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.settlement.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.FinalityPoller;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

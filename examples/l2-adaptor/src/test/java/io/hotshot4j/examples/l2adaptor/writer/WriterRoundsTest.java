@@ -24,17 +24,17 @@ import io.hotshot4j.examples.l2adaptor.chain.Message;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
-import io.hotshot4j.settlement.internal.l1.Account;
-import io.hotshot4j.settlement.internal.l1.BatchWriter;
-import io.hotshot4j.settlement.internal.l1.Batches;
-import io.hotshot4j.settlement.internal.l1.ConfirmCalls;
-import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Account;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Batches;
+import io.hotshot4j.support.internal.l1.ConfirmCalls;
+import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -374,7 +374,7 @@ class WriterRoundsTest {
           }
 
           @Override
-          public Optional<Bytes> next(JsonRpc provider) {
+          public Optional<Bytes> next(Rpc provider) {
             return due.stream().findFirst();
           }
         });

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public final class AcceptedState {
 
   /** Reads the state in an L1 block, if the light client of this network has one. */
   public static Optional<AcceptedState> read(
-      JsonRpc provider, EthereumAddress address, Hash genesis, String block) throws IOException {
+      Rpc provider, EthereumAddress address, Hash genesis, String block) throws IOException {
     LightClientContract lightClient = new LightClientContract(provider, address);
     lightClient.requireGenesis(genesis);
     Optional<LightClientContract.Newest> newest =

@@ -8,7 +8,9 @@ import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -59,12 +61,12 @@ public record BridgeCreation(
   }
 
   /** Returns whether there is a contract at an address. */
-  public static boolean exists(JsonRpc l1, EthereumAddress address) throws IOException {
+  public static boolean exists(Rpc l1, EthereumAddress address) throws IOException {
     return !l1.call("eth_getCode", address.toString(), "latest").bytes().isEmpty();
   }
 
   /** Throws unless L1 has the proxy. */
-  public static void requireProxy(JsonRpc l1) throws IOException {
+  public static void requireProxy(Rpc l1) throws IOException {
     if (!exists(l1, PROXY)) {
       throw new IOException(
           ("L1 lacks the deterministic deployment proxy at %s, without which members cannot verify"
@@ -99,7 +101,7 @@ public record BridgeCreation(
 
   private Bytes lightClientCode() throws IOException {
     return Deployer.creation(
-        Deployer.lightClientCode(),
+        ContractCode.lightClientCode(),
         new AbiWriter().word(genesis).number(epoch.value()).word(committee));
   }
 

@@ -6,7 +6,7 @@ import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.Keccak;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
@@ -21,10 +21,7 @@ import java.util.Optional;
  * hash, so no source is trusted.
  */
 public record CommitteeSearch(
-    JsonRpc provider,
-    EthereumAddress lightClient,
-    StakeTableContract table,
-    KnownCommittees known) {
+    Rpc provider, EthereumAddress lightClient, StakeTableContract table, KnownCommittees known) {
   private static final int MEMBER = EthereumAddress.LENGTH + Long.BYTES;
   private static final Hash FINALIZED =
       Keccak.hash(Bytes.ofUtf8("Finalized(uint64,bytes32,uint256)"));

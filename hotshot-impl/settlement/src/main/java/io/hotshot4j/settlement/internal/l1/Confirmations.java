@@ -10,8 +10,9 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.ConfirmCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class Confirmations implements ConfirmCalls {
   }
 
   @Override
-  public Optional<Bytes> next(JsonRpc provider) throws IOException {
+  public Optional<Bytes> next(Rpc provider) throws IOException {
     InboxContract inbox = new InboxContract(provider, address);
     Optional<EthereumAddress> lightClient = inbox.lightClient();
     if (lightClient.isEmpty()) {

@@ -7,8 +7,10 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +29,7 @@ public final class InboxContract {
   private final Contract contract;
 
   /** Creates a reader for the contract at an address. */
-  public InboxContract(JsonRpc provider, EthereumAddress address) {
+  public InboxContract(Rpc provider, EthereumAddress address) {
     contract = new Contract(provider, address);
   }
 
@@ -47,7 +49,7 @@ public final class InboxContract {
       String name, Hash genesis, EthereumAddress lightClient, long step, Duration window)
       throws IOException {
     return Deployer.creation(
-        Deployer.code(name),
+        ContractCode.code(name),
         new AbiWriter().word(genesis).address(lightClient).number(step).number(window.toSeconds()));
   }
 

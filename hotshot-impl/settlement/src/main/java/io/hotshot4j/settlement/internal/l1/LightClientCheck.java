@@ -6,8 +6,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param genesis the genesis hash that the table reports
  */
 public record LightClientCheck(
-    JsonRpc provider, EthereumAddress address, Hash genesis, KnownCommittees known) {
+    Rpc provider, EthereumAddress address, Hash genesis, KnownCommittees known) {
   /** How many epochs before its current one a light client may have started in, or in the first. */
   private static final int MAX_EPOCHS = 256;
 
@@ -102,6 +103,7 @@ public record LightClientCheck(
 
   private Bytes creation(long epoch, Hash committee) throws IOException {
     return Deployer.creation(
-        Deployer.lightClientCode(), new AbiWriter().word(genesis).number(epoch).word(committee));
+        ContractCode.lightClientCode(),
+        new AbiWriter().word(genesis).number(epoch).word(committee));
   }
 }

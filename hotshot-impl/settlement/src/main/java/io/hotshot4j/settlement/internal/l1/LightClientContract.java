@@ -5,7 +5,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Batches;
+import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -28,7 +30,7 @@ public final class LightClientContract {
   public record Newest(long epoch, long height, long timestampMillis, Hash blocks) {}
 
   /** Creates a reader for the contract at an address. */
-  public LightClientContract(JsonRpc provider, EthereumAddress address) {
+  public LightClientContract(Rpc provider, EthereumAddress address) {
     this(new Contract(provider, address));
   }
 
@@ -37,8 +39,7 @@ public final class LightClientContract {
   }
 
   /** Returns the light client that a contract names with its function {@code lightClient()}. */
-  public static LightClientContract usedBy(JsonRpc provider, EthereumAddress user)
-      throws IOException {
+  public static LightClientContract usedBy(Rpc provider, EthereumAddress user) throws IOException {
     Bytes word = new Contract(provider, user).read("lightClient()", 1);
     return new LightClientContract(provider, Contract.addressAt(word, 0));
   }

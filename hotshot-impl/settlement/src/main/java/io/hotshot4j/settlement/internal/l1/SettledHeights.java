@@ -5,7 +5,8 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.FinalityPoller;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -36,7 +37,7 @@ public final class SettledHeights implements FinalityPoller.Reader {
   }
 
   @Override
-  public void read(JsonRpc provider, long known, LongConsumer found) throws IOException {
+  public void read(Rpc provider, long known, LongConsumer found) throws IOException {
     LightClientContract lightClient = new LightClientContract(provider, address);
     lightClient.requireGenesis(source.chain().genesis());
     Optional<LightClientContract.Newest> newer =

@@ -6,9 +6,11 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +72,7 @@ public final class StakeTableContract {
   public record Stake(EthereumAddress owner, long gwei, long nonce, boolean hasLeft) {}
 
   /** Creates a reader for the contract at an address. */
-  public StakeTableContract(JsonRpc provider, EthereumAddress address) {
+  public StakeTableContract(Rpc provider, EthereumAddress address) {
     contract = new Contract(provider, address);
   }
 
@@ -85,11 +87,11 @@ public final class StakeTableContract {
       throws IOException {
     AbiWriter arguments = new AbiWriter().address(lightClient).number(period.toSeconds());
     arguments.number(minimum).number(floor).address(admitter).number(delay.toSeconds());
-    return Deployer.creation(Deployer.code("StakeTable"), arguments);
+    return Deployer.creation(ContractCode.code("StakeTable"), arguments);
   }
 
   /** Returns the light client at an address, or the one that the contract there uses. */
-  public static EthereumAddress lightClientOf(JsonRpc provider, EthereumAddress named)
+  public static EthereumAddress lightClientOf(Rpc provider, EthereumAddress named)
       throws IOException {
     EthereumAddress lightClient = named;
     try {

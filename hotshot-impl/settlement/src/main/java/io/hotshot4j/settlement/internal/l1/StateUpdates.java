@@ -2,6 +2,8 @@ package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Destination;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;

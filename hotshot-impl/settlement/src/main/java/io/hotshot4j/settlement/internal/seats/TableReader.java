@@ -9,7 +9,7 @@ import io.hotshot4j.settlement.internal.l1.Seal;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.settlement.internal.l1.StakedSeat;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.time.Instant;
@@ -47,7 +47,7 @@ public final class TableReader {
     Hash hashOf(long block) throws IOException;
 
     /** Returns the view of a JSON-RPC provider. */
-    static Source of(JsonRpc rpc, EthereumAddress table) {
+    static Source of(Rpc rpc, EthereumAddress table) {
       StakeTableContract contract = new StakeTableContract(rpc, table);
       return new Source() {
         @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * One JSON-RPC endpoint. Hosted providers put an API key in the URL, so errors show only its
  * scheme, host and port, even if the server quotes more. Thread-safe.
  */
-public final class JsonRpc {
+public final class JsonRpc implements Rpc {
   /** The usual limit for a response, in bytes. */
   public static final int MAX_RESPONSE_BYTES = 16 << 20;
 
@@ -65,11 +65,7 @@ public final class JsonRpc {
     this.access = access;
   }
 
-  /**
-   * Calls a method and returns its result, which may be null.
-   *
-   * @throws RpcErrorException if the server answers with an error
-   */
+  @Override
   public Json call(String method, @Nullable Object... parameters) throws RpcException {
     return call(new Call(method, parameters));
   }
@@ -211,7 +207,7 @@ public final class JsonRpc {
     return method + " at " + this + ": ";
   }
 
-  /** Returns the scheme, host and port of the server's URL, which are safe to print. */
+  @Override
   public URI server() {
     return secrets.origin();
   }

@@ -1,5 +1,6 @@
 package io.hotshot4j.support.internal.thread;
 
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -7,7 +8,9 @@ import java.util.function.Function;
 public final class Worker implements AutoCloseable {
   private final Round round;
   private final Function<RuntimeException, Duration> failed;
-  private final Thread thread;
+  private final Scheduler scheduler;
+  private final String name;
+  private volatile Scheduler.Task task = () -> {};
   private volatile boolean closed;
 
   /** One round of work. */
@@ -22,14 +25,21 @@ public final class Worker implements AutoCloseable {
    * throws and returns the delay before the next round.
    */
   public Worker(String name, Round round, Function<RuntimeException, Duration> failed) {
+    this(Scheduler.SYSTEM, name, round, failed);
+  }
+
+  /** Creates a worker that runs in a scheduler's time. */
+  public Worker(
+      Scheduler scheduler, String name, Round round, Function<RuntimeException, Duration> failed) {
+    this.scheduler = scheduler;
+    this.name = name;
     this.round = round;
     this.failed = failed;
-    this.thread = new Thread(this::run, name);
   }
 
   /** Starts the thread. Call at most once. */
   public void start() {
-    thread.start();
+    task = scheduler.start(name, this::run);
   }
 
   /** Returns whether the worker is closed, in which case a long round should return. */
@@ -40,7 +50,7 @@ public final class Worker implements AutoCloseable {
   private void run() {
     while (!closed) {
       try {
-        Thread.sleep(next().toMillis());
+        scheduler.sleep(next());
       } catch (InterruptedException e) {
         return;
       }
@@ -60,11 +70,6 @@ public final class Worker implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    task.stop();
   }
 }

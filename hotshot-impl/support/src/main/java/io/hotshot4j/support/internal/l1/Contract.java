@@ -1,9 +1,9 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param provider the provider to ask
  * @param address the contract's address
  */
-public record Contract(JsonRpc provider, EthereumAddress address) {
+public record Contract(Rpc provider, EthereumAddress address) {
   private static final int WORD = 32;
 
   /** Calls a function without arguments in the latest block; it must return so many words. */

@@ -1,4 +1,4 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;

@@ -1,7 +1,8 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -31,7 +32,7 @@ public final class FinalityPoller implements AutoCloseable {
      * Passes the height in L1's finalized block to {@code found}, which ignores heights below
      * {@code known}.
      */
-    void read(JsonRpc provider, long known, LongConsumer found)
+    void read(Rpc provider, long known, LongConsumer found)
         throws IOException, InterruptedException;
   }
 
@@ -82,7 +83,7 @@ public final class FinalityPoller implements AutoCloseable {
   public void poll() throws InterruptedException {
     List<String> failures = new ArrayList<>();
     while (failures.size() < providers.size() && !worker.isClosed()) {
-      JsonRpc provider = providers.get(turn);
+      Rpc provider = providers.get(turn);
       turn = (turn + 1) % providers.size();
       try {
         reader.read(

@@ -1,9 +1,10 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
@@ -94,7 +95,7 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Runs one round and returns the delay before the next. */
   public Duration round() throws InterruptedException {
-    JsonRpc provider = providers.get(turn);
+    Rpc provider = providers.get(turn);
     turn = (turn + 1) % providers.size();
     try {
       Duration delay = step(new Contract(provider, settings.contract()));
@@ -118,7 +119,7 @@ public final class BatchWriter implements AutoCloseable {
     }
   }
 
-  private void confirm(JsonRpc provider) throws InterruptedException {
+  private void confirm(Rpc provider) throws InterruptedException {
     if (confirmer.isPresent()) {
       confirmer.get().round(provider);
     }

@@ -1,4 +1,4 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -7,7 +7,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction.Type;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
@@ -139,7 +139,7 @@ public final class Account {
    * Returns the gas limit for a call; throws {@link RpcErrorException} if the contract refuses it.
    * It names the latest block: in a pending one, a stuck transaction makes its replacement revert.
    */
-  long estimate(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei)
+  long estimate(Rpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei)
       throws IOException {
     Map<String, String> call = new HashMap<>();
     call.put("from", key.address().toString());
@@ -161,7 +161,7 @@ public final class Account {
    * @throws IOException if it cannot be sent or no receipt comes; it may be mined nevertheless
    */
   Json send(
-      JsonRpc provider,
+      Rpc provider,
       Optional<EthereumAddress> to,
       Bytes data,
       BigInteger wei,
@@ -180,7 +180,7 @@ public final class Account {
    * Sends a call that must not be mined twice, regardless of the daily limit. After a failure, the
    * same call resumes it with the same nonce, or returns its receipt.
    */
-  Json sendOnce(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei)
+  Json sendOnce(Rpc provider, Optional<EthereumAddress> to, Bytes data, BigInteger wei)
       throws IOException, InterruptedException {
     Call call = new Call(to, data, wei);
     Attempt attempt = unresolved.get(call);
@@ -211,7 +211,7 @@ public final class Account {
   }
 
   private Json send(Call call, Attempt attempt) throws IOException, InterruptedException {
-    JsonRpc provider = attempt.provider;
+    Rpc provider = attempt.provider;
     long gas = attempt.gas;
     long chainId = provider.call("eth_chainId").quantity().longValue();
     Fees fees = marketFees(provider);
@@ -239,14 +239,14 @@ public final class Account {
     throw attempt.failure();
   }
 
-  private long nextNonce(JsonRpc provider, String block) throws IOException {
+  private long nextNonce(Rpc provider, String block) throws IOException {
     return provider
         .call("eth_getTransactionCount", address().toString(), block)
         .quantity()
         .longValue();
   }
 
-  private Fees marketFees(JsonRpc provider) throws IOException {
+  private Fees marketFees(Rpc provider) throws IOException {
     BigInteger baseFee =
         provider.call("eth_getBlockByNumber", "latest", false).field("baseFeePerGas").quantity();
     BigInteger tip = suggestedTip(provider, baseFee).max(BigInteger.ONE);
@@ -259,7 +259,7 @@ public final class Account {
     return new Fees(tip, baseFee.shiftLeft(1).add(tip)).atMost(maxGasPrice);
   }
 
-  private static BigInteger suggestedTip(JsonRpc provider, BigInteger baseFee) throws IOException {
+  private static BigInteger suggestedTip(Rpc provider, BigInteger baseFee) throws IOException {
     try {
       return provider.call("eth_maxPriorityFeePerGas").quantity();
     } catch (RpcErrorException e) {
@@ -268,7 +268,7 @@ public final class Account {
   }
 
   /** Some pools accept a transaction that its sender cannot pay for, and never mine it. */
-  private void requireBalance(JsonRpc provider, BigInteger cost) throws IOException {
+  private void requireBalance(Rpc provider, BigInteger cost) throws IOException {
     BigInteger balance = provider.call("eth_getBalance", address().toString(), "latest").quantity();
     if (balance.compareTo(cost) < 0) {
       throw new IOException(
@@ -279,7 +279,7 @@ public final class Account {
 
   /** The transactions that differ only in their fees. L1 mines at most one of them. */
   private final class Attempt {
-    private final JsonRpc provider;
+    private final Rpc provider;
     private final long nonce;
     private final long gas;
     private final List<SignedTransaction> offered = new ArrayList<>();
@@ -288,7 +288,7 @@ public final class Account {
     private boolean toleratesFailedPolls;
     private String refusal = "";
 
-    Attempt(JsonRpc provider, long nonce, long gas) {
+    Attempt(Rpc provider, long nonce, long gas) {
       this.provider = provider;
       this.nonce = nonce;
       this.gas = gas;

@@ -1,61 +1,35 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
-import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigInteger;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Deploys contracts and sends single transactions, and waits until they are mined. */
 public class Deployer {
-  private final JsonRpc provider;
+  private final Rpc provider;
   private final Account account;
 
   /** Creates a deployer that pays with this key. */
-  public Deployer(JsonRpc provider, EthereumKey key) {
+  public Deployer(Rpc provider, EthereumKey key) {
     this(
         provider,
         new Account(key, WriterSettings.PATIENCE, WriterSettings.MAX_GAS_PRICE, Long.MAX_VALUE));
   }
 
-  Deployer(JsonRpc provider, Account account) {
+  Deployer(Rpc provider, Account account) {
     this.provider = provider;
     this.account = account;
   }
 
-  /** Returns the creation code of {@code LightClient(genesis, epoch, committee)}. */
-  public static Bytes lightClientCode() throws IOException {
-    return code("LightClient");
-  }
-
-  /** Returns the creation code of a contract of this release, without arguments. */
-  public static Bytes code(String contract) throws IOException {
-    String file = contract + ".json";
-    try (InputStream in = Deployer.class.getResourceAsStream(file)) {
-      byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
-      return Json.parse(file, json).field("bytecode").bytes();
-    }
-  }
-
-  /** Deploys a light client that starts in an epoch, with the committee that has this hash. */
-  public EthereumAddress lightClient(Membership first, Hash committee)
-      throws IOException, InterruptedException {
-    return create(
-        lightClientCode(),
-        new AbiWriter().word(first.genesis().hash()).number(first.epoch().value()).word(committee));
-  }
-
   /** Deploys a contract and returns its address. */
-  protected EthereumAddress create(Bytes code, AbiWriter arguments)
+  public EthereumAddress create(Bytes code, AbiWriter arguments)
       throws IOException, InterruptedException {
     return create(creation(code, arguments), BigInteger.ZERO);
   }
@@ -67,7 +41,8 @@ public class Deployer {
     return new EthereumAddress(receipt.field("contractAddress").bytes(EthereumAddress.LENGTH));
   }
 
-  JsonRpc provider() {
+  /** Returns where transactions are sent. */
+  public Rpc provider() {
     return provider;
   }
 

@@ -1,4 +1,4 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class Confirmer {
     return problem;
   }
 
-  void round(JsonRpc provider) throws InterruptedException {
+  void round(Rpc provider) throws InterruptedException {
     try {
       Optional<Bytes> call = confirmations.next(provider);
       if (call.isPresent()) {

@@ -1,8 +1,8 @@
-package io.hotshot4j.settlement.internal.l1;
+package io.hotshot4j.support.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -16,5 +16,5 @@ public interface ConfirmCalls {
    *
    * @throws IOException also if the inbox is overdue and nothing can be confirmed
    */
-  Optional<Bytes> next(JsonRpc provider) throws IOException, InterruptedException;
+  Optional<Bytes> next(Rpc provider) throws IOException, InterruptedException;
 }

@@ -1,0 +1,39 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Deployer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+
+/** The contracts whose code is in this jar. */
+public final class ContractCode {
+  private ContractCode() {}
+
+  /** Returns the creation code of {@code LightClient(genesis, epoch, committee)}. */
+  public static Bytes lightClientCode() throws IOException {
+    return code("LightClient");
+  }
+
+  /** Returns the creation code of a contract of this release, without arguments. */
+  public static Bytes code(String contract) throws IOException {
+    String file = contract + ".json";
+    try (InputStream in = ContractCode.class.getResourceAsStream(file)) {
+      byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
+      return Json.parse(file, json).field("bytecode").bytes();
+    }
+  }
+
+  /** Deploys a light client that starts in an epoch, with the committee that has this hash. */
+  public static EthereumAddress lightClient(Deployer deployer, Membership first, Hash committee)
+      throws IOException, InterruptedException {
+    return deployer.create(
+        lightClientCode(),
+        new AbiWriter().word(first.genesis().hash()).number(first.epoch().value()).word(committee));
+  }
+}
