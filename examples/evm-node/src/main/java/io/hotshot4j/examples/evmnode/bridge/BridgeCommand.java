@@ -2,10 +2,10 @@ package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Subcommand;
+import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
-import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
-import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
-import io.hotshot4j.examples.l2adaptor.cli.Values;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.io.IOException;

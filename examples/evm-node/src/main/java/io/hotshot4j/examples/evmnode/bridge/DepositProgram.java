@@ -2,7 +2,7 @@ package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.l2adaptor.cli.Values;
+import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.writer.BridgeContract;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;

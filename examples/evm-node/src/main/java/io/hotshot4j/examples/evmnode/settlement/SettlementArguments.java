@@ -2,11 +2,11 @@ package io.hotshot4j.examples.evmnode.settlement;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.l2adaptor.cli.GasArguments;
-import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.GasArguments;
+import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.cli.ReachArgument;
-import io.hotshot4j.examples.l2adaptor.cli.Values;
 import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
-import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.harness.GuideCommands;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.WriterSettings;

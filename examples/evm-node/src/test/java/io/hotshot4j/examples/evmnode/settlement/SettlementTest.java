@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
-import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;

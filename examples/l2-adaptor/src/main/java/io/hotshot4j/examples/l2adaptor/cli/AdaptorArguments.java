@@ -2,10 +2,12 @@ package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.GasArguments;
 import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Storage;
+import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.cli.NodeConverters;
 import io.hotshot4j.light.Checkpoint;

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
+import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import picocli.CommandLine.Option;
 

@@ -5,6 +5,8 @@ import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;

@@ -1,9 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
@@ -132,31 +134,31 @@ public final class L2AdaptorProgram extends Program {
         writer(),
         l1.key(),
         Optional.ofNullable(arguments.contract)
-            .map(address -> new ContractSettings(address, l1.providers, arguments.interval)),
+            .map(address -> new ContractSettings(address, l1.providers(), arguments.interval)),
         Optional.ofNullable(arguments.firstHeight),
         opening.terms(l1.key().map(EthereumKey::address).orElse(EthereumAddress.ZERO)),
         Optional.ofNullable(arguments.stakeTable).map(this::table));
   }
 
   private TableSettings table(EthereumAddress address) {
-    if (l1.providers.isEmpty()) {
+    if (l1.providers().isEmpty()) {
       throw new ProgramException("--stake-table requires --l1-provider, the JSON-RPC URL of L1");
     }
-    return new TableSettings(address, l1.providers, arguments.reach.get(), arguments.interval);
+    return new TableSettings(address, l1.providers(), arguments.reach.get(), arguments.interval);
   }
 
   private Optional<WriterSettings> writer() {
     if (arguments.contract == null || l1.key().isEmpty()) {
       return Optional.empty();
     }
-    if (l1.providers.isEmpty()) {
+    if (l1.providers().isEmpty()) {
       throw new ProgramException(
           "writing to --rollup-address requires --l1-provider; to follow the rollup without"
               + " writing, omit --sequencer-mnemonic");
     }
     return Optional.of(
         new WriterSettings(
-            l1.providers,
+            l1.providers(),
             arguments.contract,
             arguments.interval,
             L1Arguments.TIMEOUT,

@@ -1,6 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Subcommand;
+import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;

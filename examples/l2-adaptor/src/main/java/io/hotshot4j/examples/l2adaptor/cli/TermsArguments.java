@@ -2,6 +2,7 @@ package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;

@@ -3,6 +3,8 @@ package io.hotshot4j.examples.l2adaptor.cli;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Approval;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;

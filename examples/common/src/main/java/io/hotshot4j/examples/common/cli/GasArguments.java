@@ -1,6 +1,5 @@
-package io.hotshot4j.examples.l2adaptor.cli;
+package io.hotshot4j.examples.common.cli;
 
-import io.hotshot4j.examples.common.cli.Converters;
 import picocli.CommandLine.Option;
 
 /** Limits what a writer spends on L1. */

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.l2adaptor.cli;
+package io.hotshot4j.examples.common.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

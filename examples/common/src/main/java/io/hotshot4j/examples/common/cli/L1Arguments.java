@@ -1,7 +1,6 @@
-package io.hotshot4j.examples.l2adaptor.cli;
+package io.hotshot4j.examples.common.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Secret;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -24,7 +23,7 @@ public final class L1Arguments {
       paramLabel = "URL",
       converter = Values.Http.class,
       description = "Comma-separated JSON-RPC URLs of L1 providers, used in rotation.")
-  List<URI> providers = new ArrayList<>();
+  private List<URI> providers = new ArrayList<>();
 
   @Secret
   @Option(
@@ -45,7 +44,8 @@ public final class L1Arguments {
     return clients(providers);
   }
 
-  static List<JsonRpc> clients(List<URI> providers) {
+  /** Returns a client for each of the providers. */
+  public static List<JsonRpc> clients(List<URI> providers) {
     if (providers.isEmpty()) {
       throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
     }

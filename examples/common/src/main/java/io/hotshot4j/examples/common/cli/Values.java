@@ -1,6 +1,5 @@
-package io.hotshot4j.examples.l2adaptor.cli;
+package io.hotshot4j.examples.common.cli;
 
-import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;

@@ -1,8 +1,7 @@
-package io.hotshot4j.examples.l2adaptor.cli;
+package io.hotshot4j.examples.common.cli;
 
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.support.internal.http.RpcException;
 import java.io.IOException;
 import picocli.CommandLine.Command;
