@@ -13,6 +13,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.ConfirmCalls;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +60,11 @@ public final class Confirmations implements ConfirmCalls {
   /** Creates the confirmations of the inbox at an address. */
   public Confirmations(EthereumAddress address, Hash genesis, Chain chain) {
     this(address, genesis, chain, System::nanoTime);
+  }
+
+  /** Creates confirmations whose searches are timed by a scheduler. */
+  public Confirmations(EthereumAddress address, Hash genesis, Chain chain, Scheduler scheduler) {
+    this(address, genesis, chain, scheduler::nanoTime);
   }
 
   /** Creates confirmations whose searches are timed by this clock. */

@@ -29,6 +29,11 @@ public abstract class SideChannel extends ForwardingTransport {
     this.mark = mark;
   }
 
+  /** Returns the transport for the engine. */
+  public final Transport transport() {
+    return this;
+  }
+
   /** Takes a frame that starts with the mark. It must neither block nor throw. */
   protected abstract void receive(PeerId from, ByteBuffer frame);
 
