@@ -12,6 +12,10 @@
   <name>hotshot-support</name>
   <description>Files, locks, text, JSON, HTTP and Ethereum encodings that the other modules share. It has no public API.</description>
 
+  <properties>
+    <web3j.version>4.13.0</web3j.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -42,7 +46,7 @@
     <dependency>
       <groupId>org.web3j</groupId>
       <artifactId>crypto</artifactId>
-      <version>4.13.0</version>
+      <version>${web3j.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -53,6 +57,35 @@
       </exclusions>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Only the word list, because a host may use another version of web3j. -->
+            <id>word-list</id>
+            <phase>generate-resources</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.web3j</groupId>
+                  <artifactId>crypto</artifactId>
+                  <version>${web3j.version}</version>
+                  <includes>en-mnemonic-word-list.txt</includes>
+                  <outputDirectory>${project.build.outputDirectory}/io/hotshot4j/support/internal/ethereum</outputDirectory>
+                  <overWrite>true</overWrite>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>
