@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.io.IOException;
@@ -18,13 +19,25 @@ import java.util.function.LongSupplier;
  * @param blocks gives the block at a height, if it is final and durable on this node
  * @param committees gives an epoch's committee as contracts know it
  * @param roots gives {@link FinalizedState#blocks} for a final block
+ * @param payloads gives the payload of the block at a height
  */
 public record OwnChain(
     EpochHistory epochs,
     LongSupplier decidedHeight,
     LongFunction<Optional<Block>> blocks,
     Function<Epoch, Optional<EthereumCommittee>> committees,
-    Function<Block, Optional<Hash>> roots) {
+    Function<Block, Optional<Hash>> roots,
+    LongFunction<Optional<Payload>> payloads) {
+  /** Creates a chain whose payloads are unknown. */
+  public OwnChain(
+      EpochHistory epochs,
+      LongSupplier decidedHeight,
+      LongFunction<Optional<Block>> blocks,
+      Function<Epoch, Optional<EthereumCommittee>> committees,
+      Function<Block, Optional<Hash>> roots) {
+    this(epochs, decidedHeight, blocks, committees, roots, height -> Optional.empty());
+  }
+
   /** Returns the hash of the genesis. */
   public Hash genesis() {
     return epochs.latest().genesis().hash();
