@@ -20,6 +20,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -102,6 +103,11 @@ public interface NodeGateway {
 
   /** Returns the follower of a node that has {@code --l1-inbox}. */
   default Optional<L1Follower> l1Follower() {
+    return Optional.empty();
+  }
+
+  /** Returns the status of a node that has {@code --l1-provider}. */
+  default Optional<EthereumStatus> ethereumStatus() {
     return Optional.empty();
   }
 

@@ -1,0 +1,74 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.l1.L1Status;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/**
+ * The state of a node's connection to Ethereum. Alert on {@link #problems}: the statuses of the
+ * parts also show a single failed poll.
+ *
+ * @param problems what is wrong now, in the order of the causes, with a message for operators. A
+ *     problem appears once it has outlasted a retry, and disappears with its cause
+ * @param follower empty without an inbox or bridge
+ * @param stakes empty without a stake table
+ * @param settledHeight the light client's height in a finalized L1 block, or 0 if that is unknown;
+ *     empty while the node follows no light client
+ * @param stateAge the age of the light client's newest state, once one has been read
+ * @param writer empty without a payer
+ * @param payerBalance in wei, once it has been read
+ */
+public record EthereumStatus(
+    Map<Cause, String> problems,
+    Optional<L1Status> follower,
+    Optional<StakeStatus> stakes,
+    OptionalLong settledHeight,
+    Optional<Duration> stateAge,
+    Optional<LightClient.WriterStatus> writer,
+    Optional<BigInteger> payerBalance) {
+
+  /** The kinds of problem. Later releases may add more. */
+  public enum Cause {
+    /** The node cannot read the inbox, refuses it, or cannot get its batches into blocks. */
+    FOLLOWER_FAILING("deposits"),
+    /** The bridge refuses deposits, because no payer has confirmed the chain's first batch. */
+    BRIDGE_CLOSED("deposits"),
+    /** A message is unconfirmed after the contract's window, so a bridge refuses deposits. */
+    BRIDGE_OVERDUE("deposits"),
+    /** The light client has a state that this node's chain contradicts. */
+    OTHER_CHAIN("settlement"),
+    /** The node cannot read or check the contracts' state, so other problems may go unseen. */
+    CONTRACTS_UNREADABLE("settlement"),
+    /** This node's payer cannot post states or confirm them. */
+    WRITER_FAILING("settlement"),
+    /** No payer has posted a state for too long. */
+    LIGHT_CLIENT_STALE("settlement"),
+    /** The chain has withdrawals that no payer has made claimable in time. */
+    WITHDRAWALS_UNCONFIRMED("settlement"),
+    /** The node cannot read the stake table, or refuses it. */
+    STAKES_FAILING("stakes"),
+    /** The payer's balance does not cover a day at the current gas price. */
+    PAYER_LOW("payer");
+
+    private final String area;
+
+    Cause(String area) {
+      this.area = area;
+    }
+
+    /** Returns {@code deposits}, {@code settlement}, {@code stakes} or {@code payer}. */
+    public String area() {
+      return area;
+    }
+  }
+
+  /** Copies the map. */
+  public EthereumStatus {
+    problems = Collections.unmodifiableMap(new TreeMap<>(problems));
+  }
+}
