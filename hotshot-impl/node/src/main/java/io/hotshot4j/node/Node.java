@@ -345,6 +345,11 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
+    /** Returns the distinct results of {@link NodeExtension#find} among the extensions so far. */
+    public <T> List<T> findAll(Class<T> type) {
+      return extensions.stream().flatMap(it -> it.find(type).stream()).distinct().toList();
+    }
+
     /**
      * Starts the node. Returns once the engine runs, which may be before it is {@linkplain
      * Node#readiness ready}. The same code serves for the first start, a restart, and a start after
@@ -371,6 +376,9 @@ public final class Node implements AutoCloseable {
       started = true;
       Runnable undo = open::close;
       try {
+        for (int i = 0; i < extensions.size(); i++) {
+          extensions.get(i).prepare(this); // It may add to the list.
+        }
         Node node = create(home.map(it -> it.isLocked() ? it : open.add(it.lock())));
         undo = node::close;
         Run first = node.newRun(false).orElseThrow();

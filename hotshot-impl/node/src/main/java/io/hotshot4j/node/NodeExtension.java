@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Adds a service to one node, such as changes of members or settlement.
@@ -18,13 +19,17 @@ import java.io.IOException;
  */
 public interface NodeExtension {
   /**
-   * Returns an extension that runs a follower of L1 in each run. The application must use the same
-   * follower as its {@link io.hotshot4j.l1.L1Source}. It must report its position in {@code
+   * Returns an extension that runs a follower of L1 in each run. The application gets it from {@link NodeRun#l1Source}. It must report its position in {@code
    * onStart}, or in {@code attach} if it is managed. Both precede the follower's check of the
    * inbox, whatever the order of the extensions.
    */
   static NodeExtension following(L1Follower follower) {
     return new NodeExtension() {
+      @Override
+      public <T> Optional<T> find(Class<T> type) {
+        return Optional.of(follower).filter(type::isInstance).map(type::cast);
+      }
+
       @Override
       public Transport wrapTransport(NodeRun run, Transport transport) {
         return follower.wrap(transport);
@@ -39,6 +44,17 @@ public interface NodeExtension {
         }
       }
     };
+  }
+
+  /**
+   * Called once when the node starts, before its first run. The extension may add further
+   * extensions, which come after all others, and resources to close.
+   */
+  default void prepare(Node.Builder node) {}
+
+  /** Returns this extension, or the part that it shares with others, if that has this type. */
+  default <T> Optional<T> find(Class<T> type) {
+    return Optional.of(this).filter(type::isInstance).map(type::cast);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.l1.L1Source;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,6 +20,16 @@ public interface NodeRun extends LocalNode {
 
   /** Returns the extensions' data for a CDN server that assembles a genesis, or empty bytes. */
   Bytes memberData();
+
+  /** Returns the first result of {@link NodeExtension#find} among the node's extensions. */
+  default <T> Optional<T> find(Class<T> type) {
+    return Optional.empty();
+  }
+
+  /** Returns the application's source of entries from L1, or {@link L1Source#NONE}. */
+  default L1Source l1Source() {
+    return find(L1Source.class).orElse(L1Source.NONE);
+  }
 
   /** Returns the path for a file in the node's locked home; empty if it has no home. */
   default Optional<Path> file(String name) {

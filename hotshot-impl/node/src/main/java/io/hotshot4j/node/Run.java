@@ -335,6 +335,11 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   @Override
+  public <T> Optional<T> find(Class<T> type) {
+    return plan.extensions().stream().flatMap(it -> it.find(type).stream()).findFirst();
+  }
+
+  @Override
   public ConsensusStorage storage() {
     return present(storage, "the storage is not open yet");
   }
