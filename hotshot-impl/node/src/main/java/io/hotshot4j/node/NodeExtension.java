@@ -19,9 +19,10 @@ import java.util.Optional;
  */
 public interface NodeExtension {
   /**
-   * Returns an extension that runs a follower of L1 in each run. The application gets it from {@link NodeRun#l1Source}. It must report its position in {@code
-   * onStart}, or in {@code attach} if it is managed. Both precede the follower's check of the
-   * inbox, whatever the order of the extensions.
+   * Returns an extension that runs a follower of L1 in each run. The application gets it from
+   * {@link NodeRun#l1Source}. It must report its position in {@code onStart}, or in {@code attach}
+   * if it is managed. Both precede the follower's check of the inbox, whatever the order of the
+   * extensions.
    */
   static NodeExtension following(L1Follower follower) {
     return new NodeExtension() {

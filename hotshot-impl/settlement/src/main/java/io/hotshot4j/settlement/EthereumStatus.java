@@ -52,6 +52,8 @@ public record EthereumStatus(
     WITHDRAWALS_UNCONFIRMED("settlement"),
     /** The node cannot read the stake table, or refuses it. */
     STAKES_FAILING("stakes"),
+    /** The application names a committee, which the extension {@code Members} overrides. */
+    COMMITTEE_IGNORED("stakes"),
     /** The payer's balance does not cover a day at the current gas price. */
     PAYER_LOW("payer");
 
