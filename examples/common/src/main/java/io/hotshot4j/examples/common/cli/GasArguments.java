@@ -1,10 +1,13 @@
 package io.hotshot4j.examples.common.cli;
 
+import java.math.BigDecimal;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.Option;
 
 /** Limits what a writer spends on L1. */
 public final class GasArguments {
-  private static final long WEI_PER_GWEI = 1_000_000_000;
+  
 
   @Option(
       names = "--gas-per-day",
@@ -18,9 +21,20 @@ public final class GasArguments {
       names = "--max-gas-price",
       defaultValue = "500",
       paramLabel = "GWEI",
-      converter = Converters.Count.class,
-      description = "Maximum L1 gas price. Batches wait while the price is higher. [default: 500]")
-  private int maxGasPrice;
+      converter = Gwei.class,
+      description = "Maximum L1 gas price, such as 20 or 0.5. Batches wait while the price is higher." + " [default: 500]")
+  private long maxGasPrice;
+
+/** Converts gwei to wei. */
+static final class Gwei implements ITypeConverter<Long> {
+ @Override public Long convert(String value) {
+  if (value.strip().matches("\\+?(\\d+|\\d*\\.\\d{1,9})")) {
+    BigDecimal gwei = new BigDecimal(value.strip());
+    if (gwei.signum() > 0 && gwei.compareTo(BigDecimal.TEN.pow(9)) <= 0) { return gwei.movePointRight(9).longValueExact(); }
+  }
+  throw new TypeConversionException("'" + value + "' is not a number of gwei from 0.000000001 to 1000000000, such as 0.5");
+ }
+}
 
   /** Returns the maximum gas to spend in 24 hours. */
   public long gasPerDay() {
@@ -29,6 +43,6 @@ public final class GasArguments {
 
   /** Returns the maximum gas price, in wei. */
   public long maxGasPrice() {
-    return maxGasPrice * WEI_PER_GWEI;
+    return maxGasPrice ;
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.cli;
 
+import java.util.Map;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
@@ -17,7 +18,17 @@ public final class L1Arguments {
   /** The time limit for a provider's response. */
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  @Option(
+  /** The environment variables of the options that an EVM node shares with the adaptor. */
+public static final Map<String, String> VARIABLES = Map.of(
+"--l1-provider", "ESPRESSO_ZKEVM_L1_PROVIDER or ESPRESSO_SEQUENCER_L1_PROVIDER",
+"--sequencer-mnemonic", "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC",
+"--sequencer-url", "ESPRESSO_SEQUENCER_URL",
+"--stake-urls", "ESPRESSO_ZKEVM_STAKE_URLS",
+"--batch-interval", "ESPRESSO_ZKEVM_BATCH_INTERVAL",
+"--gas-per-day", "ESPRESSO_ZKEVM_GAS_PER_DAY",
+"--max-gas-price", "ESPRESSO_ZKEVM_MAX_GAS_PRICE");
+
+@Option(
       names = "--l1-provider",
       split = ",",
       paramLabel = "URL",

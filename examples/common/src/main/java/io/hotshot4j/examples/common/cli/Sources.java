@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.cli;
 
+import java.util.stream.Stream;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.common.text.Urls;
@@ -91,12 +92,11 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     return option.type().equals(Path.class) || option.type().equals(Storage.class);
   }
 
-  /** The variable that stands in for an option; empty if it has none. */
-  String variable(ArgSpec argument) {
-    return argument instanceof OptionSpec option
-        ? variables.getOrDefault(option.longestName(), "")
-        : "";
-  }
+  /** The variable that stands in for an option: of "A or B", the first that is set. May be empty. */
+String variable(ArgSpec argument) {
+ String names = argument instanceof OptionSpec option ? variables.getOrDefault(option.longestName(), "") : "";
+ return Stream.of(names.split(" or ")).filter(name -> !environment.getOrDefault(name, "").isBlank()).findFirst().orElse(names);
+}
 
   /** Reads the configuration file before any default value is needed. */
   @Override
