@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.common.cli;
 
-import java.util.Map;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
@@ -9,6 +8,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -19,16 +19,17 @@ public final class L1Arguments {
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** The environment variables of the options that an EVM node shares with the adaptor. */
-public static final Map<String, String> VARIABLES = Map.of(
-"--l1-provider", "ESPRESSO_ZKEVM_L1_PROVIDER or ESPRESSO_SEQUENCER_L1_PROVIDER",
-"--sequencer-mnemonic", "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC",
-"--sequencer-url", "ESPRESSO_SEQUENCER_URL",
-"--stake-urls", "ESPRESSO_ZKEVM_STAKE_URLS",
-"--batch-interval", "ESPRESSO_ZKEVM_BATCH_INTERVAL",
-"--gas-per-day", "ESPRESSO_ZKEVM_GAS_PER_DAY",
-"--max-gas-price", "ESPRESSO_ZKEVM_MAX_GAS_PRICE");
+  public static final Map<String, String> VARIABLES =
+      Map.of(
+          "--l1-provider", "ESPRESSO_ZKEVM_L1_PROVIDER or ESPRESSO_SEQUENCER_L1_PROVIDER",
+          "--sequencer-mnemonic", "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC",
+          "--sequencer-url", "ESPRESSO_SEQUENCER_URL",
+          "--stake-urls", "ESPRESSO_ZKEVM_STAKE_URLS",
+          "--batch-interval", "ESPRESSO_ZKEVM_BATCH_INTERVAL",
+          "--gas-per-day", "ESPRESSO_ZKEVM_GAS_PER_DAY",
+          "--max-gas-price", "ESPRESSO_ZKEVM_MAX_GAS_PRICE");
 
-@Option(
+  @Option(
       names = "--l1-provider",
       split = ",",
       paramLabel = "URL",

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.common.cli;
 
-import java.util.stream.Stream;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.common.text.Urls;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -92,11 +92,19 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     return option.type().equals(Path.class) || option.type().equals(Storage.class);
   }
 
-  /** The variable that stands in for an option: of "A or B", the first that is set. May be empty. */
-String variable(ArgSpec argument) {
- String names = argument instanceof OptionSpec option ? variables.getOrDefault(option.longestName(), "") : "";
- return Stream.of(names.split(" or ")).filter(name -> !environment.getOrDefault(name, "").isBlank()).findFirst().orElse(names);
-}
+  /**
+   * The variable that stands in for an option: of "A or B", the first that is set. May be empty.
+   */
+  String variable(ArgSpec argument) {
+    String names =
+        argument instanceof OptionSpec option
+            ? variables.getOrDefault(option.longestName(), "")
+            : "";
+    return Stream.of(names.split(" or "))
+        .filter(name -> !environment.getOrDefault(name, "").isBlank())
+        .findFirst()
+        .orElse(names);
+  }
 
   /** Reads the configuration file before any default value is needed. */
   @Override

@@ -14,6 +14,7 @@ import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -159,10 +160,10 @@ public final class BridgeArguments {
     Rpc client = client();
     Supply supply =
         Supply.of(
-            Objects.requireNonNull(evmGenesis),
+            Allocation.read(Objects.requireNonNull(evmGenesis)),
             client,
             genesis.initialState(),
-            decided(client, genesis, nodes));
+            Json.quantity(decided(client, genesis, nodes)));
     long blocks = step == null ? Deployment.defaultStep(l1) : step;
     BridgeDeployment contracts =
         new BridgeDeployment(l1, chain.get(), Optional.ofNullable(epoch), blocks, window);

@@ -7,7 +7,6 @@ import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Path;
 
 /**
  * An upper limit of the coins that can ever be withdrawn from a chain, apart from deposits.
@@ -24,11 +23,11 @@ record Supply(BigInteger allocated, BigInteger destroyed) {
    * Establishes the supply.
    *
    * @param anchor the hash of the block after which the network begins
-   * @param decided the number of a decided block, whose state the client has
+   * @param block the number or tag of a decided block, whose state the client has
    * @throws ProgramException if that is impossible
    */
-  static Supply of(Path evmGenesis, Rpc client, Hash anchor, long decided) throws IOException {
-    Allocation allocation = Allocation.read(evmGenesis);
+  static Supply of(Allocation allocation, Rpc client, Hash anchor, String block)
+      throws IOException {
     Json first = client.call("eth_getBlockByNumber", "0x0", false);
     if (!first.field("hash").hash().equals(anchor)) {
       throw new ProgramException(
@@ -39,12 +38,11 @@ record Supply(BigInteger allocated, BigInteger destroyed) {
     }
     if (!first.field("stateRoot").bytes().equals(allocation.stateRoot())) {
       throw new ProgramException(
-          ("cannot establish the supply: the accounts in %s are not those of the chain's block 0;"
-                  + " use the file with which the clients were created")
-              .formatted(evmGenesis));
+          "cannot establish the supply: the accounts in --evm-genesis are not those of the chain's"
+              + " block 0; use the file with which the clients were created");
     }
     String zero = EthereumAddress.ZERO.toString();
-    String block = Json.quantity(decided);
+
     BigInteger destroyed =
         client.call("eth_getCode", zero, block).bytes().length() > 0
             ? BigInteger.ZERO
@@ -57,8 +55,13 @@ record Supply(BigInteger allocated, BigInteger destroyed) {
     return new Supply(allocation.total(), destroyed);
   }
 
+  /** Returns the coins that can be withdrawn. */
+  BigInteger coins() {
+    return allocated.subtract(destroyed);
+  }
+
   /** Returns what a bridge must hold: the coins, and the gwei that its first message mints. */
   BigInteger funding() {
-    return allocated.subtract(destroyed).add(Ether.GWEI);
+    return coins().add(Ether.GWEI);
   }
 }

@@ -8,8 +8,10 @@ import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
+import io.hotshot4j.examples.evmnode.bridge.Funding;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,6 +127,13 @@ final class ExecutionArguments {
         Optional.ofNullable(feeAddress),
         approvesFeeAddresses,
         Optional.ofNullable(bridgeEpoch));
+  }
+
+  /** Returns the check of a bridge's funding. */
+  Funding funding() {
+    return new Funding(
+        Objects.requireNonNull(evmGenesis),
+        new JsonRpc(Objects.requireNonNull(ethUrl), Duration.ofSeconds(5)));
   }
 
   /** Creates a client that also relays transactions. */
