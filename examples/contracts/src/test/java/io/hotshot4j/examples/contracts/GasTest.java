@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class GasTest {
-  private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Hash GENESIS = hash("genesis");
   private static final String SEQUENCE =
       "sequence((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)";
@@ -44,7 +44,7 @@ class GasTest {
   void sequencingCostsWhatTheReadmeSays() throws Exception {
     NodeJs.assumeNpm();
     StringBuilder table = new StringBuilder();
-    try (Anvil chain = new Anvil(Tools.anvil(Program.tools()), TARGET)) {
+    try (Anvil chain = Anvil.manual(Tools.anvil(Program.tools()))) {
       for (int members : new int[] {4, 10, 31, 100}) {
         long[] gas = sequence(chain, members);
         table.append(

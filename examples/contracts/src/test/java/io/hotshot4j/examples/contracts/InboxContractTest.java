@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
@@ -53,13 +54,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The committed bridge on a real EVM, with calls and proofs made in Java. */
 @Tag("slow")
 class InboxContractTest {
-  private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final EthereumKey PAYER = Mnemonic.account("test ".repeat(11) + "junk", 1);
   private static final EthereumKey USER = EthereumKey.of(Bytes.ofHex("22".repeat(32)));
   private static final BigInteger ETHER = BigInteger.TEN.pow(18);
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-  private final Anvil l1 = new Anvil(Tools.anvil(Program.tools()), TARGET);
+  private final Anvil l1 = Anvil.manual(Tools.anvil(Program.tools()));
   private final StringBuilder table = new StringBuilder();
 
   InboxContractTest() throws Exception {}
@@ -95,7 +95,7 @@ class InboxContractTest {
 
     send(bridge, InboxContract.confirm(chain.prove(opening)), BigInteger.ZERO);
     assertEquals(
-        1, Contract.number(new Contract(l1.client(), bridge.address()).read("openedAt()", 1), 0));
+        1, Contract.number(new Contract(l1.rpc(), bridge.address()).read("openedAt()", 1), 0));
     Json deposited = send(bridge, InboxContract.deposit(USER.address()), ETHER);
     assertEquals(1, bridge.indexIn(deposited));
     row("`deposit`", deposited);
@@ -107,7 +107,7 @@ class InboxContractTest {
     row("`withdraw` to an empty account", send(bridge, call, BigInteger.ZERO));
     assertTrue(bridge.isPaid(transfer.hash()));
     assertEquals(
-        ETHER, l1.client().call("eth_getBalance", USER.address().toString(), "latest").quantity());
+        ETHER, l1.rpc().call("eth_getBalance", USER.address().toString(), "latest").quantity());
 
     measureMessages(bridge.address().toString());
     assertTrue(
@@ -116,7 +116,7 @@ class InboxContractTest {
   }
 
   private void measureMessages(String inbox) throws IOException {
-    l1.client().call("evm_setAutomine", false);
+    l1.rpc().call("evm_setAutomine", false);
     byte[] data = new byte[4096];
     Arrays.fill(data, (byte) 1);
     row("`send`, 128 bytes", l1.transact(inbox, InboxContract.send(7, Bytes.wrap(data, 0, 128))));
@@ -125,7 +125,7 @@ class InboxContractTest {
     for (int i = 1; i < 16; i++) {
       l1.transact(inbox, largest);
     }
-    long head = l1.client().call("eth_blockNumber").counter();
+    long head = l1.rpc().call("eth_blockNumber").counter();
     Bytes read = new AbiWriter().number(3).number(head).call("read(uint64,uint64)");
     row("`read` of 16 messages of 4,096 bytes", l1.transact(inbox, read));
   }
@@ -165,7 +165,7 @@ class InboxContractTest {
       seconds.set(0);
       try {
         assertEquals(
-            Optional.of(InboxContract.confirm(chain.prove(expected))), calls.next(l1.client()));
+            Optional.of(InboxContract.confirm(chain.prove(expected))), calls.next(l1.rpc()));
         return;
       } catch (IOException e) {
         if (fault.equals("pruned") && round == 5) {
@@ -221,9 +221,9 @@ class InboxContractTest {
     SettledChain chain = new SettledChain(l1);
     InboxContract bridge = bridge(chain);
     Bytes creation = InboxContract.inbox(GENESIS, EthereumAddress.ZERO, 1, Duration.ofSeconds(1));
-    EthereumAddress plain = new Deployer(l1.client(), PAYER).create(creation, BigInteger.ZERO);
+    EthereumAddress plain = new Deployer(l1.rpc(), PAYER).create(creation, BigInteger.ZERO);
     send(
-        new InboxContract(l1.client(), plain),
+        new InboxContract(l1.rpc(), plain),
         InboxContract.send(7, creation.slice(0, 9)),
         BigInteger.ZERO);
     try (BatchWriter writer = writer(chain, bridge.address());
@@ -243,9 +243,9 @@ class InboxContractTest {
   }
 
   private InboxContract bridge(SettledChain chain) throws Exception {
-    l1.client().call("evm_setAutomine", true);
+    l1.rpc().call("evm_setAutomine", true);
     Bytes creation = InboxContract.bridge(GENESIS, chain.lightClient, 1, InboxContract.WINDOW);
-    return new InboxContract(l1.client(), new Deployer(l1.client(), PAYER).create(creation, ETHER));
+    return new InboxContract(l1.rpc(), new Deployer(l1.rpc(), PAYER).create(creation, ETHER));
   }
 
   private BatchWriter writer(SettledChain chain, EthereumAddress inbox) {
@@ -275,12 +275,12 @@ class InboxContractTest {
   }
 
   private void pass(Duration time) throws IOException {
-    l1.client().call("evm_increaseTime", time.toSeconds());
-    l1.client().call("evm_mine");
+    l1.rpc().call("evm_increaseTime", time.toSeconds());
+    l1.rpc().call("evm_mine");
   }
 
   private Json send(InboxContract inbox, Bytes call, BigInteger wei) throws Exception {
-    return new Deployer(l1.client(), PAYER).transact(Optional.of(inbox.address()), call, wei);
+    return new Deployer(l1.rpc(), PAYER).transact(Optional.of(inbox.address()), call, wei);
   }
 
   private void row(String name, Json receipt) throws IOException {
@@ -310,8 +310,8 @@ class InboxContractTest {
 
   @Test
   void theProxyCreatesTheContractsAtTheirComputedAddressesOnce() throws Exception {
-    l1.client().call("evm_setAutomine", true);
-    Deployer deployer = new Deployer(l1.client(), PAYER);
+    l1.rpc().call("evm_setAutomine", true);
+    Deployer deployer = new Deployer(l1.rpc(), PAYER);
     BridgeCreation contracts =
         new BridgeCreation(GENESIS, Epoch.FIRST, GENESIS, 1, InboxContract.WINDOW);
 
@@ -322,13 +322,13 @@ class InboxContractTest {
     // Another run had read the same balance.
     assertThrows(IOException.class, () -> contracts.fund(deployer, ETHER, ETHER));
 
-    InboxContract bridge = new InboxContract(l1.client(), contracts.bridge());
+    InboxContract bridge = new InboxContract(l1.rpc(), contracts.bridge());
     assertEquals(Optional.of(contracts.lightClient()), bridge.lightClient());
     assertEquals(
-        GENESIS, new LightClientContract(l1.client(), contracts.lightClient()).committee("latest"));
+        GENESIS, new LightClientContract(l1.rpc(), contracts.lightClient()).committee("latest"));
     assertEquals(
         ETHER.shiftLeft(1),
-        l1.client().call("eth_getBalance", bridge.address().toString(), "latest").quantity());
+        l1.rpc().call("eth_getBalance", bridge.address().toString(), "latest").quantity());
     assertEquals(1, bridge.count());
   }
 }

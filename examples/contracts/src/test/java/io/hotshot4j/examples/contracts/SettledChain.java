@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockProof;

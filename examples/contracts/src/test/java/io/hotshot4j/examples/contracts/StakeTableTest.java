@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
@@ -58,7 +59,6 @@ import org.junit.jupiter.api.function.Executable;
 /** The published client with the committed stake table, on a real EVM. */
 @Tag("slow")
 class StakeTableTest {
-  private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final String PAYER = "test ".repeat(11) + "junk";
   private static final String ACCOUNT = StakeTable.accountOf(PAYER);
   private static final StakeTerms OPEN = StakeTerms.open(10, 40);
@@ -66,14 +66,14 @@ class StakeTableTest {
       IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
   private static final Genesis GENESIS = Settlement.genesis(seats(0, 1));
 
-  private final Anvil l1 = new Anvil(Tools.anvil(Program.tools()), TARGET);
+  private final Anvil l1 = Anvil.manual(Tools.anvil(Program.tools()));
   private final List<AutoCloseable> opened = new ArrayList<>(List.of(l1));
   private String lightClient;
   private String address = "";
   private long height;
 
   StakeTableTest() throws Exception {
-    l1.client().call("evm_setAutomine", true);
+    l1.rpc().call("evm_setAutomine", true);
     lightClient = LightClient.deploy(l1.url(), PAYER, GENESIS);
   }
 
@@ -138,7 +138,7 @@ class StakeTableTest {
 
     post(1, seats(0, 1), seats(1, 1));
     post(2, seats(1, 1), seats(1, 1));
-    l1.client().call("anvil_mine", "0x2");
+    l1.rpc().call("anvil_mine", "0x2");
     assertEquals(15, table.claim(member)); // The committee is in the latest update.
     assertEquals(0, balanceGwei());
     refused("has no stake", () -> table.claim(member));
@@ -185,8 +185,8 @@ class StakeTableTest {
     List<URI> differing = List.of(node(seats(1, 1)));
     refused("other members", () -> connect(it -> it.nodes(differing)).verifyLightClient());
 
-    String code = l1.client().call("eth_getCode", lightClient, "latest").text();
-    l1.client().call("anvil_setCode", lightClient, code + "00");
+    String code = l1.rpc().call("eth_getCode", lightClient, "latest").text();
+    l1.rpc().call("anvil_setCode", lightClient, code + "00");
     assertTrue(doubt(connect(builder -> builder.genesis(GENESIS))).contains("release's code"));
 
     // The same code and terms, created in a way that could have written any storage.
@@ -206,7 +206,7 @@ class StakeTableTest {
       Hash committee = committee(seats(0, 1)).hash();
       var bridge =
           new BridgeCreation(GENESIS.hash(), new Epoch(epoch), committee, 1, Duration.ofHours(1));
-      bridge.create(new Deployer(l1.client(), Account.key(PAYER)));
+      bridge.create(new Deployer(l1.rpc(), Account.key(PAYER)));
       lightClient = bridge.bridge().toString();
       assertEquals(bridge.lightClient().toString(), deploy(OPEN).lightClient());
       List<URI> nodes = epoch == 1 ? List.of() : List.of(node(seats(0, 1)));
@@ -229,7 +229,7 @@ class StakeTableTest {
     row(rows, "`register` that outbids the first seat", register(100, 11));
     AbiWriter second = new AbiWriter().address(EthereumAddress.parse(member(1)));
     row(rows, "`seal`", l1.transact(address, AbiWriter.selector("seal()")));
-    long head = l1.client().call("eth_blockNumber").counter();
+    long head = l1.rpc().call("eth_blockNumber").counter();
     row(
         rows,
         "`sealAt`",
@@ -273,9 +273,9 @@ class StakeTableTest {
             value,
             "gas",
             "0x200000");
-    String hash = l1.client().call("eth_sendTransaction", call).text();
-    l1.client().call("evm_mine");
-    return l1.client().call("eth_getTransactionReceipt", hash);
+    String hash = l1.rpc().call("eth_sendTransaction", call).text();
+    l1.rpc().call("evm_mine");
+    return l1.rpc().call("eth_getTransactionReceipt", hash);
   }
 
   private StakeTable deploy(StakeTerms terms) throws Exception {
@@ -328,12 +328,12 @@ class StakeTableTest {
   }
 
   private void pass(Duration time) throws IOException {
-    l1.client().call("evm_increaseTime", time.toSeconds() + 1);
-    l1.client().call("evm_mine");
+    l1.rpc().call("evm_increaseTime", time.toSeconds() + 1);
+    l1.rpc().call("evm_mine");
   }
 
   private long balanceGwei() throws IOException {
-    BigInteger wei = l1.client().call("eth_getBalance", address, "latest").quantity();
+    BigInteger wei = l1.rpc().call("eth_getBalance", address, "latest").quantity();
     return wei.divide(BigInteger.TEN.pow(9)).longValueExact();
   }
 

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class StateGasTest {
-  private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Path BRIDGE =
       Path.of(
           "../../hotshot-impl/settlement/src/main/resources",
@@ -50,7 +50,7 @@ class StateGasTest {
   private static final EthereumCommittee COMMITTEE =
       new EthereumCommittee(new TreeMap<>(Map.of(MEMBER.address(), 1L)));
 
-  private final Anvil l1 = new Anvil(Tools.anvil(Program.tools()), TARGET);
+  private final Anvil l1 = Anvil.manual(Tools.anvil(Program.tools()));
   private final Map<String, Bytes> vectors = new HashMap<>();
   private final StringBuilder table = new StringBuilder();
 
@@ -127,7 +127,7 @@ class StateGasTest {
             .bytes(vector(name))
             .call("balanceOf(address," + LightClientContract.STATE + ",uint256,bytes)");
     row("`balanceOf`, " + name + " key", balances, call, 0);
-    Json result = l1.client().call("eth_call", l1.request(balances.toString(), call, 0), "latest");
+    Json result = l1.rpc().call("eth_call", l1.request(balances.toString(), call, 0), "latest");
     return new BigInteger(1, result.bytes().toByteArray());
   }
 
@@ -144,7 +144,7 @@ class StateGasTest {
             .call("claim(bytes,uint64,bytes)");
     row(name, bridge, call, 0);
     Json balance =
-        l1.client().call("eth_getBalance", "0x" + claim.withdrawal().to().toHex(), "latest");
+        l1.rpc().call("eth_getBalance", "0x" + claim.withdrawal().to().toHex(), "latest");
     assertEquals(claim.withdrawal().gwei() * 1_000_000_000, balance.counter());
   }
 
@@ -152,7 +152,7 @@ class StateGasTest {
     // A receipt does not show the gas for execution if the minimum for the calldata is higher.
     Map<String, String> request = l1.request(to.toString(), call, wei);
     List<Json> steps =
-        l1.client()
+        l1.rpc()
             .call("debug_traceCall", request, "latest", Map.of("disableStack", true))
             .field("structLogs")
             .items();

@@ -10,6 +10,7 @@ import io.hotshot4j.examples.contracts.drill.Evidence.Entry;
 import io.hotshot4j.examples.contracts.drill.Evidence.Sample;
 import io.hotshot4j.examples.contracts.drill.Network.Node;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -60,12 +61,11 @@ public final class BridgeDrill {
     String payer = secret(random);
     try (PrintWriter log =
             new PrintWriter(Files.newBufferedWriter(directory.resolve("load.log"), UTF_8), true);
-        L1Chain l1 = new L1Chain(anvil, directory);
-        Provider provider = new Provider(l1);
+        L1Chain l1 = new L1Chain(anvil);
+        ProxyProvider provider = new ProxyProvider(l1);
         Network network = new Network(directory, l1, payer);
         Workers background = new Workers(random.nextLong(), log)) {
       watched = Optional.of(network);
-      l1.awaitStart();
       l1.fund(EthereumKey.of(Bytes.ofHex(payer.substring(2))).address().toString());
       AtomicLong ticks = new AtomicLong();
       background.repeat(

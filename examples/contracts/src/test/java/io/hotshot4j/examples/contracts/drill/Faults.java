@@ -9,7 +9,7 @@ import io.hotshot4j.examples.contracts.drill.Evidence.Block;
 import io.hotshot4j.examples.contracts.drill.Evidence.Effects;
 import io.hotshot4j.examples.contracts.drill.Evidence.Sample;
 import io.hotshot4j.examples.contracts.drill.Network.Node;
-import io.hotshot4j.examples.contracts.drill.Provider.Mode;
+import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.node.members.Change;
 import java.util.ArrayList;
@@ -113,11 +113,17 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
     List<Node> members = network.running();
     int first = random.nextInt(3);
     for (int i = 0; i < members.size(); i++) {
-      members.get(i).provider().set(Mode.values()[1 + (first + i) % 3]);
+      ProxyProvider provider = members.get(i).provider();
+      provider.set(
+          List.of(
+                  ProxyProvider.Fault.UNAVAILABLE,
+                  ProxyProvider.Fault.DISCONNECTS,
+                  provider.silence())
+              .get((first + i) % 3));
     }
     drill.await(
         "every member has lost its provider",
-        () -> members.stream().allMatch(it -> it.provider().failed() > 0));
+        () -> members.stream().allMatch(it -> it.provider().calls() > 0));
     long sent = last(l1.blocks()).count();
     Sample before = network.newest();
     if (withRestart) {
@@ -136,8 +142,8 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
     if (after.delivered() > sent) {
       throw new ScenarioException("a deposit was delivered that no member can have read");
     }
-    long failed = members.stream().mapToLong(it -> it.provider().failed()).sum();
-    members.forEach(it -> it.provider().set(Mode.WORKS));
+    long failed = members.stream().mapToLong(it -> it.provider().calls()).sum();
+    members.forEach(it -> it.provider().set(ProxyProvider.Fault.NONE));
     drill.await("the waiting deposits arrive", () -> network.newest().delivered() >= finalized);
     return "all providers failed %d requests%s; %d blocks were decided, and %d deposits waited"
         .formatted(
@@ -150,14 +156,12 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
   private String killWriter() {
     List<Node> writer = List.of(network.writer());
     AtomicBoolean isKilled = new AtomicBoolean();
-    network
-        .writer()
-        .provider()
-        .onNextTransaction(
-            () -> {
-              network.kill(writer);
-              isKilled.set(true);
-            });
+    onNextTransaction(
+        network.writer().provider(),
+        () -> {
+          network.kill(writer);
+          isKilled.set(true);
+        });
     drill.await("the writer sends a transaction", isKilled::get);
     long missed = restart(writer);
     awaitConfirm();
@@ -208,5 +212,19 @@ record Faults(BridgeDrill drill, L1Chain l1, Network network, Random random) {
 
   static Block last(List<Block> blocks) {
     return blocks.get(blocks.size() - 1);
+  }
+
+  /** Runs an action once, when L1 has taken a transaction and the client does not know that yet. */
+  private static void onNextTransaction(ProxyProvider provider, Runnable action) {
+    provider.set(
+        (request, next) -> {
+          var response = next.answer(request);
+          if (ProxyProvider.method(request).equals("eth_sendRawTransaction")
+              && response.has("result")) {
+            provider.set(ProxyProvider.Fault.NONE);
+            action.run();
+          }
+          return response;
+        });
   }
 }

@@ -1,19 +1,17 @@
 package io.hotshot4j.examples.contracts.drill;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.contracts.drill.Evidence.Block;
 import io.hotshot4j.examples.contracts.drill.Evidence.Sample;
-import io.hotshot4j.harness.Eventually;
-import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.Anvil;
+import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.JsonRpc.Call;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +23,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Anvil, which makes a block only when it is told, so that each block can be recorded. */
-final class L1Chain implements AutoCloseable {
-  private final Program anvil;
+final class L1Chain implements AutoCloseable, ProxyProvider.Backend {
+  private final Anvil anvil;
   private final JsonRpc rpc;
 
   /** Clients must not see the chain in the middle of a reorganization. */
@@ -39,38 +37,21 @@ final class L1Chain implements AutoCloseable {
   private Supplier<Sample> machine = () -> new Sample(0, 0, 0, 0, 0);
   private volatile long finalized;
 
-  L1Chain(Path program, Path directory) {
-    int port = FreePorts.next();
-    rpc = new JsonRpc(URI.create("http://127.0.0.1:" + port), Duration.ofSeconds(60));
-    anvil =
-        new Program(
-            "anvil",
-            directory.resolve("anvil.log"),
-            List.of(
-                program.toString(),
-                "--host=127.0.0.1",
-                "--port=" + port,
-                "--no-mining",
-                // The finalized block is two epochs behind the latest.
-                "--slots-in-an-epoch=4",
-                "--prune-history=32",
-                "--silent"));
-    // It keeps files of its own there.
-    anvil.start(Map.of("HOME", directory.toAbsolutePath().toString()));
-  }
-
-  void awaitStart() {
-    Eventually.retryUntil("anvil answers", () -> rpc.call("eth_chainId").isText());
+  L1Chain(Path program) throws IOException {
+    // The finalized block is two epochs behind the latest.
+    anvil = new Anvil(program, "--no-mining", "--slots-in-an-epoch=4", "--prune-history=32");
+    rpc = anvil.rpc();
   }
 
   void fund(String address) throws IOException {
-    rpc.call("anvil_setBalance", address, "0x" + BigInteger.TEN.pow(21).toString(16));
+    anvil.fund(address);
   }
 
-  byte[] forward(byte[] request) throws IOException {
+  @Override
+  public JsonNode answer(JsonNode request) throws IOException {
     clients.readLock().lock();
     try {
-      return rpc.post(request).body();
+      return anvil.answer(request);
     } finally {
       clients.readLock().unlock();
     }

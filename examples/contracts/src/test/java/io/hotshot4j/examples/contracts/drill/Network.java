@@ -3,6 +3,7 @@ package io.hotshot4j.examples.contracts.drill;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.contracts.drill.Evidence.Sample;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Seat;
@@ -31,7 +32,8 @@ final class Network implements AutoCloseable {
   private static final int KILLED = 128 + 9;
 
   /** A process with its own provider. */
-  record Node(String name, NodeHome home, int port, int mesh, Provider provider, Program program) {
+  record Node(
+      String name, NodeHome home, int port, int mesh, ProxyProvider provider, Program program) {
     @Override
     public String toString() {
       return name;
@@ -59,7 +61,7 @@ final class Network implements AutoCloseable {
       NodeHome home = NodeHome.of(directory.resolve(name));
       Program program = new Program(name, log, log, () -> command(nodes.get(index)));
       nodes.add(
-          new Node(name, home, FreePorts.next(), FreePorts.next(), new Provider(l1), program));
+          new Node(name, home, FreePorts.next(), FreePorts.next(), new ProxyProvider(l1), program));
     }
     genesis = Rollup.genesis(founders().stream().map(it -> Seat.of(it.home().key())).toList());
     GenesisFile.write(directory.resolve("genesis.json"), genesis);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.support.internal.http.Http;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,7 +19,7 @@ import java.util.function.BiFunction;
 
 /** An HTTP server on loopback whose URL contains an API key, like a hosted provider's. */
 public final class Server implements AutoCloseable {
-  public static final String API_KEY = "key-0f-the-pr0vider";
+  public static final String API_KEY = ProxyProvider.API_KEY;
 
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -9,6 +9,7 @@ import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.GuideCommands;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.WriterSettings;
@@ -28,7 +29,7 @@ class SettlementOptionsTest {
   private static final String ADDRESS = "0x" + "5a".repeat(20);
   private static final String CONTRACT = "--light-client=" + ADDRESS;
   private static final String PROVIDER = "--l1-provider=http://l1.example/" + Server.API_KEY;
-  private static final String PAYER = "--sequencer-mnemonic=" + LocalL1.MNEMONIC;
+  private static final String PAYER = "--sequencer-mnemonic=" + Anvil.MNEMONIC;
 
   @Test
   void byDefaultANodeNeitherPostsNorWaitsForL1() {
@@ -48,7 +49,7 @@ class SettlementOptionsTest {
                     "ESPRESSO_SEQUENCER_FINALIZED", "settled",
                     "ESPRESSO_SEQUENCER_URL", "http://a.example,http://b.example",
                     "ESPRESSO_ZKEVM_L1_PROVIDER", "http://l1.example",
-                    "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", LocalL1.MNEMONIC,
+                    "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", Anvil.MNEMONIC,
                     "ESPRESSO_ZKEVM_BATCH_INTERVAL", "7s",
                     "ESPRESSO_ZKEVM_GAS_PER_DAY", "8",
                     "ESPRESSO_ZKEVM_MAX_GAS_PRICE", "9"))

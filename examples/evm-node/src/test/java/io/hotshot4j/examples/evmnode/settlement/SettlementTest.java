@@ -3,14 +3,19 @@ package io.hotshot4j.examples.evmnode.settlement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.signing.Certificates.Signers;
@@ -40,15 +45,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** One chain from the deployment of its contracts to a change of members, with anvil as L1. */
 @Tag("slow")
 class SettlementTest {
-  private static final String PAYER = "--sequencer-mnemonic=" + LocalL1.MNEMONIC;
+  private static final String PAYER = "--sequencer-mnemonic=" + Anvil.MNEMONIC;
 
   @Test
   void aContractOnL1ProvesTheHashOfAnExecutionBlock(@TempDir Path directory) throws Exception {
-    LocalL1.assumeInstallable();
-    try (LocalL1 l1 = new LocalL1(directory);
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
+        ProxyProvider proxy = new ProxyProvider(l1);
         LocalChain chain = new LocalChain(directory, 2)) {
-      chain.await("anvil answers", l1::answers);
-      Scenario scenario = new Scenario(l1, chain);
+      Scenario scenario = new Scenario(l1, proxy, chain);
       scenario.aStateProvesTheBlocksUpToItsOwn();
       scenario.aNodeCannotPassOneBlockOffAsAnother();
       scenario.finalizedWaitsForL1();
@@ -61,12 +66,12 @@ class SettlementTest {
   @Test
   void aNodeThatStartedFromASnapshotPostsStatesAndProvesRetainedBlocks(@TempDir Path directory)
       throws Exception {
-    LocalL1.assumeInstallable();
-    try (LocalL1 l1 = new LocalL1(directory);
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
+        ProxyProvider proxy = new ProxyProvider(l1);
         LocalChain chain = new LocalChain(directory, 1)) {
-      chain.await("anvil answers", l1::answers);
       chain.add();
-      new Scenario(l1, chain).aLateWriterSettlesAPrunedChain();
+      new Scenario(l1, proxy, chain).aLateWriterSettlesAPrunedChain();
     }
   }
 
@@ -75,20 +80,22 @@ class SettlementTest {
   /** Each step continues where the previous one ended. */
   private static final class Scenario {
     private final Http http = new Http("test", 1 << 20);
-    private final LocalL1 l1;
+    private final Anvil l1;
+    private final ProxyProvider proxy;
     private final LocalChain chain;
     private final Node writer;
     private final Node follower;
     private final Node newcomer;
     private Deployed contracts;
 
-    Scenario(LocalL1 l1, LocalChain chain) throws Exception {
+    Scenario(Anvil l1, ProxyProvider proxy, LocalChain chain) throws Exception {
       this.l1 = l1;
+      this.proxy = proxy;
       this.chain = chain;
       writer = chain.node(0);
       follower = chain.node(1);
       newcomer = chain.add();
-      contracts = deploy(l1, chain);
+      contracts = deploy();
     }
 
     void aStateProvesTheBlocksUpToItsOwn() throws IOException {
@@ -107,7 +114,7 @@ class SettlementTest {
       String data = prove(2, "--call-data").output().split("call data ", 2)[1].strip();
       Map<String, String> call = Map.of("to", contracts.executionBlocks().toString(), "data", data);
       assertEquals(
-          "0x%064x".formatted(height(2)), l1.direct.call("eth_call", call, "latest").text());
+          "0x%064x".formatted(height(2)), l1.rpc().call("eth_call", call, "latest").text());
     }
 
     void aLateWriterSettlesAPrunedChain() {
@@ -122,7 +129,7 @@ class SettlementTest {
       follower.startRetaining(
           1000,
           PAYER,
-          "--l1-provider=" + l1.url(),
+          "--l1-provider=" + proxy.url(),
           "--light-client=" + contracts.lightClient(),
           "--batch-interval=200ms");
       follower.get("/readyz");
@@ -151,8 +158,8 @@ class SettlementTest {
 
     void finalizedWaitsForL1() throws IOException {
       l1.mine(63);
-      int before = l1.requests.get();
-      chain.await("the follower has polled", () -> l1.requests.get() > before + 4);
+      int before = proxy.calls();
+      chain.await("the follower has polled", () -> proxy.calls() > before + 4);
       awaitBlocks(2);
       assertEquals(0, follower.client.finalized().number());
       l1.mine(1);
@@ -161,7 +168,7 @@ class SettlementTest {
     }
 
     void theChainRestartsAndChangesMembersWithoutL1() throws IOException {
-      l1.offline = true;
+      proxy.set(ProxyProvider.Fault.DISCONNECTS);
       chain.nodes().parallelStream().forEach(Node::stop);
       start(writer, PAYER);
       start(follower, "--finalized=settled");
@@ -182,12 +189,17 @@ class SettlementTest {
     void theWriterCatchesUpAcrossTheChange() throws IOException {
       long latest = awaitBlocks(1);
       long height = height(latest);
-      long endOnL1 = l1.direct.call("eth_blockNumber").counter() + 1;
-      l1.offline = false;
+      long endOnL1 = l1.rpc().call("eth_blockNumber").counter() + 1;
+      proxy.set(ProxyProvider.Fault.NONE);
       chain.await("the writer has caught up", () -> metric("writer_height") >= height);
       assertProven(latest, prove(latest));
       assertTrue(assertProven(1, prove(1)).contains("members of epoch 2"));
-      try (Server past = l1.asOf("0x" + Long.toHexString(endOnL1))) {
+      try (ProxyProvider past = new ProxyProvider(l1)) {
+        past.set(
+            (request, next) ->
+                ProxyProvider.method(request).equals("eth_blockNumber")
+                    ? ProxyProvider.result("0x" + Long.toHexString(endOnL1))
+                    : next.answer(request));
         assertTrue(
             assertProven(5, prove(5, "--l1-provider=" + past.url()))
                 .contains("members of epoch 1"));
@@ -203,11 +215,11 @@ class SettlementTest {
     }
 
     void aLaterDeploymentStartsInTheCurrentEpoch() throws IOException {
-      contracts = deploy(l1, chain, "--sequencer-url=" + url(newcomer));
+      contracts = deploy("--sequencer-url=" + url(newcomer));
       assertEquals(
           2,
           new LightClientContract(
-                  new JsonRpc(l1.url(), L1Arguments.TIMEOUT), contracts.lightClient())
+                  new JsonRpc(proxy.url(), L1Arguments.TIMEOUT), contracts.lightClient())
               .newest("latest")
               .orElseThrow()
               .epoch());
@@ -215,19 +227,19 @@ class SettlementTest {
       assertProven(1, prove(1));
     }
 
-    private static Deployed deploy(LocalL1 l1, LocalChain chain, String... options)
-        throws IOException {
+    private Deployed deploy(String... options) throws IOException {
       // The writer may be using its own account.
       String words = "abandon ".repeat(11) + "about";
-      l1.direct.call(
-          "anvil_setBalance",
-          Mnemonic.account(words, 0).address().toString(),
-          "0xffffffffffffffff");
+      l1.rpc()
+          .call(
+              "anvil_setBalance",
+              Mnemonic.account(words, 0).address().toString(),
+              "0xffffffffffffffff");
       List<String> command =
           new ArrayList<>(
               List.of(
                   "deploy",
-                  "--l1-provider=" + l1.url(),
+                  "--l1-provider=" + proxy.url(),
                   "--genesis=" + chain.file("genesis.json")));
       command.addAll(List.of(options));
       List<String> lines =
@@ -243,7 +255,7 @@ class SettlementTest {
     private void start(Node node, String... options) {
       Stream<String> usual =
           Stream.of(
-              "--l1-provider=" + l1.url(),
+              "--l1-provider=" + proxy.url(),
               "--light-client=" + contracts.lightClient(),
               "--batch-interval=200ms",
               "--peer-observers=1");
@@ -254,8 +266,8 @@ class SettlementTest {
     private void postStateAt(long number) throws IOException {
       long height = height(number);
       List<URI> urls = chain.nodes().stream().map(Scenario::url).toList();
-      EthereumKey payer = Mnemonic.account(LocalL1.MNEMONIC, 1);
-      JsonRpc provider = new JsonRpc(l1.url(), L1Arguments.TIMEOUT);
+      EthereumKey payer = Mnemonic.account(Anvil.MNEMONIC, 1);
+      JsonRpc provider = new JsonRpc(proxy.url(), L1Arguments.TIMEOUT);
       LightClientContract lightClient = new LightClientContract(provider, contracts.lightClient());
       Signers signers =
           new Signers(
@@ -273,7 +285,7 @@ class SettlementTest {
     private Command prove(long number, String... options) {
       return Command.run(
           Map.of(
-              "ESPRESSO_ZKEVM_L1_PROVIDER", l1.url().toString(),
+              "ESPRESSO_ZKEVM_L1_PROVIDER", proxy.url().toString(),
               "ESPRESSO_SEQUENCER_EXECUTION_BLOCKS", contracts.executionBlocks().toString(),
               "ESPRESSO_SEQUENCER_URL", url(writer).toString()),
           Stream.concat(Stream.of("prove", "" + number), Stream.of(options)).toList());

@@ -2,11 +2,15 @@ package io.hotshot4j.examples.evmnode.settlement;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Program;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.settlement.StakeTerms;
@@ -16,7 +20,6 @@ import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Account;
 import io.hotshot4j.support.internal.l1.Deployer;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
@@ -35,10 +38,10 @@ class StakedChainTest {
   /** The writer is an observer that only one member admits, so it needs the table's URLs. */
   @Test
   void aRegisteredNodeBecomesAMemberAndSignsStates(@TempDir Path directory) throws Exception {
-    LocalL1.assumeInstallable();
-    try (LocalL1 l1 = new LocalL1(directory);
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
         LocalChain chain = new LocalChain(directory, 4)) {
-      prepare(l1, chain);
+      l1.fund(StakeTable.accountOf(PAYER));
       String client = LightClient.deploy(l1.url(), PAYER, chain.genesis());
       Bytes code =
           InboxContract.inbox(
@@ -71,12 +74,12 @@ class StakedChainTest {
                   inbox,
                   table,
                   "--light-client=" + client,
-                  "--sequencer-mnemonic=" + LocalL1.MNEMONIC,
+                  "--sequencer-mnemonic=" + Anvil.MNEMONIC,
                   "--batch-interval=1s",
                   "--stake-urls=loopback"));
       long first = newcomer.get("/v0/members/status").path("first_height").asLong();
       LightClientContract settled =
-          new LightClientContract(l1.direct, EthereumAddress.parse(client));
+          new LightClientContract(l1.rpc(), EthereumAddress.parse(client));
       Eventually.retryUntil(
           "a state that the new members have signed",
           () -> settled.newest("latest").orElseThrow().height() > first);
@@ -85,10 +88,10 @@ class StakedChainTest {
 
   @Test
   void anOpenTableIsRefusedTogetherWithABridge(@TempDir Path directory) throws Exception {
-    LocalL1.assumeInstallable();
-    try (LocalL1 l1 = new LocalL1(directory);
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
         LocalChain chain = new LocalChain(directory, 1)) {
-      prepare(l1, chain);
+      l1.fund(StakeTable.accountOf(PAYER));
       BridgeCreation contracts = LocalChain.bridgeOf(chain.genesis());
       contracts.create(deployer(l1));
       String bridge = contracts.bridge().toString();
@@ -105,16 +108,11 @@ class StakedChainTest {
     }
   }
 
-  private static void prepare(LocalL1 l1, LocalChain chain) throws IOException {
-    chain.await("anvil answers", l1::answers);
-    l1.direct.call("anvil_setBalance", StakeTable.accountOf(PAYER), "0x" + "f".repeat(20));
+  private static Deployer deployer(Anvil l1) {
+    return new Deployer(l1.rpc(), Account.key(PAYER));
   }
 
-  private static Deployer deployer(LocalL1 l1) {
-    return new Deployer(l1.direct, Account.key(PAYER));
-  }
-
-  private static String[] options(LocalL1 l1, EthereumAddress inbox, String table, String... more) {
+  private static String[] options(Anvil l1, EthereumAddress inbox, String table, String... more) {
     Stream<String> usual =
         Stream.of(
             "--l1-inbox=" + inbox,

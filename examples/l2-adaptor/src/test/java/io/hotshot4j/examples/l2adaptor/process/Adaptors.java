@@ -6,6 +6,7 @@ import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.l1.WriterSettings;
@@ -36,7 +37,7 @@ final class Adaptors {
             sequencers,
             Optional.empty(),
             Optional.of(genesis.hash()),
-            rollup.address(),
+            rollup.url(),
             Optional.empty(),
             Optional.empty(),
             writer,

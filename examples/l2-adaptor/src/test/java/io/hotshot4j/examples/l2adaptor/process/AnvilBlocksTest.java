@@ -18,6 +18,7 @@ import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.ChainBuilder;
 import io.hotshot4j.examples.l2adaptor.feed.Position;
 import io.hotshot4j.examples.l2adaptor.process.FaultyNode.Fault;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction.Type;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
@@ -72,7 +73,7 @@ class AnvilBlocksTest {
     INPUTS.add(inputs(24, T + 6));
     INPUTS.add(inputs(25, T + 150));
     INPUTS.add(inputs(26, T + 152, call(6, 0, FEE, recorder), call(7, 0, FEE + 1, recorder)));
-    try (Anvil anvil = Anvil.rollup(Wallet.CHAIN)) {
+    try (Anvil anvil = Anvils.rollup(Wallet.CHAIN)) {
       ChainBuilder builder = build(anvil.rpc(), INPUTS);
       for (long number = 0; number <= builder.head(); number++) {
         BLOCKS.add(anvil.block(number));
@@ -106,7 +107,7 @@ class AnvilBlocksTest {
 
   @Test
   void heartbeatsDoNotChangeTheChain() throws Exception {
-    try (Anvil anvil = Anvil.rollup(Wallet.CHAIN, "--hardfork", "bpo1", "--order", "fifo")) {
+    try (Anvil anvil = Anvils.rollup(Wallet.CHAIN, "--hardfork", "bpo1", "--order", "fifo")) {
       build(
           anvil.rpc(),
           INPUTS.stream()
@@ -132,7 +133,7 @@ class AnvilBlocksTest {
   @Test
   void aCrashAfterAnyWriteIsHarmless() throws Exception {
     Set<String> seen = new HashSet<>();
-    try (Anvil anvil = Anvil.rollup(Wallet.CHAIN);
+    try (Anvil anvil = Anvils.rollup(Wallet.CHAIN);
         FaultyNode faulty =
             new FaultyNode(
                 anvil.rpc(),
@@ -150,7 +151,7 @@ class AnvilBlocksTest {
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     Set<String> seen = new HashSet<>();
-    try (Anvil anvil = Anvil.rollup(Wallet.CHAIN);
+    try (Anvil anvil = Anvils.rollup(Wallet.CHAIN);
         FaultyNode faulty = new FaultyNode(anvil.rpc(), request -> choose(request, seen, random))) {
       ChainBuilder builder = new ChainBuilder(new AnvilNode(client(faulty)), Wallet.CHAIN);
       for (Inputs inputs : INPUTS) {
@@ -173,7 +174,7 @@ class AnvilBlocksTest {
 
   @Test
   void foreignBlocksAreRemovedAndLostOnesAreMadeAgain() throws Exception {
-    try (Anvil anvil = Anvil.rollup(Wallet.CHAIN)) {
+    try (Anvil anvil = Anvils.rollup(Wallet.CHAIN)) {
       AnvilNode node = new AnvilNode(anvil.rpc());
       ChainBuilder builder = new ChainBuilder(node, Wallet.CHAIN);
       for (Inputs inputs : INPUTS) {
@@ -211,7 +212,7 @@ class AnvilBlocksTest {
         IntStream.range(0, 12)
             .mapToObj(nonce -> wallet.transfer(Wallet.CHAIN, nonce, FEE, 1_100_000, data))
             .toArray(SignedTransaction[]::new);
-    try (Anvil anvil = Anvil.rollup(Wallet.CHAIN)) {
+    try (Anvil anvil = Anvils.rollup(Wallet.CHAIN)) {
       build(anvil.rpc(), List.of(INPUTS.get(RulesOneHistory.transactions().size())))
           .execute(inputs(21, T, large));
       assertEquals(large.length, anvil.block(2).path("transactions").size());
@@ -220,7 +221,7 @@ class AnvilBlocksTest {
 
   @Test
   void aNodeFedPastTheActivationIsRefused() throws Exception {
-    try (Anvil anvil = Anvil.rollup(Wallet.CHAIN)) {
+    try (Anvil anvil = Anvils.rollup(Wallet.CHAIN)) {
       new AnvilNode(anvil.rpc()).execute(call(4, 0, FEE, SYSTEM), new Position(21, 0), T);
       assertRefused(anvil, "under rules 1 after the activation");
     }
@@ -228,7 +229,7 @@ class AnvilBlocksTest {
 
   @Test
   void onlyRulesOneAllowAnotherGenesisTimestamp() throws Exception {
-    try (Anvil anvil = Anvil.with("--no-mining", "--chain-id", "901", "--timestamp", "1000")) {
+    try (Anvil anvil = Anvils.with("--no-mining", "--chain-id", "901", "--timestamp", "1000")) {
       Inputs activation = INPUTS.get(RulesOneHistory.transactions().size());
       assertThrows(IOException.class, () -> build(anvil.rpc(), List.of(activation)));
       AnvilNode node = new AnvilNode(anvil.rpc());
@@ -240,7 +241,7 @@ class AnvilBlocksTest {
 
   @Test
   void aWrongSetupIsRefused() throws Exception {
-    try (Anvil anvil = Anvil.with("--hardfork", "cancun")) {
+    try (Anvil anvil = Anvils.with("--hardfork", "cancun")) {
       for (String fault : List.of("id is 31337", "Cancun", "at once")) {
         assertRefused(anvil, fault);
       }

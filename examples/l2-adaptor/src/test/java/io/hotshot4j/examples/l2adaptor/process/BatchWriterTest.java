@@ -15,12 +15,14 @@ import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
-import io.hotshot4j.examples.l2adaptor.process.FaultyProvider.Fault;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
 import io.hotshot4j.examples.l2adaptor.writer.RollupPhases;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProxyProvider;
+import io.hotshot4j.harness.ProxyProvider.Fault;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
@@ -56,7 +58,7 @@ class BatchWriterTest {
   private HotshotNetwork hotshot;
   private Anvil chain;
   private HotShotClient client;
-  private FaultyProvider provider;
+  private ProxyProvider provider;
   private EthereumAddress rollup = EthereumAddress.ZERO;
   private long nonce;
 
@@ -64,8 +66,8 @@ class BatchWriterTest {
   void begin() throws IOException, InterruptedException {
     assumeTrue(Programs.present(), Programs.MISSING);
     hotshot = closing(new HotshotNetwork(directory));
-    chain = closing(Anvil.chain());
-    provider = closing(new FaultyProvider(chain.rpc()));
+    chain = closing(Anvils.chain());
+    provider = closing(new ProxyProvider(chain));
     client = closing(HotShotClient.of(hotshot.genesis(), hotshot.addresses(0)));
   }
 
@@ -126,14 +128,17 @@ class BatchWriterTest {
 
   private void tryEverything(BatchWriter first, int account) throws IOException {
     BatchWriter writer = first;
-    for (Fault fault : Fault.values()) {
-      provider.fault = fault;
+    List<Fault> faults =
+        List.of(Fault.NONE, provider.silence(), Fault.LIMITED, Lies.stale(chain), Lies.COMPLETE);
+    for (Fault fault : faults) {
+      provider.set(fault);
       long height = order();
       writer.close();
-      writer = writer(account, provider.address(), chain.address());
-      Eventually.retryUntil("written in spite of " + fault, () -> writtenUntil() > height);
+      writer = writer(account, provider.url(), chain.url());
+      Eventually.retryUntil(
+          "written in spite of fault " + faults.indexOf(fault), () -> writtenUntil() > height);
     }
-    provider.fault = Fault.NONE;
+    provider.set(Fault.NONE);
     loseTheLastBatch();
     writer.close();
   }
@@ -144,8 +149,8 @@ class BatchWriterTest {
     Eventually.retryUntil("written before the reorganisation", () -> writtenUntil() > height);
     long written = writtenUntil();
     Eventually.retryUntil("HotShot goes on", () -> client.height() > written);
-    int reads = provider.reads.get();
-    Eventually.retryUntil("the writer looks again", () -> provider.reads.get() > reads + 8);
+    int reads = provider.calls("eth_call");
+    Eventually.retryUntil("the writer looks again", () -> provider.calls("eth_call") > reads + 8);
 
     JsonNode lost = lastEvent();
     long head = Long.decode(chain.call("eth_blockNumber").asText());
@@ -163,12 +168,12 @@ class BatchWriterTest {
 
   @Test
   void statesOfTwoWriters() throws Exception {
-    Deployment deployment = new Deployment(chain.provider(), account(0));
+    Deployment deployment = new Deployment(chain.rpc(), account(0));
     EthereumAddress lightClient =
         deployment.lightClient(Membership.of(hotshot.genesis()), List.of());
     rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, hotshot.genesis().hash());
-    BatchWriter other = writer(1, chain.address());
-    tryEverything(writer(0, provider.address(), chain.address()), 0);
+    BatchWriter other = writer(1, chain.url());
+    tryEverything(writer(0, provider.url(), chain.url()), 0);
     other.close();
 
     long next = 1;
@@ -184,19 +189,19 @@ class BatchWriterTest {
   @Test
   void transactionsOfAnOperator() throws Exception {
     rollup =
-        new Deployment(chain.provider(), account(0))
+        new Deployment(chain.rpc(), account(0))
             .operatedRollup(Wallet.CHAIN, 1, hotshot.genesis().hash());
-    tryEverything(writer(0, provider.address(), chain.address()), 0);
+    tryEverything(writer(0, provider.url(), chain.url()), 0);
     order();
     long last = order();
-    provider.ahead = last;
-    BatchWriter told = writer(0, provider.address(), chain.address());
+    provider.set(Lies.ahead(last));
+    BatchWriter told = writer(0, provider.url(), chain.url());
     Eventually.retryUntil(
         "written though a provider left out a block", () -> writtenUntil() > last);
     told.close();
 
     List<Bytes> posted = new ArrayList<>();
-    try (PostedBlocks blocks = PostedBlocks.download(chain.provider(), rollup, Duration.ZERO)) {
+    try (PostedBlocks blocks = PostedBlocks.download(chain.rpc(), rollup, Duration.ZERO)) {
       blocks.forEach(
           new Rules(Wallet.CHAIN),
           block -> block.transactions().forEach(it -> posted.add(it.transaction().encoded())));

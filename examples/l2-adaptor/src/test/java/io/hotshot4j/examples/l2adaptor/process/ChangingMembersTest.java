@@ -18,6 +18,7 @@ import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerGateway;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
@@ -59,12 +60,12 @@ class ChangingMembersTest {
       @TempDir Path directory) throws Exception {
     assumeTrue(Programs.present(), Programs.MISSING);
     try (HotshotNetwork hotshot = new HotshotNetwork(directory);
-        Anvil l1 = Anvil.chain();
-        Anvil l2 = Anvil.rollup(Wallet.CHAIN)) {
+        Anvil l1 = Anvils.chain();
+        Anvil l2 = Anvils.rollup(Wallet.CHAIN)) {
       Genesis genesis = hotshot.genesis();
       List<URI> urls = new ArrayList<>(hotshot.addresses(0));
       EthereumCommittee founders = EthereumCommittee.of(genesis).orElseThrow();
-      Deployment deployment = new Deployment(l1.provider(), PAYER);
+      Deployment deployment = new Deployment(l1.rpc(), PAYER);
       EthereumAddress lightClient = deployment.lightClient(Membership.of(genesis), urls);
       EthereumAddress rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, genesis.hash());
 
@@ -153,7 +154,7 @@ class ChangingMembersTest {
         l2,
         Optional.of(
             new WriterSettings(
-                List.of(l1.address()),
+                List.of(l1.url()),
                 rollup,
                 INTERVAL,
                 Duration.ofSeconds(20),
@@ -169,7 +170,7 @@ class ChangingMembersTest {
     StringWriter out = new StringWriter();
     String arguments =
         "--namespace 7 --l1-provider %s --sequencer-url %s --genesis %s"
-            .formatted(l1.address(), node, genesis.hash());
+            .formatted(l1.url(), node, genesis.hash());
     int status =
         L2AdaptorProgram.subcommand(
                 "deploy", Map.of("ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", Wallet.MNEMONIC))

@@ -18,6 +18,7 @@ import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.writer.NodeBlocks;
 import io.hotshot4j.examples.sequencer.node.L1Settings;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.L1Follower;
@@ -82,7 +83,7 @@ class ForcedTransactionTest {
     Path token = Files.writeString(directory.resolve("token"), TOKEN);
     hotshot =
         closing(new HotshotNetwork(directory, new Access(Optional.empty(), Optional.of(tokens))));
-    l1 = closing(Anvil.with("--slots-in-an-epoch", "1", "--block-time", "1", "--mixed-mining"));
+    l1 = closing(Anvils.with("--slots-in-an-epoch", "1", "--block-time", "1", "--mixed-mining"));
     String contracts = run(0, "deploy --namespace 901 --submit-token-file " + token);
     lightClient = address("light client", contracts);
     rollupContract = EthereumAddress.parse(address("rollup", contracts));
@@ -96,8 +97,8 @@ class ForcedTransactionTest {
       hotshot.follow(
           i,
           new L1Settings(
-              L1Follower.builder(inbox, l1.address()).pollInterval(Duration.ofMillis(250)),
-              l1.address(),
+              L1Follower.builder(inbox, l1.url()).pollInterval(Duration.ofMillis(250)),
+              l1.url(),
               Optional.empty(),
               Duration.ZERO));
     }
@@ -108,7 +109,7 @@ class ForcedTransactionTest {
             get("/espresso/availability/header/" + get("/status/block-height"))
                 .path("l1_finalized")
                 .isObject());
-    rollup = adaptor(closing(Anvil.rollup(Wallet.CHAIN)));
+    rollup = adaptor(closing(Anvils.rollup(Wallet.CHAIN)));
   }
 
   @AfterAll
@@ -145,7 +146,7 @@ class ForcedTransactionTest {
 
   @Test
   void aRollupWithRulesOneExecutesItToo(@TempDir Path directory) throws Exception {
-    Anvil node = closing(Anvil.rollup(902));
+    Anvil node = closing(Anvils.rollup(902));
     URI adaptor = RELEASED.isEmpty() ? adaptor(node) : released(node, directory);
 
     String printed = run(0, force(inbox, transfer(WALLET, 902)) + " --l2-provider " + adaptor);
@@ -155,7 +156,7 @@ class ForcedTransactionTest {
 
   @Test
   void theBatchWriterConfirmsTheFirstMessage() throws Exception {
-    JsonRpc provider = new JsonRpc(l1.address(), Duration.ofSeconds(20));
+    JsonRpc provider = new JsonRpc(l1.url(), Duration.ofSeconds(20));
     EthereumKey payer = Mnemonic.account(Wallet.MNEMONIC, 8);
     InboxContract contract = new InboxContract(provider, EthereumAddress.parse(inbox));
     Optional<EthereumAddress> address = Optional.of(contract.address());
@@ -163,7 +164,7 @@ class ForcedTransactionTest {
     Duration second = Duration.ofSeconds(1);
     WriterSettings writer =
         new WriterSettings(
-            List.of(l1.address()),
+            List.of(l1.url()),
             rollupContract,
             second,
             Duration.ofSeconds(20),
@@ -171,7 +172,7 @@ class ForcedTransactionTest {
             1L << 40,
             second,
             address);
-    try (Anvil node = Anvil.rollup(Wallet.CHAIN);
+    try (Anvil node = Anvils.rollup(Wallet.CHAIN);
         Adaptor adaptor =
             Adaptors.start(
                 hotshot.genesis(),
@@ -230,8 +231,7 @@ class ForcedTransactionTest {
     int port = FreePorts.next();
     String command =
         "%s --host 127.0.0.1 --port %d --l2-provider %s --storage %s --genesis %s%s"
-            .formatted(
-                RELEASED, port, node.address(), directory, hotshot.genesis().hash(), network());
+            .formatted(RELEASED, port, node.url(), directory, hotshot.genesis().hash(), network());
     closing(new Program("adaptor", Path.of("target", "released.log"), List.of(command.split(" "))))
         .start();
     return answering(port);
@@ -274,7 +274,7 @@ class ForcedTransactionTest {
 
   /** Runs a subcommand, requires an exit status, and returns its output and then its errors. */
   private String execute(int status, String mnemonic, String command) {
-    String[] words = (command + " --l1-provider " + l1.address()).split(" ", 2);
+    String[] words = (command + " --l1-provider " + l1.url()).split(" ", 2);
     CommandLine program =
         L2AdaptorProgram.subcommand(words[0], Map.of("ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", mnemonic))
             .orElseThrow();

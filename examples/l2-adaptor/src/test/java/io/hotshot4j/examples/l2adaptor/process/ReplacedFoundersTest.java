@@ -11,6 +11,7 @@ import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.sequencer.cli.StakeProgram;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.members.Seat;
@@ -138,8 +139,8 @@ class ReplacedFoundersTest {
     assumeTrue(Programs.present(), Programs.MISSING);
     directory = temporary;
     founders = nodes("founder", 4);
-    l1 = parts.add(Anvil.with("--slots-in-an-epoch", "1", "--block-time", "1", "--mixed-mining"));
-    l2 = parts.add(Anvil.rollup(Wallet.CHAIN));
+    l1 = parts.add(Anvils.with("--slots-in-an-epoch", "1", "--block-time", "1", "--mixed-mining"));
+    l2 = parts.add(Anvils.rollup(Wallet.CHAIN));
     l1.call("anvil_setBalance", StakeTable.accountOf(STAKER), "0x" + "f".repeat(20));
     Genesis network = Settlement.genesis(founders.stream().map(it -> Seat.of(it.key)).toList());
     genesis = directory.resolve("genesis.json");
@@ -155,13 +156,13 @@ class ReplacedFoundersTest {
     String hash = "--genesis=" + network.hash();
     String contracts = deploy("deploy", urls, hash, "--namespace=" + Wallet.CHAIN);
     String client = address("light client", contracts);
-    lightClient = new LightClientContract(l1.provider(), EthereumAddress.parse(client));
-    rollup = new Contract(l1.provider(), EthereumAddress.parse(address("rollup", contracts)));
+    lightClient = new LightClientContract(l1.rpc(), EthereumAddress.parse(client));
+    rollup = new Contract(l1.rpc(), EthereumAddress.parse(address("rollup", contracts)));
     String inbox = address("inbox", deploy("deploy-inbox", hash, "--light-client=" + client));
     String terms = "--open --minimum=1 --floor=4 --period=1s --light-client=" + client;
     table = address("stake-table", stake(0, "deploy", terms.split(" ")));
     following =
-        List.of("--l1-inbox=" + inbox, "--l1-provider=" + l1.address(), "--stake-table=" + table);
+        List.of("--l1-inbox=" + inbox, "--l1-provider=" + l1.url(), "--stake-table=" + table);
     for (MeshNode node : founders) {
       node.start(genesis, founders, following);
     }
@@ -175,7 +176,7 @@ class ReplacedFoundersTest {
             hash,
             "--stake-urls=loopback",
             "--rollup-address=" + rollup.address(),
-            "--l2-provider=" + l2.address(),
+            "--l2-provider=" + l2.url(),
             "--batch-interval=1s",
             "--host=127.0.0.1",
             "--port=" + port,
@@ -286,7 +287,7 @@ class ReplacedFoundersTest {
   }
 
   private String stake(int status, String name, String... options) throws IOException {
-    List<String> words = concat(List.of(name, "--l1-provider=" + l1.address()), List.of(options));
+    List<String> words = concat(List.of(name, "--l1-provider=" + l1.url()), List.of(options));
     Map<String, String> environment =
         Map.of("ESPRESSO_STAKE_PAYER", STAKER, "ESPRESSO_SEQUENCER_STAKE_TABLE", table);
     if (!PROCESSES) {
@@ -303,7 +304,7 @@ class ReplacedFoundersTest {
 
   private String deploy(String name, String... options) {
     CommandLine program = L2AdaptorProgram.subcommand(name, WRITER).orElseThrow();
-    List<String> words = concat(List.of("--l1-provider=" + l1.address()), List.of(options));
+    List<String> words = concat(List.of("--l1-provider=" + l1.url()), List.of(options));
     return capture(0, streams -> streams.apply(program).execute(words.toArray(String[]::new)));
   }
 

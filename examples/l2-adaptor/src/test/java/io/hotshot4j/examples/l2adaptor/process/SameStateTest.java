@@ -17,6 +17,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Message;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
 import io.hotshot4j.examples.l2adaptor.process.FaultyNode.Fault;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import java.io.IOException;
@@ -63,8 +64,8 @@ class SameStateTest {
   void nodesAgreeWhateverHappens() throws Exception {
     long seed = Long.getLong("rollup.seed", System.nanoTime());
     Random random = new Random(seed);
-    try (Anvil first = Anvil.rollup(Wallet.CHAIN);
-        Anvil second = Anvil.rollup(Wallet.CHAIN);
+    try (Anvil first = Anvils.rollup(Wallet.CHAIN);
+        Anvil second = Anvils.rollup(Wallet.CHAIN);
         HotShotClient client = HotShotClient.of(hotshot.genesis(), hotshot.addresses(3))) {
       Adaptor one = adaptor(0, first);
       Adaptor other = adaptor(1, second);
@@ -101,11 +102,11 @@ class SameStateTest {
     Random random = new Random(seed);
     Random faults = new Random(seed);
     // Without the option, a killed anvil leaves its old states on disk.
-    try (Anvil first = Anvil.rollup(Wallet.CHAIN, "--prune-history", "100");
-        Anvil second = Anvil.rollup(Wallet.CHAIN, "--prune-history", "100", "--order", "fifo");
+    try (Anvil first = Anvils.rollup(Wallet.CHAIN, "--prune-history", "100");
+        Anvil second = Anvils.rollup(Wallet.CHAIN, "--prune-history", "100", "--order", "fifo");
         FaultyNode faulty = new FaultyNode(second.rpc(), request -> Fault.rarely(faults));
         HotShotClient client = HotShotClient.of(hotshot.genesis(), hotshot.addresses(0));
-        Feed feed = FeedProcess.feed(client, first.address());
+        Feed feed = FeedProcess.feed(client, first.url());
         FeedProcess other = new FeedProcess(client, hotshot.addresses(1), faulty.address())) {
       Bundles traffic = new Bundles(client, random);
       traffic.underRulesOne();

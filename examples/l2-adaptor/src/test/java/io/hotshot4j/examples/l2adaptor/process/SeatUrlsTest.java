@@ -12,6 +12,7 @@ import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.seats.Reach;
 import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.seats.TableUrls;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
@@ -45,19 +46,18 @@ class SeatUrlsTest {
     KeyPair leaver = Ed25519.insecureKeyPair(0);
     KeyPair mover = Ed25519.insecureKeyPair(1);
     Genesis genesis = Settlement.genesis(List.of(Seat.of(leaver)));
-    try (Anvil l1 = Anvil.with()) {
-      String client = LightClient.deploy(l1.address(), Wallet.MNEMONIC, genesis);
-      String address =
-          StakeTable.deploy(l1.address(), Wallet.MNEMONIC, client, StakeTerms.open(1, 1));
+    try (Anvil l1 = Anvils.with()) {
+      String client = LightClient.deploy(l1.url(), Wallet.MNEMONIC, genesis);
+      String address = StakeTable.deploy(l1.url(), Wallet.MNEMONIC, client, StakeTerms.open(1, 1));
       // The first provider is no L1 node.
       TableSettings settings =
           new TableSettings(
               EthereumAddress.parse(address),
-              List.of(base, l1.address()),
+              List.of(base, l1.url()),
               Reach.LOOPBACK,
               Duration.ZERO);
       try (StakeTable table =
-              StakeTable.builder(address, l1.address()).payer(Wallet.MNEMONIC).connect();
+              StakeTable.builder(address, l1.url()).payer(Wallet.MNEMONIC).connect();
           TableUrls urls = TableUrls.of(settings, genesis.hash());
           TableUrls foreign = TableUrls.of(settings, Hash.ZERO)) {
         table.register(leaver, 1, base + "leaver");

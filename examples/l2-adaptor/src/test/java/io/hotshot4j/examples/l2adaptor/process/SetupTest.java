@@ -28,14 +28,16 @@ import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
 import io.hotshot4j.examples.l2adaptor.feed.Position;
 import io.hotshot4j.examples.l2adaptor.feed.RollupNode;
 import io.hotshot4j.examples.l2adaptor.feed.Skip;
-import io.hotshot4j.examples.l2adaptor.process.FaultyProvider.Fault;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract.Expected;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.FixedBlocks;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProxyProvider;
+import io.hotshot4j.harness.ProxyProvider.Fault;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -108,7 +110,7 @@ class SetupTest {
     assumeTrue(Programs.present(), Programs.MISSING);
     hotshot = closing(shared, new HotshotNetwork(directory));
     client = closing(shared, HotShotClient.of(hotshot.genesis(), hotshot.addresses(0)));
-    l1 = closing(shared, Anvil.chain());
+    l1 = closing(shared, Anvils.chain());
   }
 
   @AfterEach
@@ -136,7 +138,7 @@ class SetupTest {
     run(deploy + " --block-time 2s").fails("cannot be changed");
     run(deploy + " --block-time 1500ms").fails("whole number of seconds");
 
-    Anvil node = closing(own, Anvil.rollup(chain));
+    Anvil node = closing(own, Anvils.rollup(chain));
     Adaptor writer = adaptor(node, rollup, Optional.of(DEPLOYER));
     send(writer, transfer(chain, 0, 90_000), transfer(chain, 1, 90_000), transfer(chain, 2, 0));
     writer.close();
@@ -156,16 +158,15 @@ class SetupTest {
     JsonNode last = block(node, send(successor, transfer));
     Eventually.retryUntil("it is on L1", () -> events(rollup).contains(transfer.encoded().toHex()));
 
-    FaultyProvider provider = closing(own, new FaultyProvider(l1.rpc()));
-    Anvil third = closing(own, Anvil.rollup(chain));
-    String rebuild = "rebuild --rollup-address " + rollup + " --l2-provider " + third.address();
-    provider.maxLogBlocks = 12;
-    provider.omitsAnEvent = true;
-    run(rebuild + " --l1-provider " + provider.address()).fails("accumulator");
+    ProxyProvider provider = closing(own, new ProxyProvider(l1));
+    Anvil third = closing(own, Anvils.rollup(chain));
+    String rebuild = "rebuild --rollup-address " + rollup + " --l2-provider " + third.url();
+    provider.set(Lies.events(12, true));
+    run(rebuild + " --l1-provider " + provider.url()).fails("accumulator");
     assertEquals(0, head(third));
-    provider.omitsAnEvent = false;
+    provider.set(Lies.events(12, false));
     for (int time = 0; time < 2; time++) {
-      run(rebuild + " --l1-provider " + provider.address())
+      run(rebuild + " --l1-provider " + provider.url())
           .succeeds("hash " + last.path("hash").asText())
           .succeeds("state root " + last.path("stateRoot").asText());
     }
@@ -221,10 +222,9 @@ class SetupTest {
   @Test
   void anAdaptorChecksItsContractOnceEvenIfL1Fails(@TempDir Path storage) throws Exception {
     Hash genesis = hotshot.genesis().hash();
-    EthereumAddress rollup =
-        new Deployment(l1.provider(), DEPLOYER).operatedRollup(902, 40, genesis);
-    FaultyProvider provider = closing(own, new FaultyProvider(l1.rpc()));
-    JsonRpc faulty = new JsonRpc(provider.address(), TIMEOUT);
+    EthereumAddress rollup = new Deployment(l1.rpc(), DEPLOYER).operatedRollup(902, 40, genesis);
+    ProxyProvider provider = closing(own, new ProxyProvider(l1));
+    JsonRpc faulty = new JsonRpc(provider.url(), TIMEOUT);
     List<JsonRpc> one = List.of(faulty);
     Optional<Path> kept = Optional.of(storage);
     Expected right = new Expected(genesis, 902, Optional.empty());
@@ -235,21 +235,19 @@ class SetupTest {
             new Expected(genesis, 902, Optional.of(1L)), "begins at 40");
     wrong.forEach((it, why) -> refused(why, () -> KnownContract.check(one, rollup, kept, it)));
     refused("no rollup contract", () -> KnownContract.check(one, WALLET.address(), kept, right));
-    provider.fault = Fault.LYING;
-    refused(
-        "different contracts", () -> KnownContract.read(List.of(faulty, l1.provider()), rollup));
-    provider.fault = Fault.LIMITED;
+    provider.set(Lies.COMPLETE);
+    refused("different contracts", () -> KnownContract.read(List.of(faulty, l1.rpc()), rollup));
+    provider.set(Fault.LIMITED);
     refused("cannot read the rollup", () -> KnownContract.check(one, rollup, kept, right));
 
     Optional<ContractFacts> facts =
         Optional.of(new ContractFacts(rollup, 902, Optional.of(genesis), Optional.of(40L)));
-    assertEquals(facts, KnownContract.check(List.of(faulty, l1.provider()), rollup, kept, right));
+    assertEquals(facts, KnownContract.check(List.of(faulty, l1.rpc()), rollup, kept, right));
     assertEquals(facts, KnownContract.check(one, rollup, kept, right));
     assertEquals(facts, KnownContract.check(List.of(), rollup, kept, right));
     wrong.forEach((it, why) -> refused(why, () -> KnownContract.check(one, rollup, kept, it)));
     Files.writeString(storage.resolve("contract"), rollup + " 902 " + genesis + " 41");
-    refused(
-        "is not the one", () -> KnownContract.check(List.of(l1.provider()), rollup, kept, right));
+    refused("is not the one", () -> KnownContract.check(List.of(l1.rpc()), rollup, kept, right));
   }
 
   @ParameterizedTest
@@ -258,8 +256,8 @@ class SetupTest {
       throws Exception {
     long chain = 910 + phase;
     EthereumAddress rollup = deployRelease2(chain, phase);
-    Anvil old = closing(own, Anvil.rollup(chain));
-    Anvil reference = closing(own, Anvil.rollup(chain));
+    Anvil old = closing(own, Anvils.rollup(chain));
+    Anvil reference = closing(own, Anvils.rollup(chain));
     OrderedTransaction before = order(chain, transfer(chain, 0, 0));
     feedAsRelease2(before, old, reference);
     run("deploy --phase 1 --namespace " + chain + network()).succeeds("l2-adaptor upgrade");
@@ -290,7 +288,7 @@ class SetupTest {
     adaptor(reference, rollup, Optional.empty());
     Eventually.retryUntil("a follower catches up", () -> head(reference) >= number);
     assertEquals(block(old, number).path("hash"), block(reference, number).path("hash"));
-    Eventually.retry("a batch", () -> new FixedBlocks(l1.provider(), rollup).find(beside.height()));
+    Eventually.retry("a batch", () -> new FixedBlocks(l1.rpc(), rollup).find(beside.height()));
     if (phase == 1) {
       String alone =
           "%064x%08x%s"
@@ -300,10 +298,9 @@ class SetupTest {
                   transfer.encoded().toHex());
       Eventually.retryUntil("posted as release 2 did", () -> events(rollup).contains(alone));
       run("operator --accept --rollup-address " + rollup).fails("cannot be replaced");
-      run("rebuild --rollup-address " + rollup + " --l2-provider " + old.address())
-          .fails("release 2");
+      run("rebuild --rollup-address " + rollup + " --l2-provider " + old.url()).fails("release 2");
     } else {
-      ContractFacts facts = ContractFacts.read(l1.provider(), rollup);
+      ContractFacts facts = ContractFacts.read(l1.rpc(), rollup);
       refused("HotShot network", () -> KnownContract.requireNetwork(facts, Hash.ZERO));
     }
     writer.close(); // Before its storage is deleted.
@@ -314,7 +311,7 @@ class SetupTest {
     if (phase == 1) {
       arguments.address(EthereumAddress.ZERO).address(DEPLOYER.address());
     } else {
-      Deployment deployment = new Deployment(l1.provider(), DEPLOYER);
+      Deployment deployment = new Deployment(l1.rpc(), DEPLOYER);
       arguments.address(deployment.lightClient(Membership.of(hotshot.genesis()), List.of()));
       arguments.address(EthereumAddress.ZERO);
     }
@@ -359,7 +356,7 @@ class SetupTest {
 
   private Adaptor adaptor(
       Anvil node, EthereumAddress rollup, Optional<EthereumKey> key, Optional<Path> storage) {
-    List<URI> providers = key.isPresent() ? List.of(l1.address()) : List.of();
+    List<URI> providers = key.isPresent() ? List.of(l1.url()) : List.of();
     WriterSettings writer =
         new WriterSettings(
             providers,
@@ -380,7 +377,7 @@ class SetupTest {
                 hotshot.addresses(0),
                 Optional.empty(),
                 Optional.of(hotshot.genesis().hash()),
-                node.address(),
+                node.url(),
                 Optional.empty(),
                 storage,
                 key.map(present -> writer),
@@ -445,7 +442,7 @@ class SetupTest {
             "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC",
             mnemonic,
             "ESPRESSO_ZKEVM_L1_PROVIDER",
-            l1.address().toString());
+            l1.url().toString());
     String[] words = command.split(" ", 2);
     CommandLine program = L2AdaptorProgram.subcommand(words[0], environment).orElseThrow();
     StringWriter out = new StringWriter();

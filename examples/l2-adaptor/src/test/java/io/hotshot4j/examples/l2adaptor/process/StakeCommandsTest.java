@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.cli.StakeProgram;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.LightClient;
@@ -41,11 +42,11 @@ class StakeCommandsTest {
     String member = StakeTable.addressOf(node.key());
     node.store(genesis);
     String[] home = {"--home", node.path().toString()};
-    try (Anvil l1 = Anvil.with()) {
+    try (Anvil l1 = Anvils.with()) {
       String deploy =
           "deploy --minimum 1 --floor 4 --claim-delay 2d --light-client "
-              + LightClient.deploy(l1.address(), PAYER, genesis);
-      environment.put("ESPRESSO_SEQUENCER_L1_PROVIDER", l1.address().toString());
+              + LightClient.deploy(l1.url(), PAYER, genesis);
+      environment.put("ESPRESSO_SEQUENCER_L1_PROVIDER", l1.url().toString());
       run(1, "together with a bridge", deploy);
       run(1, "give either", deploy + " --open --admitter " + ACCOUNT);
       run(1, "--payer-file or ESPRESSO_STAKE_PAYER", deploy + " --open");

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Wallet;
+import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.Keccak;
@@ -45,7 +46,7 @@ class WalletsTest {
   void contractsAreMadeAndCalled() throws Exception {
     assumeTrue(Programs.present(), Programs.MISSING);
     try (HotshotNetwork hotshot = new HotshotNetwork(directory);
-        Anvil rollup = Anvil.rollup(Wallet.CHAIN);
+        Anvil rollup = Anvils.rollup(Wallet.CHAIN);
         Adaptor adaptor = adaptor(hotshot, rollup)) {
       String url = "http://127.0.0.1:" + adaptor.port();
       assertEquals(COMMITTEE.toString(), withScript("viem", url));

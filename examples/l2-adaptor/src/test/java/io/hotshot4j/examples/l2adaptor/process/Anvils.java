@@ -1,0 +1,28 @@
+package io.hotshot4j.examples.l2adaptor.process;
+
+import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.harness.Anvil;
+import io.hotshot4j.harness.Program;
+import java.io.IOException;
+import java.util.stream.Stream;
+
+/** Anvil's options for its roles in these tests. */
+final class Anvils {
+  private Anvils() {}
+
+  /** L1, with a block for each transaction, and one each second. */
+  static Anvil chain() throws IOException, InterruptedException {
+    return with("--block-time", "1", "--mixed-mining");
+  }
+
+  /** A rollup node to be fed. */
+  static Anvil rollup(long chainId, String... more) throws IOException, InterruptedException {
+    Stream<String> usual =
+        Stream.of("--no-mining", "--timestamp=1600000000", "--chain-id=" + chainId);
+    return with(Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
+  }
+
+  static Anvil with(String... options) throws IOException, InterruptedException {
+    return new Anvil(Tools.anvil(Program.tools()), options);
+  }
+}
