@@ -21,23 +21,32 @@ public final class Mnemonic {
   private Mnemonic() {}
 
   /**
-   * The key of an account.
+   * Returns the key of an account. Pass a user's text through {@link MnemonicWords} first.
    *
    * @param number from 0
    * @throws IllegalArgumentException unless there are 12, 15, 18, 21 or 24 words
    */
   public static EthereumKey account(String words, int number) {
+    return EthereumKey.of(secret(words, number));
+  }
+
+  /** Returns the 32 bytes of the {@link #account}'s key. */
+  public static Bytes secret(String words, int number) {
     String[] each = Normalizer.normalize(words, Normalizer.Form.NFKD).strip().split("\\s+");
-    if (each.length < 12 || each.length > 24 || each.length % 3 != 0) {
-      throw new IllegalArgumentException(
-          "a mnemonic must have 12, 15, 18, 21 or 24 words, not " + each.length);
-    }
+    requireLength(each.length);
     byte[] node =
         hmac("Bitcoin seed".getBytes(StandardCharsets.UTF_8), seed(String.join(" ", each)));
     for (int index : ACCOUNTS) {
       node = child(node, index);
     }
-    return EthereumKey.of(Bytes.wrap(child(node, number), 0, 32));
+    return Bytes.wrap(child(node, number), 0, 32);
+  }
+
+  static void requireLength(int words) {
+    if (words < 12 || words > 24 || words % 3 != 0) {
+      throw new IllegalArgumentException(
+          "a mnemonic must have 12, 15, 18, 21 or 24 words, not " + words);
+    }
   }
 
   private static byte[] seed(String words) {
