@@ -10,7 +10,7 @@ import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -25,7 +25,7 @@ record StateBridgeCode(long chainId) implements BridgeKind {
   public Bytes creation(Hash genesis, EthereumAddress lightClient, long step, Duration window)
       throws IOException {
     AbiWriter arguments = new AbiWriter().word(genesis).address(lightClient).number(step);
-    return Deployer.creation(
+    return Payment.creation(
         ContractCode.code("StateBridge"), arguments.number(window.toSeconds()).number(chainId));
   }
 

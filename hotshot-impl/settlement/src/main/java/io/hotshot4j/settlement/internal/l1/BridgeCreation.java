@@ -5,12 +5,13 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Bridge;
-import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.ParentChain;
+import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -76,6 +77,48 @@ public record BridgeCreation(
   }
 
   /** Creates those of the contracts that do not exist yet, without funds. */
+  public void create(Payment payment) throws IOException, InterruptedException {
+    create(payment, lightClientCode(), bridgeCode());
+  }
+
+  /** Creates each contract that does not exist yet, if members could follow it on this L1. */
+  static void create(Payment payment, Bytes... codes) throws IOException, InterruptedException {
+    Rpc l1 = payment.provider();
+    requireProxy(l1);
+    ParentChain.requireFollowable(l1);
+    for (Bytes code : codes) {
+      EthereumAddress address = addressOf(code);
+      if (!exists(l1, address)) {
+        CanonicalWriter input = new CanonicalWriter(Hash.LENGTH + code.length());
+        String mined =
+            payment.send(PROXY, input.hash(SALT).raw(code).toBytes()).field("blockNumber").text();
+        if (l1.call("eth_getCode", address.toString(), mined).bytes().isEmpty()) {
+          throw new IOException(
+              "the proxy %s has not created %s; check the provider".formatted(PROXY, address));
+        }
+      }
+    }
+  }
+
+  /**
+   * Adds ether to the existing bridge, which mints nothing. The bridge refuses plain transfers, so
+   * the ether comes from a contract that destroys itself while it is created.
+   *
+   * @param balance what the bridge had; nothing is paid if that has changed
+   */
+  public void fund(Payment payment, BigInteger balance, BigInteger wei)
+      throws IOException, InterruptedException {
+    try {
+      payment.create(Bytes.ofHex(FUNDING.formatted(bridge().bytes().toHex(), balance)), wei);
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot fund the bridge, whose balance may have changed; repeat the command: "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  /** Creates those of the contracts that do not exist yet, without funds. */
   public void create(Deployer deployer) throws IOException, InterruptedException {
     create(deployer, lightClientCode());
     create(deployer, bridgeCode());
@@ -100,9 +143,7 @@ public record BridgeCreation(
   }
 
   private Bytes lightClientCode() throws IOException {
-    return Deployer.creation(
-        ContractCode.lightClientCode(),
-        new AbiWriter().word(genesis).number(epoch.value()).word(committee));
+    return ContractCode.lightClient(genesis, epoch, committee);
   }
 
   private Bytes bridgeCode() throws IOException {

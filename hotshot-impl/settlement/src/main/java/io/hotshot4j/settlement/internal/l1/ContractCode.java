@@ -1,12 +1,14 @@
 package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
@@ -27,6 +29,12 @@ public final class ContractCode {
       byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
       return Json.parse(file, json).field("bytecode").bytes();
     }
+  }
+
+  /** Returns the data that creates a light client, which starts with the committee of this hash. */
+  public static Bytes lightClient(Hash genesis, Epoch epoch, Hash committee) throws IOException {
+    return Payment.creation(
+        lightClientCode(), new AbiWriter().word(genesis).number(epoch.value()).word(committee));
   }
 
   /** Deploys a light client that starts in an epoch, with the committee that has this hash. */
