@@ -1,6 +1,7 @@
 package io.hotshot4j.crypto;
 
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -39,7 +40,7 @@ public final class KeyFiles {
       throw new KeyFileException(
           file, "it already exists and will not be overwritten; choose another name or move it", e);
     } catch (IOException e) {
-      throw new KeyFileException(file, "it cannot be written: " + describe(e), e);
+      throw new KeyFileException(file, "it cannot be written: " + Problems.describe(e), e);
     } finally {
       Arrays.fill(pem, (byte) 0);
     }
@@ -120,12 +121,7 @@ public final class KeyFiles {
     } catch (NoSuchFileException e) {
       throw new KeyFileException(file, "it does not exist", e);
     } catch (IOException e) {
-      throw new KeyFileException(file, "it cannot be read: " + describe(e), e);
+      throw new KeyFileException(file, "it cannot be read: " + Problems.describe(e), e);
     }
-  }
-
-  /** The messages of file system exceptions are often only a path; their names say the rest. */
-  private static String describe(IOException e) {
-    return e.getClass().getSimpleName() + " " + e.getMessage();
   }
 }

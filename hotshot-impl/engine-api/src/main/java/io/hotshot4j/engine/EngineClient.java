@@ -29,16 +29,19 @@ public final class EngineClient implements AutoCloseable {
     JsonRpc.Access engine =
         access(
             Optional.of(() -> secret.token(Instant.now().getEpochSecond())),
-            "both sides have the same JWT secret, that their clocks agree");
-    JsonRpc.Access open = access(Optional.empty(), "this is not the Engine API's port");
+            "--engine-url",
+            "both sides have the same JWT secret (--jwt-secret), that their clocks agree");
+    JsonRpc.Access open =
+        access(Optional.empty(), "--eth-url", "this URL (--eth-url) is not the Engine API's port");
     this.api = new EngineApi(new JsonRpc(http, builder.engineUrl, builder.timeout, engine));
     this.eth = builder.ethUrl.map(url -> new JsonRpc(http, url, builder.timeout, open));
   }
 
-  private static JsonRpc.Access access(Optional<Supplier<String>> tokens, String check) {
+  private static JsonRpc.Access access(
+      Optional<Supplier<String>> tokens, String option, String check) {
     return new JsonRpc.Access(
         tokens,
-        "; check that the execution client is running and listens there",
+        "; check that the execution client is running and listens there (" + option + ")",
         "; check that " + check + ", and that the client allows this host name");
   }
 

@@ -127,7 +127,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
     } else if (space == Space.LOW) {
       LOG.warn(
           "low disk space: {} has {} free, and this node leaves the network at {}; free up space,"
-              + " or keep fewer blocks with --retain or NodeOptions.withRetainedBlocks",
+              + " or retain fewer blocks (--retain)",
           directory,
           size(usable),
           size(reserve));

@@ -12,6 +12,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -169,7 +170,9 @@ public final class Node implements AutoCloseable {
     public void failed(Throwable cause) {
       if (endWith(cause)) {
         // Not on the caller's thread, which closing may wait for.
-        new Thread(() -> closeRun("the node has failed: " + cause), "hotshot-leave").start();
+        new Thread(
+                () -> closeRun("the node has failed: " + Problems.describe(cause)), "hotshot-leave")
+            .start();
       }
     }
 
@@ -436,8 +439,7 @@ public final class Node implements AutoCloseable {
           && locked.filter(NodeHome::hasRun).isPresent()) {
         LOG.warn(
             "--first-start is set, but this node has run before: remove the option once the node"
-                + " votes, or it may sign conflicting messages after a loss of its disk"
-                + " (in NodeOptions, the option is StartMode.FOUNDING)");
+                + " votes, or it may sign conflicting messages after a loss of its disk (it is the start mode FOUNDING)");
       }
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
       Run.Plan plan =

@@ -17,6 +17,7 @@ import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.Mounts;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -145,7 +146,8 @@ public final class NodeHome implements AutoCloseable {
     try {
       return DirectoryLock.isHeld(place, lock);
     } catch (IOException e) {
-      throw new NodeException("cannot read " + place.resolve(lock) + ": " + e, e);
+      throw new NodeException(
+          "cannot read " + place.resolve(lock) + ": " + Problems.describe(e), e);
     }
   }
 
@@ -214,7 +216,7 @@ public final class NodeHome implements AutoCloseable {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      return Optional.of("cannot read " + importMark() + ": " + e);
+      return Optional.of("cannot read " + importMark() + ": " + Problems.describe(e));
     }
   }
 
@@ -278,9 +280,8 @@ public final class NodeHome implements AutoCloseable {
     try {
       return hasGenesis() ? Optional.of(readGenesis(genesisFile())) : Optional.empty();
     } catch (NodeException e) {
-      // Its hash is what reveals damage, so the advice to change that does not apply.
-      String problem = String.valueOf(e.getMessage()).replace(": correct or remove it", "");
-      throw new NodeException(problem + ". If it is damaged, " + Ownership.GENESIS_REMEDY, e);
+      throw new NodeException(
+          e.getMessage() + ". If it is damaged, " + Ownership.GENESIS_REMEDY, e);
     }
   }
 
@@ -321,7 +322,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   private NodeException unusable(IOException cause) {
-    return new NodeException("cannot use the state directory " + directory + ": " + cause, cause);
+    return new NodeException(
+        "cannot use the state directory " + directory + ": " + Problems.describe(cause), cause);
   }
 
   /** Releases the lock, if this copy holds it. */

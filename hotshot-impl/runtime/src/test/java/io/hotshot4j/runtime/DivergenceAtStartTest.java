@@ -103,7 +103,8 @@ class DivergenceAtStartTest {
         };
     String message =
         String.valueOf(assertThrows(HotShotException.class, () -> start(failing)).getMessage());
-    assertTrue(message.contains("stateCommitmentAtStart") && message.contains("locked"), message);
+    assertTrue(
+        message.contains("the commitment of its state") && message.contains("locked"), message);
   }
 
   @Test

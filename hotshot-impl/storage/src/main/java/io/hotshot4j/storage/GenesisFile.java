@@ -13,6 +13,7 @@ import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonObject;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,7 +110,8 @@ public final class GenesisFile {
     try {
       return parse(UserText.read(file, MAX_BYTES), extension);
     } catch (IOException e) {
-      throw new HotShotException("cannot read the genesis file " + file + ": " + describe(e), e);
+      throw new HotShotException(
+          "cannot read the genesis file " + file + ": " + Problems.describe(e), e);
     } catch (IllegalArgumentException e) {
       throw new HotShotException(
           "the genesis file " + file + " is not valid: " + e.getMessage(), e);
@@ -125,13 +127,9 @@ public final class GenesisFile {
     try {
       DurableFiles.write(file, Bytes.ofUtf8(format(genesis)).toByteArray());
     } catch (IOException e) {
-      throw new HotShotException("cannot write the genesis file " + file + ": " + describe(e), e);
+      throw new HotShotException(
+          "cannot write the genesis file " + file + ": " + Problems.describe(e), e);
     }
-  }
-
-  /** The message of a subclass is often only a path. */
-  private static String describe(IOException e) {
-    return String.valueOf(e.getClass().equals(IOException.class) ? e.getMessage() : e);
   }
 
   /** Returns the content of a genesis file, including the hash. */
@@ -196,7 +194,8 @@ public final class GenesisFile {
     String hash = root.text("hash");
     if (!hash.isEmpty() && !hash.equalsIgnoreCase(genesis.hash().toString())) {
       throw new IllegalArgumentException(
-          "'hash' is %s, but the other fields have hash %s: correct or remove it"
+          ("'hash' is %s, but the other fields have hash %s: if you changed them on purpose,"
+                  + " correct or remove it")
               .formatted(JsonObject.shorten(hash), genesis.hash()));
     }
     return genesis;

@@ -68,7 +68,7 @@ final class ChainExport {
     if (withKey && !copy(ChainFile.KEY, state.home.keyFile())) {
       throw new NodeException(
           state.home.keyFile()
-              + " does not exist: if the key is elsewhere, omit it and back up that file separately");
+              + " does not exist: if the key is elsewhere, omit it (no --with-key) and back up that file separately");
     }
     copy(ChainFile.END_SIGNATURES, state.home.path().resolve(ChainFile.END_SIGNATURES_FILE));
     for (Bytes block : CertifiedBlocks.toBackUp(state)) {

@@ -67,7 +67,8 @@ final class ChainFile {
 
   static String tooLong(byte type, int length, long limit) {
     return "a record of type %s has %s bytes; the limit is %s%s"
-        .formatted(type, length, limit, type == SNAPSHOT ? ", which maxSnapshotBytes raises" : "");
+        .formatted(
+            type, length, limit, type == SNAPSHOT ? ", the configured maximum for a snapshot" : "");
   }
 
   static CRC32C checksum(byte type, int length) {

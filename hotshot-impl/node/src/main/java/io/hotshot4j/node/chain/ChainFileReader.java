@@ -12,6 +12,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -249,7 +250,7 @@ final class ChainFileReader {
   }
 
   private NodeException unreadable(IOException cause) {
-    return new NodeException("cannot read " + name + ": " + cause, cause);
+    return new NodeException("cannot read " + name + ": " + Problems.describe(cause), cause);
   }
 
   private String place() {

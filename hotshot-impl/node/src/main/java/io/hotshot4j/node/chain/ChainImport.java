@@ -23,6 +23,7 @@ import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,7 +122,7 @@ final class ChainImport {
       } catch (NodeException | IOException e) {
         throw guard.undo(String.valueOf(e.getMessage()), e);
       } catch (CompletionException e) {
-        throw guard.undo("cannot write to " + place + ": " + e.getCause(), e);
+        throw guard.undo("cannot write to " + place + ": " + Problems.describe(e.getCause()), e);
       }
     }
   }

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.support.internal.file.NewFile;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
         requireSameKey(home, reader);
       }
     } catch (IOException e) {
-      throw new NodeException("cannot read " + file + ": " + e, e);
+      throw new NodeException("cannot read " + file + ": " + Problems.describe(e), e);
     }
     try (InputStream in = Files.newInputStream(file)) {
       var reader = new ChainFileReader(file.toString(), in, ChainFile.Kind.BACKUP, settings);

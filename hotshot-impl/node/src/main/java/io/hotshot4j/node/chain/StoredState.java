@@ -10,6 +10,7 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -158,8 +159,7 @@ final class StoredState implements Closeable {
       if (isPruned(height)) {
         throw new BlockPrunedException(height, e);
       }
-      // The message of an UncheckedIOException begins with the name of a class.
-      throw fault(height, String.valueOf(e.getMessage()).replaceFirst("^[\\w.]+Exception: ", ""));
+      throw fault(height, Problems.describe(e));
     }
   }
 

@@ -14,6 +14,7 @@ import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonObject;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -146,7 +147,7 @@ public final class ChangeFile {
         Files.deleteIfExists(next);
       }
     } catch (IOException e) {
-      throw new ChangeException("cannot write " + file + ": " + e, e);
+      throw new ChangeException("cannot write " + file + ": " + Problems.describe(e), e);
     }
   }
 
@@ -156,7 +157,10 @@ public final class ChangeFile {
    * @throws ChangeException if the file is unreadable or invalid
    */
   public static Change read(Path file) {
-    return read(file, "a change file", root -> change(new JsonObject(root, "the change")));
+    return read(
+        file,
+        "a change file, as from 'members propose'",
+        root -> change(new JsonObject(root, "the change")));
   }
 
   /**
@@ -185,7 +189,7 @@ public final class ChangeFile {
       }
       return parser.apply(Json.parseStrictly(text));
     } catch (IOException e) {
-      throw new ChangeException("cannot read " + file + ": " + e, e);
+      throw new ChangeException("cannot read " + file + ": " + Problems.describe(e), e);
     } catch (ChangeException e) {
       throw new ChangeException(e.code(), file + ": " + e.getMessage());
     } catch (IllegalArgumentException e) {

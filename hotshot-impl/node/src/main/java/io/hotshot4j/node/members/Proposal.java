@@ -34,8 +34,7 @@ public final class Proposal {
   /** Removes a member. */
   public Proposal remove(PublicKey key) {
     if (current.committee().indexOf(key).isEmpty()) {
-      throw ChangeException.invalid(
-          "cannot remove %s: it is not a member; the status lists the members".formatted(key));
+      throw ChangeException.invalid("cannot remove %s: it is not a member".formatted(key));
     }
     if (next.remove(key) == null) {
       throw ChangeException.invalid("cannot remove " + key + " twice: check the keys");
@@ -48,7 +47,7 @@ public final class Proposal {
     if (next.putIfAbsent(seat.key(), seat) != null) {
       throw ChangeException.invalid(
           current.committee().indexOf(seat.key()).isPresent()
-              ? "duplicate key: %s is already a member; set its stake instead".formatted(seat.key())
+              ? "duplicate key: %s is already a member".formatted(seat.key())
               : "duplicate key: " + seat.key() + " is added twice");
     }
     return this;
@@ -59,8 +58,7 @@ public final class Proposal {
     Seat seat = next.get(member.key());
     if (seat == null) {
       throw ChangeException.invalid(
-          "cannot set the stake of %s: it is not in the next committee; add it first"
-              .formatted(member.key()));
+          "cannot set the stake of %s: it is not in the next committee".formatted(member.key()));
     }
     next.put(member.key(), new Seat(member, seat.ethereum()));
     return this;

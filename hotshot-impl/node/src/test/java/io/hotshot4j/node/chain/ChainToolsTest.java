@@ -164,7 +164,8 @@ class ChainToolsTest {
 
     Path other = temporary.resolve("other");
     assertRefused(
-        "which maxSnapshotBytes raises", () -> tools(home).maxSnapshotBytes(1).backup(other));
+        "the configured maximum for a snapshot",
+        () -> tools(home).maxSnapshotBytes(1).backup(other));
     assertRefused("belongs to another application", () -> ChainTools.of(home).backup(other));
     assertTrue(Files.notExists(other));
   }

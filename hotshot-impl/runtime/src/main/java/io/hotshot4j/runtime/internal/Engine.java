@@ -11,6 +11,7 @@ import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.verify.Arrivals;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -66,7 +67,8 @@ final class Engine implements ReplicaLoop.Handler {
       throw e.getCause() instanceof HotShotException explained
           ? explained
           : new HotShotException(
-              "The application failed while replaying the blocks it had missed: " + e.getCause(),
+              "The application failed while replaying the blocks it had missed: "
+                  + Problems.describe(e.getCause()),
               e);
     }
   }

@@ -34,6 +34,7 @@ import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.ReportingTransport;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class NodeRuntime implements HotShotNode {
       scheduling.awaitThreads();
       throw e instanceof HotShotException refusal
           ? refusal
-          : new HotShotException("The node could not start: " + e, e);
+          : new HotShotException("The node could not start: " + Problems.describe(e), e);
     }
   }
 

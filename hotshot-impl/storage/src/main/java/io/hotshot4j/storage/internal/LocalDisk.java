@@ -2,6 +2,7 @@ package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -84,9 +85,7 @@ public final class LocalDisk implements Disk {
           "storage directory "
               + directory
               + " cannot be used ("
-              + e.getClass().getSimpleName()
-              + " "
-              + e.getMessage()
+              + Problems.describe(e)
               + "); it must be a directory this process may write to",
           e);
     }

@@ -36,8 +36,8 @@ final class SafetyFile implements Closeable {
   private static final long MAGIC =
       ByteBuffer.wrap("HS4JSAF1".getBytes(StandardCharsets.US_ASCII)).getLong();
   private static final String WAY_OUT =
-      "; the node may have voted and cannot vote safely without its record: start it in rejoin"
-          + " mode, which discards the record and keeps the blocks, one member at a time";
+      "; the node may have voted and cannot vote safely without its record: start it once in rejoin mode (--rejoin, or --force-rejoin if the others are not a"
+          + " quorum), which discards the record and keeps the blocks, one member at a time";
 
   /**
    * A record in a slot.

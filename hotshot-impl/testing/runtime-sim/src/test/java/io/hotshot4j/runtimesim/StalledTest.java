@@ -120,7 +120,7 @@ class StalledTest {
       network.submit(1);
       network.run(Duration.ofSeconds(1));
     }
-    await(0, Reason.STALLED, "application's " + method + " returned has not completed", MINUTE);
+    await(0, Reason.STALLED, "application's " + method + " has not completed", MINUTE);
 
     app.hanging = "";
     app.held.forEach(Runnable::run);

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.common.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -103,7 +104,7 @@ public final class ConfigFile {
     } catch (NoSuchFileException e) {
       throw new ProgramException("file not found: " + file, e);
     } catch (IOException e) {
-      throw new ProgramException("cannot read " + file + ": " + e, e);
+      throw new ProgramException("cannot read " + file + ": " + Problems.describe(e), e);
     }
   }
 

@@ -3,8 +3,8 @@ package io.hotshot4j.examples.common.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.common.log.LogOutput;
-import io.hotshot4j.examples.common.text.OperatorText;
 import io.hotshot4j.examples.common.text.Urls;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.transport.TransportException;
@@ -81,7 +81,7 @@ public final class Programs {
   /** Returns the message to show for a failure. */
   public static String message(Throwable failure) {
     Throwable told = Futures.cause(failure);
-    return String.valueOf(told.getMessage());
+    return Problems.message(told);
   }
 
   /** Returns the default parent of state directories. */
@@ -163,7 +163,7 @@ public final class Programs {
   /** Expected failures are one line; anything else is a bug and shows where it happened. */
   private static int fail(CommandLine commandLine, Exception failure) {
     boolean isBug = !(failure instanceof ProgramException);
-    String message = Urls.redact(OperatorText.of(FileFaults.explain(failure)));
+    String message = Urls.redact(FileFaults.explain(failure));
     if (LogOutput.isFile() || LogOutput.isJsonOnStandardError()) {
       // Who reads that log wants to know why it ends.
       LoggerFactory.getLogger(Programs.class).error("exiting: {}", message, isBug ? failure : null);

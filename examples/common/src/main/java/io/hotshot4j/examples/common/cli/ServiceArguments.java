@@ -3,6 +3,7 @@ package io.hotshot4j.examples.common.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.log.LogFile;
 import io.hotshot4j.examples.common.log.LogOutput;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -104,7 +105,8 @@ public final class ServiceArguments {
           logFormat,
           Optional.ofNullable(logFile).map(path -> new LogFile(path, logFileSize, logFiles)));
     } catch (IOException | IllegalArgumentException e) {
-      throw new ProgramException("--log-file " + logFile + " cannot be written: " + e, e);
+      throw new ProgramException(
+          "--log-file " + logFile + " cannot be written: " + Problems.describe(e), e);
     }
     LogOutput.reopenOnHangup();
     CommandSpec spec = Objects.requireNonNull(program);

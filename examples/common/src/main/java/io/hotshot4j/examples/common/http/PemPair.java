@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.http;
 
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -119,7 +120,11 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
               .generateCertificate(new ByteArrayInputStream(decode(block)));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "a certificate in --tls-certificate " + files.certificate() + " is damaged: " + e, e);
+          "a certificate in --tls-certificate "
+              + files.certificate()
+              + " is damaged: "
+              + Problems.describe(e),
+          e);
     }
   }
 
@@ -177,7 +182,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
       store.setKeyEntry("api", key, password.toCharArray(), chain.toArray(new X509Certificate[0]));
       return store;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalArgumentException("cannot use the certificate: " + e, e);
+      throw new IllegalArgumentException("cannot use the certificate: " + Problems.describe(e), e);
     }
   }
 }

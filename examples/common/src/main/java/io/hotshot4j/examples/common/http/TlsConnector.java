@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.common.http;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.support.internal.text.Problems;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
@@ -60,7 +61,7 @@ public final class TlsConnector implements AutoCloseable {
       // Those who are connected stay so.
       tls.reload(factory -> factory.setKeyStore(store));
     } catch (Exception e) {
-      throw new IllegalArgumentException("cannot use the certificate: " + e, e);
+      throw new IllegalArgumentException("cannot use the certificate: " + Problems.describe(e), e);
     }
     warnings = new ExpiryWarnings(own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
     LOG.info(

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.examples.common.text.OperatorText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -37,7 +36,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
     line.put("time", TIME.format(Instant.ofEpochMilli(event.getTimeStamp())));
     line.put("level", event.getLevel().toString());
     line.put("logger", event.getLoggerName());
-    line.put("message", OperatorText.of(String.valueOf(event.getFormattedMessage())));
+    line.put("message", String.valueOf(event.getFormattedMessage()));
     String node = event.getLoggerContextVO().getPropertyMap().get(NODE);
     if (node != null) {
       line.put(NODE, node);

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ final class ExportProgram extends StateProgram {
     try {
       return tools(directory).export(standardOutput, optional(from), optional(to));
     } catch (IOException e) {
-      throw new ProgramException("cannot write to standard output: " + e, e);
+      throw new ProgramException("cannot write to standard output: " + Problems.describe(e), e);
     }
   }
 

@@ -5,6 +5,7 @@ import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ final class ImportProgram extends StateProgram {
     try (InputStream in = streams ? standardInput : Files.newInputStream(source)) {
       return tools.importChain(in, streams ? "standard input" : source.toString());
     } catch (IOException e) {
-      throw new ProgramException("cannot read " + source + ": " + e, e);
+      throw new ProgramException("cannot read " + source + ": " + Problems.describe(e), e);
     }
   }
 }

@@ -11,6 +11,7 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,7 +108,8 @@ public final class KeygenProgram extends Program {
         Directories.create(parent);
       }
     } catch (IOException e) {
-      throw new ProgramException("cannot create the directory of " + target + ": " + e, e);
+      throw new ProgramException(
+          "cannot create the directory of " + target + ": " + Problems.describe(e), e);
     }
     KeyFiles.write(target, pair, password);
     return pair;

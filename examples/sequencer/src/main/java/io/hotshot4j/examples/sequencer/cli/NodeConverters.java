@@ -182,7 +182,7 @@ public final class NodeConverters {
         return EthereumAddress.parse(value.strip());
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(
-            String.valueOf(e.getMessage()).replace("'" + value.strip() + "'", "it"));
+            "it is not an address: expected 0x and 40 hex digits, with a valid EIP-55 checksum");
       }
     }
   }

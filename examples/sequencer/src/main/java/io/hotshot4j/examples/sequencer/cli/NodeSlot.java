@@ -5,6 +5,7 @@ import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.support.internal.file.DirectoryLock;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +44,9 @@ record NodeSlot(Path directory, DirectoryLock lock) implements AutoCloseable {
       }
     } catch (IOException | NodeException e) {
       throw new ProgramException(
-          "cannot use %s: %s; choose a state directory with --storage".formatted(network, e), e);
+          "cannot use %s: %s; choose a state directory with --storage"
+              .formatted(network, Problems.describe(e)),
+          e);
     }
   }
 

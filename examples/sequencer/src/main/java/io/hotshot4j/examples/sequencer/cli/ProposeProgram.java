@@ -9,6 +9,7 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.node.members.Proposal;
 import io.hotshot4j.node.members.Roster;
@@ -20,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,10 +85,12 @@ final class ProposeProgram extends StateProgram {
     Genesis genesis = node.genesis();
     Roster current = node.roster(status.members());
     Proposal proposal = new Proposal(genesis, current);
-    removed.forEach(proposal::remove);
-    seats.forEach(proposal::add);
-    stakes.forEach(proposal::stake);
-    Roster next = proposal.roster();
+    removed.forEach(
+        key ->
+            advising("'sequencer members status' lists the members", () -> proposal.remove(key)));
+    seats.forEach(seat -> advising("use --stake to change a stake", () -> proposal.add(seat)));
+    stakes.forEach(stake -> advising("add it with --add", () -> proposal.stake(stake)));
+    Roster next = advising("see --add, --remove and --stake", proposal::roster);
     OptionalLong pending = pending(status);
     boolean hasEdits = !added.isEmpty() || !removed.isEmpty() || !stakes.isEmpty();
     if (next.equals(current) && hasEdits && pending.isEmpty()) {
@@ -125,5 +129,13 @@ final class ProposeProgram extends StateProgram {
             Stream.ofNullable(status.due()).flatMap(due -> Stream.ofNullable(due.number())))
         .mapToLong(Long::longValue)
         .max();
+  }
+
+  private static <T> T advising(String advice, Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (ChangeException e) {
+      throw new ProgramException(e.getMessage() + " (" + advice + ")", e);
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,8 @@ final class SqliteLibrary {
       }
       return directory;
     } catch (IOException e) {
-      throw new ProgramException("cannot use the state directory " + storage + ": " + e, e);
+      throw new ProgramException(
+          "cannot use the state directory " + storage + ": " + Problems.describe(e), e);
     }
   }
 

@@ -54,7 +54,7 @@ abstract class StateProgram extends Program {
     try {
       done = job.get();
     } catch (NodeException e) {
-      throw new ProgramException(withOwnNames(String.valueOf(e.getMessage())), e);
+      throw new ProgramException(String.valueOf(e.getMessage()), e);
     }
     long millis = Math.max(1, Duration.ofNanos(System.nanoTime() - begun).toMillis());
     if (done.blocks() == 0) {
@@ -67,13 +67,5 @@ abstract class StateProgram extends Program {
             done.bytes() / 1e6,
             millis / 1e3,
             done.bytes() / 1e3 / millis);
-  }
-
-  /** Adds the names of this program and its options, which the library does not know. */
-  private static String withOwnNames(String message) {
-    return message
-        .replace("; use '", "; use 'sequencer ")
-        .replace("of a node that has run", "of a sequencer that has run")
-        .replace("the key is elsewhere, omit it", "the node uses --key, omit --with-key");
   }
 }

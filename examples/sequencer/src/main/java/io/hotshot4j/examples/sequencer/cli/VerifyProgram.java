@@ -18,6 +18,7 @@ import io.hotshot4j.examples.sequencer.verify.Verdict;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.EpochFollower;
 import io.hotshot4j.light.FinalityVerifier;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -247,7 +248,7 @@ public final class VerifyProgram extends Program {
       }
       return parser.parse(UserText.decode(bytes).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new ProgramException("cannot read " + name + ": " + e, e);
+      throw new ProgramException("cannot read " + name + ": " + Problems.describe(e), e);
     } catch (DocumentException e) {
       throw new ProgramException(name + ": " + e.getMessage(), e);
     }

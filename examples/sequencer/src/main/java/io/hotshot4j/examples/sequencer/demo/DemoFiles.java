@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.demo;
 
 import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -26,7 +27,7 @@ record DemoFiles(Path state) {
     } catch (NoSuchFileException e) {
       return List.of();
     } catch (IOException e) {
-      throw new DemoException("cannot read " + list() + ": " + e, e);
+      throw new DemoException("cannot read " + list() + ": " + Problems.describe(e), e);
     }
   }
 
@@ -35,7 +36,7 @@ record DemoFiles(Path state) {
       Files.writeString(
           list(), process.toLine() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      throw new DemoException("cannot write " + list() + ": " + e, e);
+      throw new DemoException("cannot write " + list() + ": " + Problems.describe(e), e);
     }
   }
 
@@ -45,7 +46,7 @@ record DemoFiles(Path state) {
     try {
       Files.write(list(), others);
     } catch (IOException e) {
-      throw new DemoException("cannot write " + list() + ": " + e, e);
+      throw new DemoException("cannot write " + list() + ": " + Problems.describe(e), e);
     }
   }
 
@@ -54,7 +55,7 @@ record DemoFiles(Path state) {
       Directories.create(directory());
       Files.deleteIfExists(list());
     } catch (IOException e) {
-      throw new DemoException("cannot use " + directory() + ": " + e, e);
+      throw new DemoException("cannot use " + directory() + ": " + Problems.describe(e), e);
     }
   }
 

@@ -11,22 +11,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 
 /** Describes changes and committees for operators. */
 public final class ChangeText {
-  /** The library's advice, and the same in terms of this program's commands. */
-  private static final Map<String, String> ADVICE =
-      Map.of(
-          "Get approvals from more", "Run 'sequencer members approve' with more",
-          "is not a change file", "is not a change from 'sequencer members propose'",
-          "check the current members", "see 'sequencer members status'",
-          "the status lists", "'sequencer members status' lists",
-          "set its stake instead", "use --stake to change its stake",
-          "add it first", "add it with --add",
-          "or add one", "or add one with --add");
-
   private ChangeText() {}
 
   /** Returns everything that an approval covers, and nothing else. */
@@ -98,10 +86,11 @@ public final class ChangeText {
 
   /** Returns why a change is refused, and which command or option helps. */
   public static String refusal(ChangeException refused) {
-    String message = String.valueOf(refused.getMessage());
-    for (Map.Entry<String, String> advice : ADVICE.entrySet()) {
-      message = message.replace(advice.getKey(), advice.getValue());
-    }
-    return message;
+    return refused.getMessage()
+        + switch (refused.code()) {
+          case "too_few_approvals" -> ". Run 'sequencer members approve' with them";
+          case "replayed" -> "; see 'sequencer members status'";
+          default -> "";
+        };
   }
 }

@@ -61,20 +61,23 @@ final class CatchUp {
 
   /** Height, target, pace and the time that is left, as far as they are known. */
   String text() {
+    return now == null ? "" : "at height " + now.height + " of " + now.target + pace();
+  }
+
+  /** Returns the speed and the time left, after a comma; empty until they are measured. */
+  String pace() {
     Mark begun = from;
     Mark latest = now;
     if (begun == null || latest == null) {
       return "";
     }
-    String place = "at height " + latest.height + " of " + latest.target;
     Duration time = Duration.ofNanos(latest.nanos - begun.nanos);
     if (time.compareTo(LEAST) < 0) {
-      return place;
+      return "";
     }
     long pace = Math.round((latest.height - begun.height) * 1000.0 / time.toMillis());
     long nearer = begun.rest() - latest.rest();
-    return place
-        + ", "
+    return ", "
         + pace
         + " blocks per second"
         + (nearer > 0 ? ", " + TimeLeft.of(latest.rest(), nearer, time) + " left" : "");

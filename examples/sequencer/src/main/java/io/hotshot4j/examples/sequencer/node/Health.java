@@ -114,20 +114,15 @@ final class Health {
 
   private String behind(NodeReadiness engine, NodeStatus status) {
     if (!standing.isLongerThan(STANDSTILL)) {
-      boolean awaitsCheckpoint = engine.detail().contains("checkpoint");
-      return awaitsCheckpoint ? engine.detail() : "catching up: " + catchUp.text();
+      return engine.detail() + catchUp.pace();
     }
     String cause =
         status.decidedHeight().isAfter(status.appliedHeight())
             ? "the blocks up to %s are decided but not applied; check the disk and the query database"
                 .formatted(status.decidedHeight())
             : "no peer has supplied the next block; check /readyz and --retain on the members";
-    return "behind, with no progress for %s s: %s; %s%s"
-        .formatted(
-            standing.duration().toSeconds(),
-            engine.detail().replace("catching up: ", ""),
-            cause,
-            warning());
+    return "behind, with no progress for %s s while %s; %s%s"
+        .formatted(standing.duration().toSeconds(), engine.detail(), cause, warning());
   }
 
   private String stall(NodeStatus status) {

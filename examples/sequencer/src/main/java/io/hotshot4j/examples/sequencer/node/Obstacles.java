@@ -4,47 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * What keeps each of a node's transports from its peers now, and the options that can fix it. The
  * engine knows of a problem only once it runs, and only if all transports have one. Thread-safe.
  */
 final class Obstacles {
-  /** What to do about a cause that matches. */
-  private record Remedy(Pattern cause, String advice) {
-    Remedy(String cause, String advice) {
-      this(Pattern.compile(cause), advice);
-    }
-  }
-
-  // In each list the first match applies, and the last entry matches everything.
-  private static final List<Remedy> MESH =
-      List.of(
-          new Remedy(
-              "different genesis",
-              "compare --genesis on both nodes; the one that is wrong also needs an empty --storage"),
-          new Remedy(
-              "only members|observers|does not admit|not a member",
-              "check --key; a key that is not a member's needs --peer-observers on the other node"),
-          new Remedy("same key", "stop one of the two processes, or check --key"),
-          new Remedy("local to that machine", "set --peer-host on that node"),
-          new Remedy(
-              "name is unknown", "check the names in --peers and in that node's --peer-address"),
-          new Remedy("refused this node|dialed from", "see the log of that node"),
-          new Remedy(
-              "",
-              "start that node, or check its --peer-host and --peer-port, the firewall and --peers"));
-  private static final List<Remedy> NATS =
-      List.of(
-          new Remedy("certificate|TLS", "check --nats-ca and --nats-url"),
-          new Remedy("credentials|denies", "check --nats-credentials and --nats-subject-prefix"),
-          new Remedy("", "check the servers in --nats-url"));
-  private static final List<Remedy> CDN =
-      List.of(
-          new Remedy("key is in use|same key", "stop one of the two processes, or check --key"),
-          new Remedy("genesis|chain|network", "check --cdn-url, --genesis and --chain-id"),
-          new Remedy("", "start the server, or check --cdn-url"));
+  // A peer or server gives its reason only as text, so the advice covers each transport as a whole.
+  private static final String MESH =
+      "if a peer is unreachable, start it, or check --peers, the firewall and its --peer-host,"
+          + " --peer-port and --peer-address; if it refuses, compare --genesis (the wrong node also"
+          + " needs an empty --storage) and check --key, which only one process may use, and which"
+          + " needs --peer-observers on the peer unless it is a member's";
+  private static final String NATS =
+      "check the servers in --nats-url; for TLS, --nats-ca; for access, --nats-credentials and"
+          + " --nats-subject-prefix";
+  private static final String CDN =
+      "start the server, or check --cdn-url; if it refuses, check --genesis, --chain-id and that"
+          + " no other process uses --key";
 
   private final NetworkSettings settings;
   private volatile Supplier<List<String>> mesh = List::of;
@@ -68,14 +45,16 @@ final class Obstacles {
     List<String> parts = new ArrayList<>(List.of(reason));
     List<String> failures = mesh.get();
     failures.stream().filter(why -> !reason.contains(why)).forEach(parts::add);
-    failures.stream().map(why -> remedy(MESH, why)).distinct().forEach(parts::add);
+    if (!failures.isEmpty()) {
+      parts.add(MESH);
+    }
     Optional<String> problem = relay;
     if (problem.isPresent()) {
       if (!reason.contains(settings.waiting())) {
         String cause = reason.contains(problem.get()) ? "" : ": " + problem.get();
         parts.add("also " + settings.waiting() + cause);
       }
-      parts.add(remedy(settings.cdn().isPresent() ? CDN : NATS, problem.get()));
+      parts.add(settings.cdn().isPresent() ? CDN : NATS);
     } else if (lacksQuorum && settings.nats().isPresent()) {
       parts.add(
           "NATS is connected, so the missing members are down, cut off from this server, or have"
@@ -84,13 +63,5 @@ final class Obstacles {
       parts.add("if this lasts, no address of the missing members is known: add them to --peers");
     }
     return String.join("; ", parts);
-  }
-
-  private static String remedy(List<Remedy> remedies, String cause) {
-    return remedies.stream()
-        .filter(remedy -> remedy.cause().matcher(cause).find())
-        .findFirst()
-        .orElseThrow()
-        .advice();
   }
 }

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.examples.common.text.OperatorText;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import java.time.Duration;
 import java.util.Optional;
@@ -114,7 +113,7 @@ final class RunState {
 
   /** Returns why the node accepts no transactions; empty if it does. */
   synchronized Optional<String> refusal() {
-    return ended || suspended ? Optional.of(OperatorText.of(waitingFor)) : Optional.empty();
+    return ended || suspended ? Optional.of(waitingFor) : Optional.empty();
   }
 
   synchronized Optional<HotShotNode> running() {
@@ -124,16 +123,13 @@ final class RunState {
   Readiness readiness() {
     Readiness engine = ofEngine();
     String rest = engine.ready() ? "; still running as " : "; also ";
-    Readiness all =
-        trouble
-            .get()
-            .filter(why -> engine.ready() || !engine.detail().contains(why))
-            .map(
-                why ->
-                    new Readiness(
-                        false, isOnlyTheApplication() ? why : why + rest + engine.detail()))
-            .orElse(engine);
-    return new Readiness(all.ready(), OperatorText.of(all.detail()));
+    return trouble
+        .get()
+        .filter(why -> engine.ready() || !engine.detail().contains(why))
+        .map(
+            why ->
+                new Readiness(false, isOnlyTheApplication() ? why : why + rest + engine.detail()))
+        .orElse(engine);
   }
 
   /** The engine then repeats what the application said at its last poll, which may be outdated. */

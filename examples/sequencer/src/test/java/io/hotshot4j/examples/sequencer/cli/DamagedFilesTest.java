@@ -11,7 +11,6 @@ import ch.qos.logback.core.AppenderBase;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.cli.LogLevel;
-import io.hotshot4j.examples.common.text.OperatorText;
 import io.hotshot4j.examples.sequencer.members.SampleMembers;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
@@ -153,8 +152,7 @@ class DamagedFilesTest {
     String checked = check(copy);
     Optional<Bytes> record = safetyRecord(copy);
     warnings.clear();
-    Optional<String> refusal =
-        run(rich, copy, file, checked.startsWith("good")).map(OperatorText::of);
+    Optional<String> refusal = run(rich, copy, file, checked.startsWith("good"));
     if (refusal.isPresent()) {
       assertTrue(explains(refusal.get(), name), "no file or no remedy in: " + refusal.get());
       assertFalse(refusal.get().matches("(?s).*(Exception|StartMode).*"), refusal.get());

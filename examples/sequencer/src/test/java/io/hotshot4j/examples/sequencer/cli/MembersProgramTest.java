@@ -120,7 +120,7 @@ class MembersProgramTest {
     assertProposalFails("nothing would change", "--stake", FOUNDER + "=1");
     // The library's advice names this program's commands and options.
     assertProposalFails("use --stake to change", "--add", file("0.json"));
-    assertProposalFails("or add one with --add", "--remove", FOUNDER);
+    assertProposalFails("or add one (see --add", "--remove", FOUNDER);
     assertProposalFails("'sequencer members status' lists", "--remove", NOBODY);
     assertProposalFails("add it with --add", "--stake", NOBODY + "=2");
     assertFails("from 'sequencer members propose'", submit(founder, file("1.json")));

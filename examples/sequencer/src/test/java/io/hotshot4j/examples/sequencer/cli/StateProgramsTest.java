@@ -237,10 +237,10 @@ class StateProgramsTest {
     assertEquals(-1, Files.mismatch(key, restored.resolve("key.pem")));
     good("check", restored);
     fails("is not empty", "restore", with, restored);
-    fails("is a backup; use 'sequencer restore'", "import", with, temporary.resolve("c"));
-    fails("not the state directory of a sequencer that has run", "check", temporary);
+    fails("is a backup; use 'restore'", "import", with, temporary.resolve("c"));
+    fails("not the state directory of a node that has run", "check", temporary);
     Files.delete(restored.resolve("key.pem"));
-    fails("omit --with-key", "backup", "--with-key", restored, temporary.resolve("d"));
+    fails("no --with-key", "backup", "--with-key", restored, temporary.resolve("d"));
   }
 
   /** The guide tells operators to keep these two files. */

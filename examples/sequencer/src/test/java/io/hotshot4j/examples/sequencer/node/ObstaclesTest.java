@@ -108,10 +108,4 @@ class ObstaclesTest {
     state.start(node, new Health(Timing.defaults(), () -> 4));
     assertEquals("the client must sync", state.readiness().detail());
   }
-
-  @Test
-  void usesTheProgramsOptions() {
-    state.suspend("keep fewer blocks with --retain or NodeOptions.withRetainedBlocks");
-    assertEquals("keep fewer blocks with --retain", state.readiness().detail());
-  }
 }

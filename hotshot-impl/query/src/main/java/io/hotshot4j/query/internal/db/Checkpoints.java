@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -113,7 +114,8 @@ final class Checkpoints implements AutoCloseable {
               .map(block -> PageSums.describe(directory, block))
           : Optional.empty();
     } catch (IOException e) {
-      return Optional.of(directory.resolve(PageSums.DATABASE) + " cannot be verified: " + e);
+      return Optional.of(
+          directory.resolve(PageSums.DATABASE) + " cannot be verified: " + Problems.describe(e));
     }
   }
 

@@ -7,6 +7,7 @@ import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.query.internal.index.DamagedIndexException;
 import io.hotshot4j.query.internal.index.HashIndex;
 import io.hotshot4j.query.internal.index.Manifest;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -155,7 +156,9 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
       throw failure(READING, e);
     } catch (InternalError e) {
       // The JVM's report of a mapped page that is unreadable or cut off.
-      throw database.dialect().damaged("an index file in " + directory + " cannot be read: " + e);
+      throw database
+          .dialect()
+          .damaged("an index file in " + directory + " cannot be read: " + Problems.describe(e));
     }
   }
 
@@ -234,7 +237,10 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
     if (cause instanceof DamagedIndexException) {
       var unused = failure(WRITING, cause);
     } else {
-      LOG.warn("cannot write an index file in {}; trying again: {}", directory, cause.toString());
+      LOG.warn(
+          "cannot write an index file in {}; trying again: {}",
+          directory,
+          Problems.describe(cause));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ final class FormerDatabase {
         try {
           Files.deleteIfExists(directory.resolve(name));
         } catch (IOException e) {
-          LOG.warn("cannot delete the obsolete file {}: {}", name, e.toString());
+          LOG.warn("cannot delete the obsolete file {}: {}", name, Problems.describe(e));
         }
       }
       LOG.info("rebuilt the query database in {} and deleted the old one", directory);

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.query.NamespaceReader;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -133,7 +134,7 @@ final class Reindexer implements AutoCloseable {
       if (closing.getCount() > 0) {
         LOG.warn(
             "cannot index the blocks of an earlier release until the next restart: {}",
-            e.toString());
+            Problems.describe(e));
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.support.internal.text.Problems;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -145,9 +146,7 @@ final class ServerFault {
       return "every host is read-only, unreachable or rejects the connection";
     }
     Throwable cause = origin.getCause();
-    return cause == null
-        ? said
-        : said + " (" + cause.getClass().getSimpleName() + ": " + cause.getMessage() + ")";
+    return cause == null ? said : said + " (" + Problems.describe(cause) + ")";
   }
 
   /**

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -137,7 +138,9 @@ public final class SqlSecondHashes implements SecondHashes {
           e instanceof QueryException failure && failure.isTransient()
               || database.trouble().isPresent();
       if (!isFailing && !isKnown && !thread.isShutdown()) {
-        LOG.warn("cannot index transactions by their second hash; trying again: {}", e.toString());
+        LOG.warn(
+            "cannot index transactions by their second hash; trying again: {}",
+            Problems.describe(e));
         isFailing = true;
       }
     }

@@ -17,6 +17,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.Arrival;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -190,7 +191,7 @@ public final class ApplicationLane {
         (verdict, failure) -> {
           builder.onVerdict(block.header(), parent, verdict);
           if (verdict == null) {
-            trouble.accept("validation of " + block + " failed: " + failure);
+            trouble.accept("validation of " + block + " failed: " + Problems.describe(failure));
             failed.run();
           } else if (!onVerdict(block, payload, verdict)
               && !effect.checkClock() // The block is certified, or was accepted before a restore.

@@ -19,6 +19,7 @@ import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.pool.Priorities;
 import io.hotshot4j.runtime.internal.verify.Arrival;
+import io.hotshot4j.support.internal.text.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -151,7 +152,12 @@ final class BlockBuilder {
           (draft, failure) -> {
             context.pool().onBuilt(pending, draft == null ? Payload.EMPTY : draft.payload());
             if (draft == null) {
-              fail("building the block for view " + effect.view() + " failed: " + failure, parent);
+              fail(
+                  "building the block for view "
+                      + effect.view()
+                      + " failed: "
+                      + Problems.describe(failure),
+                  parent);
             } else {
               finish(draft, empty, end, parent);
             }

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -153,7 +154,9 @@ public final class DivergenceCheck implements Execution {
     if (verdict == null) {
       // A failure is no verdict. If the state is wrong, the next verdict shows it.
       if (!failing) {
-        setting.trouble().accept("validation of " + block + " failed: " + failure);
+        setting
+            .trouble()
+            .accept("validation of " + block + " failed: " + Problems.describe(failure));
       }
       failing = true;
       return Optional.empty();

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.pool.ForwardedCopies;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
@@ -92,7 +93,13 @@ final class PoolRecheck {
     } catch (RuntimeException e) {
       // Failure policy: without an answer a transaction stays. Once a round is said often enough.
       if (!failed) {
-        context.trouble().accept("objectionToPending for " + transaction.hash() + " failed: " + e);
+        context
+            .trouble()
+            .accept(
+                "objectionToPending for "
+                    + transaction.hash()
+                    + " failed: "
+                    + Problems.describe(e));
       }
       failed = true;
       return Optional.empty();

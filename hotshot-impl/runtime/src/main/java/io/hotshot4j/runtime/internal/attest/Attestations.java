@@ -11,6 +11,7 @@ import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.support.internal.text.Problems;
 
 /** Owns the {@link AttestLane} of the replica's epoch, and sends what it signs. On its thread. */
 public final class Attestations implements AttestLane.Outcome {
@@ -57,7 +58,7 @@ public final class Attestations implements AttestLane.Outcome {
   @Override
   public void unsigned(Effect.Attest effect, Throwable cause) {
     View view = effect.statement().view();
-    node.reports().trouble("the signer failed in view " + view + ": " + cause);
+    node.reports().trouble("the signer failed in view " + view + ": " + Problems.describe(cause));
     if (effect.statement() instanceof Unsigned.UnsignedReport) {
       return; // The requester asks again, and by then the report has changed.
     }

@@ -25,6 +25,7 @@ import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.time.Instant;
@@ -303,7 +304,9 @@ public final class DueChange {
               }
             },
             failure ->
-                node.reports().trouble("the signer failed to announce readiness: " + failure));
+                node.reports()
+                    .trouble(
+                        "the signer failed to announce readiness: " + Problems.describe(failure)));
   }
 
   private void sendOwn(Due change, Recipients to) {

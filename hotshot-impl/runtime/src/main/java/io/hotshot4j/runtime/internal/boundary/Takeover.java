@@ -11,6 +11,7 @@ import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
@@ -156,6 +157,8 @@ final class Takeover {
                     .send(Recipients.only(peer), receipt.signed(signature).message()),
             failure ->
                 node.reports()
-                    .trouble("the signer failed to sign a receipt for payloads: " + failure));
+                    .trouble(
+                        "the signer failed to sign a receipt for payloads: "
+                            + Problems.describe(failure)));
   }
 }

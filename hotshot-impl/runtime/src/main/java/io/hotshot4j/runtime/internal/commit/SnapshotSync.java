@@ -14,6 +14,7 @@ import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.start.Startup;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.util.Optional;
@@ -170,7 +171,7 @@ public final class SnapshotSync {
     } catch (IOException | RuntimeException e) {
       // Failure policy: a storage that cannot hold a snapshot may still hold blocks.
       if (!closed.isDone()) {
-        node.reports().trouble("cannot use another member's snapshot: " + e);
+        node.reports().trouble("cannot use another member's snapshot: " + Problems.describe(e));
       }
     } finally {
       fetch = null;

@@ -12,6 +12,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import java.util.LinkedHashMap;
@@ -153,7 +154,7 @@ public record NodeContext(
       scheduling.await(CompletableFuture.anyOf(step, lifecycle.failure()));
       return step.join();
     } catch (CompletionException e) {
-      throw new HotShotException(otherwise + ": " + e.getCause(), e);
+      throw new HotShotException(otherwise + ": " + Problems.describe(e.getCause()), e);
     }
   }
 }

@@ -97,7 +97,8 @@ public final class ReadinessTracker {
           "catching up: at height "
               + status.appliedHeight()
               + ", below the checkpoint at "
-              + requiredHeight);
+              + requiredHeight
+              + " (--checkpoint)");
     }
     update();
     long trailing = status.decidedHeight().value() - status.appliedHeight().value();

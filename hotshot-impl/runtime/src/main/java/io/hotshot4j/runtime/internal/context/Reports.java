@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.runtime.internal.event.EventStream;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.WaitLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +37,12 @@ public final class Reports {
   private static final View FIRST = View.GENESIS.next();
 
   /** The advice for a member without a safety record, in the log and in its readiness. */
-  static final String IF_NEW = "if the network is new, restart once with a declared first start";
+  static final String IF_NEW =
+      "if the network is new, restart once with a declared first start (--first-start)";
 
   static final String IF_NO_QUORUM =
       "if the members have not changed since this node's epoch, the other members are not a"
-          + " quorum, so restart once with a forced rejoin";
+          + " quorum, so restart once with a forced rejoin (--force-rejoin)";
 
   private final String node;
   private volatile Committee committee;
@@ -227,7 +229,7 @@ public final class Reports {
     if (isExplained) {
       LOG.error("{} is stopping: {}", node, cause.getMessage());
     } else {
-      LOG.error("{} is stopping: {}", node, cause, cause);
+      LOG.error("{} is stopping: {}", node, Problems.describe(cause), cause);
     }
     if (cause instanceof ForkException fork) {
       events.publish(number -> new NodeEvent.ForkSeen(number, fork.evidence()));

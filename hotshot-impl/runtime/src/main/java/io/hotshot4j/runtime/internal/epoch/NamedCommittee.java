@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class NamedCommittee {
     } catch (RuntimeException e) {
       // Failure policy: the current committee continues.
       if (!failing) {
-        trouble.accept("the application failed to name the committee: " + e);
+        trouble.accept("the application failed to name the committee: " + Problems.describe(e));
       }
       failing = true;
       return Optional.empty();

@@ -197,8 +197,23 @@ public final class ReadyBook {
     return due != null;
   }
 
+  /** The ways in which an end violates V7. */
+  public enum Objection {
+    VERSION_NOT_ALLOWED("this node does not allow the protocol version"),
+    NO_CURRENT_QUORUM("no quorum of the current members is ready"),
+    NO_NEXT_QUORUM("no quorum of the next members is ready"),
+    NO_DA_QUORUM("no quorum of the next DA committee is ready"),
+    MEMBERS_MISSING("not all of the next members are ready");
+
+    final String text;
+
+    Objection(String text) {
+      this.text = text;
+    }
+  }
+
   /** V7: returns why this node must not vote for a block with this end, or empty if it may. */
-  public synchronized Optional<String> objection(NextEpoch next) {
+  public synchronized Optional<Objection> objection(NextEpoch next) {
     return objection(next, ready(next, false));
   }
 
@@ -214,15 +229,15 @@ public final class ReadyBook {
     return Optional.empty();
   }
 
-  private Optional<String> objection(NextEpoch next, Set<PublicKey> ready) {
+  private Optional<Objection> objection(NextEpoch next, Set<PublicKey> ready) {
     Committee named = next.committee();
     Due own = due;
     // Announcements can be replayed after operators have gone back to a lower version.
     int allowed = own == null ? membership.protocolVersion() : own.next().protocolVersion();
     if (next.protocolVersion() > allowed) {
-      return Optional.of("V7: this node does not allow protocol version " + next.protocolVersion());
+      return Optional.of(Objection.VERSION_NOT_ALLOWED);
     }
-    Optional<String> missing = missingQuorum(named, ready);
+    Optional<Objection> missing = missingQuorum(named, ready);
     if (missing.isPresent()) {
       return missing;
     }
@@ -230,7 +245,7 @@ public final class ReadyBook {
             .map(Member::key)
             .allMatch(key -> ready.contains(key) || isOverdue(key))
         ? Optional.empty()
-        : Optional.of("V7: not all of the next members are ready");
+        : Optional.of(Objection.MEMBERS_MISSING);
   }
 
   /**
@@ -259,20 +274,20 @@ public final class ReadyBook {
         .map(left -> left.compareTo(limit) < 0 ? left : limit);
   }
 
-  private Optional<String> missingQuorum(Committee named, Set<PublicKey> ready) {
+  private Optional<Objection> missingQuorum(Committee named, Set<PublicKey> ready) {
     Committee present = membership.committee();
     if (weight(present, ready) < present.quorum()) {
-      return Optional.of("V7: no quorum of the current members is ready");
+      return Optional.of(Objection.NO_CURRENT_QUORUM);
     }
     if (weight(named, ready) < named.quorum()) {
-      return Optional.of("V7: no quorum of the next members is ready");
+      return Optional.of(Objection.NO_NEXT_QUORUM);
     }
     DaCommittee keepers = DaCommittee.of(named, membership.genesis().availability());
     SignerSet readyMembers =
         SignerSet.of(ready.stream().flatMapToInt(key -> named.indexOf(key).stream()).toArray());
     return keepers.weightOf(readyMembers) >= keepers.quorum()
         ? Optional.empty()
-        : Optional.of("V7: no quorum of the next DA committee is ready");
+        : Optional.of(Objection.NO_DA_QUORUM);
   }
 
   private static long weight(Committee committee, Set<PublicKey> keys) {

@@ -62,14 +62,24 @@ public final class Callbacks {
       return thread
           .map(
               blocked ->
-                  ("the application's %s has not returned for %d s; see the stack of thread %s in"
+                  ("the application's %s has not returned for %d s%s; see the stack of thread %s in"
                           + " the log, and remove what blocks it or restart the node")
-                      .formatted(method, seconds, blocked.getName()))
+                      .formatted(method, seconds, work(), blocked.getName()))
           .orElseGet(
               () ->
-                  ("the stage that the application's %s returned has not completed for %d s;"
-                          + " check what the application waits for, or restart the node")
-                      .formatted(method, seconds));
+                  ("the application's %s has not completed for %d s%s; check what it waits for,"
+                          + " such as the disk, a database or an execution client, or restart the node")
+                      .formatted(method, seconds, work()));
+    }
+
+    private String work() {
+      return switch (method) {
+        case "build" -> " while building a block";
+        case "validate", "validateHeader", "validateForVote" -> " while validating a block";
+        case "onDecide", "onDecideHeader", "onPayload" -> " while applying a decided block";
+        case "onStart", "stateCommitmentAtStart" -> " while loading the stored state";
+        default -> "";
+      };
     }
 
     /** Returns the thread's stack as further lines for the log. */

@@ -6,6 +6,7 @@ import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Loop;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -57,7 +58,7 @@ public final class Watchdog {
         () -> progress.check(status.get(), limitNanos, Math.min(limitNanos, callbacks.viewNanos()));
     // Most applications keep the default, and need no thread that asks them.
     if (WatchedApplication.overrides(application, "unreadyReason")) {
-      ownReason = Optional.of("it has not answered yet");
+      ownReason = Optional.of("the application has not reported its readiness yet");
       questions.start();
     }
   }
@@ -70,7 +71,7 @@ public final class Watchdog {
               node.components().application().unreadyReason(), "it returned null");
     } catch (RuntimeException | AssertionError | LinkageError e) {
       // Failure policy: a broken health check makes the node unready, but does not stop it.
-      ownReason = Optional.of("unreadyReason failed: " + e);
+      ownReason = Optional.of("unreadyReason failed: " + Problems.describe(e));
     }
     return PERIOD_NANOS;
   }
@@ -103,7 +104,7 @@ public final class Watchdog {
       return compared;
     }
     // These two come first, because they may be the cause of everything else.
-    Optional<String> own = ownReason.map(why -> "the application is not ready: " + why);
+    Optional<String> own = ownReason;
     List<Callbacks.Overdue> overdue = callbacks.overdue(limitNanos);
     if (!overdue.isEmpty()) {
       return stall(overdue.get(0).describe() + own.map(why -> "; " + why).orElse(""));

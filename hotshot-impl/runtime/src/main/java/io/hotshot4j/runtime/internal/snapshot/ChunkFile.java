@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.record.StreamName;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 
 /**
@@ -90,7 +91,7 @@ final class ChunkFile {
       complete = verifier.accept(chunk);
     } catch (RuntimeException e) {
       // Failure policy: otherwise whoever sends such a chunk could end the search.
-      throw new DecodeException("the verifier failed: " + e);
+      throw new DecodeException("the verifier failed: " + Problems.describe(e));
     }
     position += PREFIX_BYTES + chunk.length();
   }

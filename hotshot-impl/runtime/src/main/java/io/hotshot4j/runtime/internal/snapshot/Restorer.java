@@ -7,6 +7,7 @@ import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,7 +46,9 @@ public record Restorer(
         .handle(
             (commitment, failure) -> {
               if (failure != null) {
-                return refused(block, "the application cannot restore it: " + failure.getCause());
+                return refused(
+                    block,
+                    "the application cannot restore it: " + Problems.describe(failure.getCause()));
               }
               return commitment.equals(block.header().stateCommitment())
                   || refused(block, "its state does not match its block's state commitment");

@@ -15,6 +15,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -119,7 +120,11 @@ public final class WholeSnapshots extends Snapshots {
         applicationLane::execute,
         (state, failure) -> {
           if (state == null) {
-            trouble.accept("cannot take a snapshot at height " + block.height() + ": " + failure);
+            trouble.accept(
+                "cannot take a snapshot at height "
+                    + block.height()
+                    + ": "
+                    + Problems.describe(failure));
           } else if (state.length() > maxBytes) {
             trouble.accept(
                 "discarded the snapshot at height %s: it has %d bytes, but at most %d are allowed"

@@ -40,13 +40,13 @@ record ForcedRejoin(NodeComponents components, Membership membership) {
               + " is not a member's. Start the node with the member's key");
     }
     if (components.options().startMode() != StartMode.REJOINING) {
-      throw new HotShotException("A forced rejoin needs StartMode.REJOINING");
+      throw new HotShotException("A forced rejoin needs the start mode REJOINING (--rejoin)");
     }
     int self = committee.indexOf(components.self()).getAsInt();
     if (!committee.isInEveryQuorum(self)) {
       throw new HotShotException(
           "Cannot force a rejoin: the other members are a quorum, so they would not follow this"
-              + " one. Rejoin without force");
+              + " one. Rejoin without force (--rejoin instead of --force-rejoin)");
     }
   }
 

@@ -29,9 +29,9 @@ import java.util.function.Predicate;
  */
 public final class Founder {
   static final String DECLARE_FIRST_START =
-      "declare a first start (StartMode.FOUNDING, or --first-start)";
+      "declare a first start (start mode FOUNDING, or --first-start)";
   private static final String DECLARE_EXISTING =
-      "declare an existing network (StartMode.EXISTING, or --existing-network)";
+      "declare an existing network (start mode EXISTING, or --existing-network)";
 
   private static final int MOST_ASKED = 64;
   private static final int ATTEMPTS = 5;

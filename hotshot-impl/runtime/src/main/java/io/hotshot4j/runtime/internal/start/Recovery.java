@@ -186,7 +186,7 @@ public final class Recovery {
           .warn(
               "was forced to rejoin and moves the network past view "
                   + safety.record().orElseThrow().floor()
-                  + ". Do not force the next start");
+                  + ". Do not force the next start (remove --force-rejoin)");
     }
     SafetyGuard guard = guard(safety);
     checkRollback(guard, certificates);
@@ -318,7 +318,7 @@ public final class Recovery {
     if (!empty && !discards) {
       throw new HotShotException(
           "The storage has blocks but no safety record, so it is unknown what this node"
-              + " has signed. Restore the record, or start the node with StartMode.REJOINING: it"
+              + " has signed. Restore the record, or start the node in mode REJOINING (--rejoin): it"
               + " keeps the blocks and resumes signing once a quorum of the other members has"
               + " reported their latest views. Rejoin only one member at a time");
     }

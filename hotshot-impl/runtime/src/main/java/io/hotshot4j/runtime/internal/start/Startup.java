@@ -251,7 +251,7 @@ public final class Startup {
       CompletableFuture<BlockHeight> height =
           CompletableFuture.supplyAsync(
               () -> components.application().onStart(lastDecided), applicationLane::execute);
-      kept = Optional.of(node.await(height, "The application failed in onStart"));
+      kept = Optional.of(node.await(height, "The node cannot start"));
     }
     return kept.get();
   }

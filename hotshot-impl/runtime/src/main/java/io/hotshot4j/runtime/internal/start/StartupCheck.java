@@ -30,7 +30,7 @@ public record StartupCheck(NodeContext node, BlockLog log) {
             () -> Objects.requireNonNull(node.components().application().stateCommitmentAtStart()),
             applicationLane::execute);
     Resumption resumption =
-        node.await(asked, "The application failed in stateCommitmentAtStart")
+        node.await(asked, "The node cannot start without the commitment of its state")
             .flatMap(reported -> verify(applied, reported))
             .orElseGet(this::unverified);
     LateValidations validations = new LateValidations(node.scheduling(), node::fail);

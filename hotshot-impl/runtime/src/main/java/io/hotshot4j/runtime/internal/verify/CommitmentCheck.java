@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,8 @@ public final class CommitmentCheck implements PayloadCheck {
     } catch (RuntimeException e) {
       // Failure policy: a payload the application cannot digest is an invalid one. Anything else
       // would let whoever sends it stop this node.
-      throw new DecodeException("the application cannot compute the payload commitment: " + e);
+      throw new DecodeException(
+          "the application cannot compute the payload commitment: " + Problems.describe(e));
     }
   }
 

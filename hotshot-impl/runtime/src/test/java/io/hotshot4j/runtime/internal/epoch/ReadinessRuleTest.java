@@ -23,6 +23,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.runtime.internal.epoch.ReadyBook.Objection;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
@@ -92,29 +93,25 @@ class ReadinessRuleTest {
         .forEach(member -> assertTrue(book.add(peer(member), ready(member, next))));
   }
 
-  private String objection(NextEpoch next) {
-    return book.objection(next).orElse("none");
-  }
-
   @Test
   void itNeedsAQuorumOfTheCurrentMembersAndAllOfTheNext() {
     announce(NEXT, 2, 3, 4, 5);
-    assertEquals("V7: no quorum of the current members is ready", objection(NEXT));
+    assertEquals(Optional.of(Objection.NO_CURRENT_QUORUM), book.objection(NEXT));
     announce(NextEpoch.of(1, committee(2, 3, 4)), 0);
-    assertEquals("V7: no quorum of the current members is ready", objection(NEXT));
+    assertEquals(Optional.of(Objection.NO_CURRENT_QUORUM), book.objection(NEXT));
     announce(NEXT, 0);
-    assertEquals("none", objection(NEXT));
+    assertEquals(Optional.empty(), book.objection(NEXT));
   }
 
   @Test
   void afterThePatienceAQuorumOfTheNextIsEnough() {
     announce(NEXT, 0, 2, 3);
     now = PATIENCE.toNanos();
-    assertEquals("V7: no quorum of the next members is ready", objection(NEXT));
+    assertEquals(Optional.of(Objection.NO_NEXT_QUORUM), book.objection(NEXT));
     announce(NEXT, 4);
-    assertEquals("none", objection(NEXT));
+    assertEquals(Optional.empty(), book.objection(NEXT));
     now--;
-    assertEquals("V7: not all of the next members are ready", objection(NEXT));
+    assertEquals(Optional.of(Objection.MEMBERS_MISSING), book.objection(NEXT));
   }
 
   /** Without a DA quorum, no block with a transaction could be certified after the boundary. */
@@ -130,9 +127,7 @@ class ReadinessRuleTest {
     }
     own.setDue(Optional.of(missingKeeper));
     assertEquals(Optional.empty(), own.proposal(missingKeeper.committee()));
-    assertEquals(
-        Optional.of("V7: no quorum of the next DA committee is ready"),
-        own.objection(missingKeeper));
+    assertEquals(Optional.of(Objection.NO_DA_QUORUM), own.objection(missingKeeper));
     own.setDue(Optional.of(missingOther));
     assertEquals(Optional.of(missingOther), own.proposal(missingOther.committee()));
   }
@@ -142,7 +137,7 @@ class ReadinessRuleTest {
     announce(NEXT, 0, 2, 3, 4, 5);
     Committee reordered = committee(5, 4, 3, 2);
     assertEquals(Optional.of(NextEpoch.of(1, reordered)), book.proposal(reordered));
-    assertEquals("none", objection(NextEpoch.of(1, committee(2, 3, 4))));
+    assertEquals(Optional.empty(), book.objection(NextEpoch.of(1, committee(2, 3, 4))));
     assertEquals(Set.of(), book.ready(NextEpoch.of(1, committee(0, 2, 3, 4, 5)), false));
   }
 
@@ -167,10 +162,10 @@ class ReadinessRuleTest {
     book.setDue(Optional.of(withSix));
     announce(withSix, 0, 2, 3, 4);
     now = 2 * PATIENCE.toNanos() - 2;
-    assertEquals("V7: not all of the next members are ready", objection(withSix));
+    assertEquals(Optional.of(Objection.MEMBERS_MISSING), book.objection(withSix));
     book.setDue(Optional.of(withSeven));
     now += 2;
-    assertEquals("none", objection(withSeven));
+    assertEquals(Optional.empty(), book.objection(withSeven));
   }
 
   @Test
@@ -179,7 +174,7 @@ class ReadinessRuleTest {
     now = 10 * PATIENCE.toNanos();
     book.setDue(Optional.of(corrected));
     announce(corrected, 0, 2, 3, 4);
-    assertEquals("V7: not all of the next members are ready", objection(corrected));
+    assertEquals(Optional.of(Objection.MEMBERS_MISSING), book.objection(corrected));
   }
 
   @Test
@@ -192,7 +187,7 @@ class ReadinessRuleTest {
     NextEpoch withSeven = NextEpoch.of(1, committee(0, 2, 3, 4, 7));
     book.setDue(Optional.of(withSeven));
     now++;
-    assertEquals("none", objection(withSeven));
+    assertEquals(Optional.empty(), book.objection(withSeven));
   }
 
   /** Each operator has tried version 2 once and gone back, and a faulty leader has listened. */
@@ -201,11 +196,11 @@ class ReadinessRuleTest {
     NextEpoch raised = NextEpoch.of(2, GENESIS.committee());
     book.setDue(Optional.empty());
     IntStream.range(0, 4).forEach(member -> book.add(peer(3), ready(member, raised)));
-    assertEquals("V7: this node does not allow protocol version 2", objection(raised));
+    assertEquals(Optional.of(Objection.VERSION_NOT_ALLOWED), book.objection(raised));
     book.setDue(Optional.of(NEXT));
-    assertEquals("V7: this node does not allow protocol version 2", objection(raised));
+    assertEquals(Optional.of(Objection.VERSION_NOT_ALLOWED), book.objection(raised));
     book.setDue(Optional.of(raised));
-    assertEquals("none", objection(raised));
+    assertEquals(Optional.empty(), book.objection(raised));
   }
 
   @Test
@@ -232,7 +227,7 @@ class ReadinessRuleTest {
     announce(NextEpoch.of(2, NAMED), 0, 2, 3, 4);
     now = PATIENCE.toNanos();
     assertEquals(
-        "V7: this node does not allow protocol version 2", objection(NextEpoch.of(2, NAMED)));
+        Optional.of(Objection.VERSION_NOT_ALLOWED), book.objection(NextEpoch.of(2, NAMED)));
   }
 
   @Test
@@ -241,7 +236,7 @@ class ReadinessRuleTest {
     book.onAbsent(peer(5));
     book.add(peer(0), ready(5, NEXT));
     assertEquals(Optional.empty(), book.proposal(NAMED));
-    assertEquals("none", objection(NEXT));
+    assertEquals(Optional.empty(), book.objection(NEXT));
 
     announce(NEXT, 5);
     assertEquals(Optional.of(NEXT), book.proposal(NAMED));

@@ -15,6 +15,7 @@ import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.time.Instant;
 import java.util.HashMap;
@@ -189,7 +190,8 @@ public final class Agreement {
           .toCompletableFuture()
           .get(SIGNER_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("the signer has failed or has not answered: " + e, e);
+      throw new IllegalStateException(
+          "the signer has failed or has not answered: " + Problems.describe(e), e);
     }
   }
 

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -80,7 +81,10 @@ public final class SignatureFile {
       failing = false;
     } catch (IOException e) {
       if (!failing && !Thread.currentThread().isInterrupted()) {
-        LOG.warn("cannot store the signatures for contracts in {}: {}", file.get(), e.toString());
+        LOG.warn(
+            "cannot store the signatures for contracts in {}: {}",
+            file.get(),
+            Problems.describe(e));
       }
       failing = true;
     }

@@ -1,9 +1,17 @@
 package io.hotshot4j.support.internal.text;
 
+import io.hotshot4j.support.internal.file.Mounts;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -25,20 +33,58 @@ public final class Problems {
       return "unknown cause";
     }
     String message = failure.getMessage();
-    Throwable cause = failure.getCause();
-    if (cause != null && cause.toString().equals(message)) {
-      return describe(cause); // A wrapper that was given no message of its own.
-    } else if (failure instanceof NoSuchFileException missing) {
-      return missing.getFile() + " does not exist";
+    if (isWrapper(failure)) {
+      return describe(failure.getCause());
+    } else if (failure instanceof FileSystemException fault && fault.getFile() != null) {
+      return Mounts.obstacle(Path.of(fault.getFile()).toAbsolutePath())
+          .orElseGet(() -> ofFile(fault));
     } else if (!isOrdinary(failure)) {
       return failure.toString();
     } else if (message == null) {
       return kind(failure) + " error";
     }
-    boolean isOnlyAName =
-        failure instanceof UnknownHostException
-            || (failure instanceof FileSystemException fault && fault.getReason() == null);
-    return isOnlyAName ? kind(failure) + ": " + message : message;
+    return failure instanceof UnknownHostException ? kind(failure) + ": " + message : message;
+  }
+
+  /** The message of most file errors is only a path. */
+  private static String ofFile(FileSystemException fault) {
+    Path path = Path.of(fault.getFile()).toAbsolutePath();
+    if (fault instanceof AccessDeniedException) {
+      return denied(path);
+    } else if (fault instanceof NoSuchFileException) {
+      return path + " does not exist";
+    } else if (fault.getReason() != null) {
+      return String.valueOf(fault.getMessage());
+    } else if (fault instanceof FileAlreadyExistsException) {
+      return path
+          + (Files.isDirectory(path) ? " already exists" : " is a file that already exists");
+    }
+    return kind(fault) + ": " + path;
+  }
+
+  /** The permissions that count are those of the last part of the path that can be seen. */
+  private static String denied(Path path) {
+    String denied = "permission denied for user " + System.getProperty("user.name");
+    Path part = path;
+    while (part.getParent() != null && !Files.exists(part)) {
+      part = part.getParent();
+    }
+    try {
+      PosixFileAttributes found = Files.readAttributes(part, PosixFileAttributes.class);
+      return "%s: %s belongs to %s and has mode %s; change its owner or mode"
+          .formatted(
+              denied,
+              part,
+              found.owner().getName(),
+              PosixFilePermissions.toString(found.permissions()));
+    } catch (IOException | UnsupportedOperationException e) {
+      return denied + ": " + path;
+    }
+  }
+
+  /** The JDK gives a wrapper that has no message of its own the text of its cause. */
+  private static boolean isWrapper(Throwable failure) {
+    return failure.getCause() != null && failure.getCause().toString().equals(failure.getMessage());
   }
 
   private static boolean isOrdinary(Throwable failure) {
@@ -51,15 +97,23 @@ public final class Problems {
         : failure instanceof Exception;
   }
 
-  private static String kind(Throwable failure) {
+  /** Returns only the type of a failure in words, for when its message may hold a secret. */
+  public static String kind(Throwable failure) {
     String name = failure.getClass().getSimpleName().replaceFirst("(?<=.)Exception$", "");
     return name.replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
   }
 
-  /** Describes a failure that the caller expects, of any class, in one line of limited length. */
-  public static String text(Exception failure) {
+  /** Describes a failure that the caller expects, so that no class counts as a defect. */
+  public static String message(Throwable failure) {
     String message = failure.getMessage();
-    String text = message == null || isOrdinary(failure) ? describe(failure) : message;
+    return message == null || isOrdinary(failure) || isWrapper(failure)
+        ? describe(failure)
+        : message;
+  }
+
+  /** Returns the {@link #message} as one line of limited length. */
+  public static String text(Exception failure) {
+    String text = message(failure);
     String cut = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text;
     return cut.replaceAll("\\p{Cntrl}", " ");
   }

@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.tcp;
 
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
@@ -123,7 +124,8 @@ public final class FallbackTransport implements ReportingTransport {
   private void onSecondStarted(@Nullable Void nothing, @Nullable Throwable failure) {
     if (failure != null && !isClosed) {
       LOG.warn(
-          "continuing without the fallback transport, which did not start: {}", failure.toString());
+          "continuing without the fallback transport, which did not start: {}",
+          Problems.describe(failure));
     }
   }
 

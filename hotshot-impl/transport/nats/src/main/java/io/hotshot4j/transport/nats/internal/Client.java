@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
@@ -305,7 +306,9 @@ public final class Client implements ReportingTransport {
         signerProblem = Optional.empty();
         route();
       } catch (CompletionException e) {
-        signerProblem = Optional.of("the signer did not sign the session keys: " + e.getCause());
+        signerProblem =
+            Optional.of(
+                "the signer did not sign the session keys: " + Problems.describe(e.getCause()));
       }
     }
   }

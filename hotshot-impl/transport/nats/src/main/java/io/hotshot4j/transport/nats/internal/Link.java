@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.nats.internal;
 
+import io.hotshot4j.support.internal.text.Problems;
 import io.nats.client.Connection;
 import io.nats.client.ConnectionListener;
 import io.nats.client.ErrorListener;
@@ -274,7 +275,7 @@ final class Link {
       cause = cause.getCause();
       isCertificate |= cause instanceof CertificateException;
     }
-    String text = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+    String text = Problems.message(cause);
     if (isCertificate) {
       fail("its certificate is not accepted: " + text, true);
     } else if (text.startsWith("SSL required")) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.nats.internal;
 
+import io.hotshot4j.support.internal.text.Problems;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.support.Encoding;
@@ -55,7 +56,7 @@ public final class Login {
       text = Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          "cannot read the NATS credentials file " + file + ": " + e.getClass().getSimpleName(), e);
+          "cannot read the NATS credentials file " + file + ": " + Problems.kind(e) + " error", e);
     }
     Matcher seed = SEED.matcher(text);
     if (!seed.find()) {

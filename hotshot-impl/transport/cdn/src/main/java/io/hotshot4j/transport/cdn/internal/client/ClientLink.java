@@ -2,6 +2,7 @@ package io.hotshot4j.transport.cdn.internal.client;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
@@ -215,7 +216,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     } else {
       // A defect here or in the engine's handler: it costs this connection, and a new one is made.
       LOG.error("closing the {} connection after an unexpected failure", lane, cause);
-      close(Refusal.protocol("unexpected failure: " + cause));
+      close(Refusal.protocol("unexpected failure: " + Problems.describe(cause)));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ public final class AddressFile {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | DecodeException e) {
-      LOG.warn("cannot read the peers' addresses from {}: {}", file, e.toString());
+      LOG.warn("cannot read the peers' addresses from {}: {}", file, Problems.describe(e));
       return Optional.empty();
     }
   }
@@ -70,7 +71,7 @@ public final class AddressFile {
     try {
       DurableFiles.rewrite(file, out -> out.write(writer.toBytes().toByteArray()));
     } catch (IOException e) {
-      LOG.warn("cannot store the peers' addresses in {}: {}", file, e.toString());
+      LOG.warn("cannot store the peers' addresses in {}: {}", file, Problems.describe(e));
     }
   }
 }

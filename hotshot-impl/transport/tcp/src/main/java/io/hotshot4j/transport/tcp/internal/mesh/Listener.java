@@ -99,7 +99,9 @@ final class Listener {
     isSettled = routes.unreached().isEmpty();
     if (!isSettled && settings.host().isEmpty() && bound.getAddress().isLoopbackAddress()) {
       waiting.warn(
-          "the mesh uses only loopback until it has a route to " + routes.unreached().get(0));
+          "the mesh uses only loopback until it has a route to "
+              + routes.unreached().get(0)
+              + "; check the name, or set the host to listen on (--peer-host)");
     } else {
       waiting.end();
     }

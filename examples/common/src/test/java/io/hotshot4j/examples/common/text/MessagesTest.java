@@ -12,11 +12,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** No message that can reach an operator names a Java class or method. */
-class OperatorTextTest {
+class MessagesTest {
   private static final Path ROOT = Path.of("../..");
 
   /** What the sequencer, the EVM node and the CDN server consist of. */
@@ -70,29 +68,8 @@ class OperatorTextTest {
       Pattern.compile(
           "(?s)/\\*.*?\\*/|//[^\\n]*|'\"'|\"\"\".*?\"\"\"|\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"");
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '"',
-      textBlock =
-          """
-          start it with StartMode.REJOINING: it | start it with --rejoin: it
-          a first start (StartMode.FOUNDING, or --first-start) | a first start (--first-start)
-          restart once with a forced rejoin | restart once with --force-rejoin
-          failed: java.util.concurrent.CompletionException: java.io.IOException: full | failed: full
-          java.nio.file.NoSuchFileException: /a/b | no such file: /a/b
-          no answer: ClosedChannelException. | no answer: closed channel error.
-          failed: java.lang.NullPointerException: x | failed: java.lang.NullPointerException: x
-          the application's onDecide has not returned | applying a decided block has not returned
-          the stage that the application's build returned has not ended | building a block has not ended
-          decided block 7 in view 9 | decided block 7 in view 9
-          """)
-  void rewrites(String message, String expected) {
-    assertEquals(expected, OperatorText.of(message));
-  }
-
   @Test
-  void everyJavaNameInAMessageIsRewrittenOrOnlyForEmbedders() throws IOException {
+  void everyJavaNameInAMessageIsOnlyForEmbedders() throws IOException {
     List<String> found = new ArrayList<>();
     int files = 0;
     for (String module : SOURCES) {
@@ -105,7 +82,7 @@ class OperatorTextTest {
       }
     }
     assertTrue(files > 500, "the sources were not found");
-    assertEquals(List.of(), found, "add a rule to OperatorText, or use plain words");
+    assertEquals(List.of(), found, "use plain words");
   }
 
   @Test
@@ -121,7 +98,6 @@ class OperatorTextTest {
         .flatMap(match -> Stream.ofNullable(match.group(1)))
         .filter(text -> text.strip().contains(" "))
         .filter(text -> FOR_EMBEDDERS.stream().noneMatch(text::contains))
-        .map(OperatorText::of)
         .filter(text -> JAVA_NAME.matcher(FOREIGN.matcher(text).replaceAll("")).find())
         .toList();
   }
