@@ -7,7 +7,6 @@ import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.ProposedBlock;
-import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
@@ -22,12 +21,11 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
-import java.time.Duration;
+import io.hotshot4j.support.internal.chain.ForwardingApplication;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * this one the data of changes in headers and, through {@link L1Delivery}, what comes from L1. The
  * engine uses the methods for dispersed payloads only in a network that has them.
  */
-class MembersApplication implements DispersedApplication {
+class MembersApplication extends ForwardingApplication implements DispersedApplication {
   private static final Logger LOG = LoggerFactory.getLogger(MembersApplication.class);
 
   /** The state after the latest applied block, and its timestamp if known. */
@@ -81,6 +79,7 @@ class MembersApplication implements DispersedApplication {
   private long decidedAtStart;
 
   MembersApplication(Application inner, Host host) {
+    super(inner);
     this.inner = inner;
     this.host = host;
     this.l1 = new L1Delivery(host.genesis(), host.l1());
@@ -321,49 +320,9 @@ class MembersApplication implements DispersedApplication {
   }
 
   @Override
-  public final void setProposerSchedule(ProposerSchedule proposers) {
-    inner.setProposerSchedule(proposers);
-  }
-
-  @Override
-  public final Optional<Hash> stateCommitmentAtStart() {
-    return inner.stateCommitmentAtStart();
-  }
-
-  @Override
-  public final Hash commit(Payload payload) {
-    return inner.commit(payload);
-  }
-
-  @Override
-  public final Optional<BlockHeight> oldestNeededBlock() {
-    return inner.oldestNeededBlock();
-  }
-
-  @Override
-  public final Optional<String> unreadyReason() {
-    return inner.unreadyReason();
-  }
-
-  @Override
-  public final long quotaKey(Transaction transaction) {
-    return inner.quotaKey(transaction);
-  }
-
-  @Override
   public final Optional<String> objectionTo(Transaction transaction) {
     Optional<String> reserved = l1.objectionToSubmitted(transaction);
     return reserved.isPresent() ? reserved : inner.objectionTo(transaction);
-  }
-
-  @Override
-  public final Optional<Duration> validationSpread() {
-    return inner.validationSpread();
-  }
-
-  @Override
-  public final Optional<Screening> screening() {
-    return inner.screening();
   }
 
   @Override

@@ -1,12 +1,8 @@
 package io.hotshot4j.examples.sequencer.members;
 
 import io.hotshot4j.api.app.Application;
-import io.hotshot4j.api.app.BlockDraft;
-import io.hotshot4j.api.app.BlockStamp;
-import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
-import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
@@ -15,9 +11,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.ProposerSchedule;
-import io.hotshot4j.api.types.Transaction;
-import java.time.Duration;
+import io.hotshot4j.support.internal.chain.ForwardingApplication;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +22,7 @@ import java.util.stream.Stream;
  * The application of a node that executes blocks. The executor validates payloads and state
  * commitments, and the sequencer's application only archives the decided blocks.
  */
-public class ExecutingApplication implements Application {
+public class ExecutingApplication extends ForwardingApplication {
   private final Application executor;
   private final Application archive;
 
@@ -40,13 +34,9 @@ public class ExecutingApplication implements Application {
 
   /** Creates the application. */
   public ExecutingApplication(Application executor, Application archive) {
+    super(executor);
     this.archive = archive;
     this.executor = executor;
-  }
-
-  @Override
-  public void setProposerSchedule(ProposerSchedule proposers) {
-    executor.setProposerSchedule(proposers);
   }
 
   @Override
@@ -69,9 +59,10 @@ public class ExecutingApplication implements Application {
     return archived;
   }
 
+  /** The node resumes at the archive's height, which the executor's state may be above. */
   @Override
-  public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
-    return executor.build(context, stamp);
+  public Optional<Hash> stateCommitmentAtStart() {
+    return Optional.empty();
   }
 
   @Override
@@ -111,30 +102,5 @@ public class ExecutingApplication implements Application {
     return Stream.of(executor.oldestNeededBlock(), archive.oldestNeededBlock())
         .flatMap(Optional::stream)
         .min(Comparator.naturalOrder());
-  }
-
-  @Override
-  public long quotaKey(Transaction transaction) {
-    return executor.quotaKey(transaction);
-  }
-
-  @Override
-  public Optional<String> objectionTo(Transaction transaction) {
-    return executor.objectionTo(transaction);
-  }
-
-  @Override
-  public Optional<Duration> validationSpread() {
-    return executor.validationSpread();
-  }
-
-  @Override
-  public Optional<Screening> screening() {
-    return executor.screening();
-  }
-
-  @Override
-  public Optional<String> objectionToPending(Transaction transaction) {
-    return executor.objectionToPending(transaction);
   }
 }
