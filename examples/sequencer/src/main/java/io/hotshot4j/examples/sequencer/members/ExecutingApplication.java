@@ -42,6 +42,7 @@ public class ExecutingApplication extends ForwardingApplication {
   @Override
   public void setEpochHistory(EpochHistory epochs) {
     archive.setEpochHistory(epochs);
+    executor.setEpochHistory(epochs);
   }
 
   @Override
