@@ -57,7 +57,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Add one instance to each node, including observers, from the network's first start. The
  * application must read its part of headers with {@link #applicationData}, if it uses that. Its own
- * {@link Application#committee} is not asked. Thread-safe.
+ * {@link Application#committee} has no effect, and is {@linkplain #ignoredCommittee reported}.
+ * Thread-safe.
  */
 public final class Members implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Members.class);
@@ -75,6 +76,7 @@ public final class Members implements NodeExtension {
 
   private final AtomicReference<@Nullable Change> held = new AtomicReference<>();
   private final AtomicLong polledAt = new AtomicLong();
+  private final IgnoredCommittee ignored = new IgnoredCommittee();
   private volatile Set<PublicKey> upgraded = Set.of();
   private volatile Optional<L1Source> l1 = Optional.empty();
   private volatile BooleanSupplier keepsAddresses = () -> false;
@@ -151,7 +153,14 @@ public final class Members implements NodeExtension {
     StoredMembers stored = new StoredMembers(format, storage, copies);
     var host =
         new MembersApplication.Host(
-            genesis, format, stored, this::onApplied, this::partAfter, l1, this::requireAddresses);
+            genesis,
+            format,
+            stored,
+            this::onApplied,
+            this::partAfter,
+            l1,
+            this::requireAddresses,
+            ignored);
     if (inner instanceof StreamingSnapshotApplication streaming) {
       return new StreamingMembersApplication(streaming, host);
     }
@@ -217,6 +226,14 @@ public final class Members implements NodeExtension {
   /** Returns the committee after the latest applied block, or empty if the node has not started. */
   public Optional<Committee> committee() {
     return Optional.ofNullable(applied).map(now -> now.state().membership().committee());
+  }
+
+  /**
+   * Returns a warning while the application names other members, which has no effect. It ends when
+   * those members take over, or the application names the current ones.
+   */
+  public Optional<String> ignoredCommittee() {
+    return ignored.problem();
   }
 
   /** Returns the members of an epoch with their addresses, if this node knows them. */

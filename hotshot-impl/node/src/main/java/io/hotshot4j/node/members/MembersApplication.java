@@ -62,7 +62,8 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
       Consumer<Applied> onApplied,
       BiFunction<MembersState, BlockStamp, Bytes> nextPart,
       Optional<L1Source> l1,
-      BiConsumer<Roster, Roster> requireSupported) {}
+      BiConsumer<Roster, Roster> requireSupported,
+      IgnoredCommittee ignored) {}
 
   /** The state after an undecided block. */
   private record State(@Nullable Object inner, MembersState members) {}
@@ -97,6 +98,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   @Override
   public final BlockHeight onStart(BlockHeight lastDecided) {
     l1.requireCapacity(epochs.latest().committee());
+    host.ignored().onResumed();
     decidedAtStart = lastDecided.value();
     BlockHeight height = inner.onStart(lastDecided);
     if (height.value() == 0) {
@@ -133,11 +135,15 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
 
   final void restored(Block at, MembersState state) {
     isRestored = true;
+    host.ignored().onResumed();
     resume(new StoredMembers.At(at.height().value(), state), at.header().timestampMillis());
   }
 
   @Override
   public final Optional<Committee> committee(StateRef after) {
+    if (after.reference() == null) {
+      host.ignored().check(inner, after, decided.state().membership(), epochs);
+    }
     return membersOf(after).due().map(change -> change.roster().committee());
   }
 

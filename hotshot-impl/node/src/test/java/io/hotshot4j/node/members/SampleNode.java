@@ -82,6 +82,7 @@ final class SampleNode {
   long time = NOW;
   Set<PublicKey> upgraded;
   Supplier<Optional<String>> staleReason = Optional::empty;
+  Supplier<Optional<Committee>> named = Optional::empty;
   int requestedBlocks;
   Members members;
   SnapshotMembersApplication application;
@@ -137,6 +138,11 @@ final class SampleNode {
     @Override
     public BlockHeight onStart(BlockHeight lastDecided) {
       return new BlockHeight(kept);
+    }
+
+    @Override
+    public Optional<Committee> committee(StateRef after) {
+      return named.get();
     }
 
     @Override

@@ -73,6 +73,9 @@ public interface Store extends StateView {
    * current members withdraws a change. Check who asks for this first: any node can submit a
    * transaction, including a faulty one.
    *
+   * <p>On a rollup, and any other network with the {@code Members} extension, only that extension
+   * changes the members. This call then succeeds without changing them, and nodes log a warning.
+   *
    * @throws IllegalArgumentException if a key is not valid
    */
   void nameCommittee(Committee next);
@@ -80,7 +83,8 @@ public interface Store extends StateView {
   /**
    * Records that the {@linkplain BlockInfo#client client}, a current member, approves a committee,
    * and names it once a quorum has. A member's approval replaces its earlier one, and lapses when
-   * the epoch ends or a committee is named.
+   * the epoch ends or a committee is named. Like {@link #nameCommittee}, it does not change the
+   * members of a rollup.
    *
    * <p>A node signs everything that is passed to its {@code execute}, so outsiders must not be able
    * to choose a transaction that leads here.
