@@ -144,8 +144,8 @@ final class BlockProducer {
       this.entry =
           parts
               .positions()
-              .entry(position, place.epoch())
-              .filter(it -> !isEnding && Positions.fits(it, context.maxPayloadBytes()));
+              .entry(position, place.epoch(), isEnding)
+              .filter(it -> Positions.size(it.encoded().length()).fits(context));
       this.header = isEnding ? Bytes.EMPTY : Positions.prefix(entry, position);
       this.begun =
           headStart.take(place).filter(it -> it.withdrawals().equals(Withdrawal.of(entry)));

@@ -58,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * neither used nor checked, apart from the {@linkplain Builder#followL1 L1 position}, so an
  * application that wraps this one may use it.
  */
+@SuppressWarnings("deprecation") // PositionWriter has been released.
 public sealed class EngineApplication implements ManagedApplication, PositionWriter
     permits PrunableApplication {
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
@@ -75,7 +76,6 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
   private final ForkCheck forkCheck;
   private final Fees fees;
   private final Peers peers;
-
   final Decisions decisions;
   final Positions positions;
 

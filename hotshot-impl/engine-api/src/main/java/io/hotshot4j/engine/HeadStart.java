@@ -88,7 +88,7 @@ final class HeadStart {
         rules.fees().own(parent, place, rules.timestamp(parent, place, Long.MAX_VALUE));
     Positions positions = parts.positions();
     List<Withdrawal> withdrawals =
-        Withdrawal.of(positions.entry(positions.decided(), place.epoch()));
+        Withdrawal.of(positions.entry(positions.decided(), place.epoch(), false));
     Bytes id = parts.client().startBuilding(parent.id(), attributes, withdrawals);
     begun = Optional.of(new Build(place, attributes, withdrawals, id, clock.millis()));
     return true;

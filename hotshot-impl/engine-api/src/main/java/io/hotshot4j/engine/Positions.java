@@ -15,6 +15,7 @@ import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Rules;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.l1.internal.L1Step;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,8 @@ final class Positions {
   record Following(L1Source source, L1Rules rules) {
     static Following of(Genesis genesis, L1Source source, Verifier verifier) {
       if (!source.equals(L1Source.NONE)) {
-        requireSpace(genesis);
+        L1Step.Size largest = size(L1Entry.maxBytes(genesis.committee().size()));
+        L1Step.requireCapacity(genesis, largest, IllegalArgumentException::new);
       }
       return new Following(source, new L1Rules(genesis, verifier));
     }
@@ -67,14 +69,9 @@ final class Positions {
     this.committees = committees;
   }
 
-  /** Throws unless a block has space for the largest entry. */
-  private static void requireSpace(Genesis genesis) {
-    int needed = L1Entry.maxBytes(genesis.committee().size()) + OTHER_BYTES;
-    if (genesis.maxBlockBytes() < needed || genesis.maxTransactions() < 2) {
-      throw new IllegalArgumentException(
-          "following L1 needs blocks of at least 2 entries and %d bytes, but the genesis allows %d and %d"
-              .formatted(needed, genesis.maxTransactions(), genesis.maxBlockBytes()));
-    }
+  /** Returns the size of a block with an entry and without transactions. */
+  static L1Step.Size size(int entryBytes) {
+    return new L1Step.Size(2, entryBytes + OTHER_BYTES);
   }
 
   boolean isFollowing() {
@@ -173,22 +170,14 @@ final class Positions {
 
   /** Returns the state after a valid block. {@code ChainFormat.EXECUTED} reads its reference. */
   StateRef state(Hash commitment, Optional<L1Entry> entry, Optional<L1Position> parent) {
-    Object reference = after(entry, parent).map(Object.class::cast).orElse(INACTIVE);
+    Object reference = L1Step.after(entry, parent).map(Object.class::cast).orElse(INACTIVE);
     return new StateRef(commitment, following.isEmpty() ? null : reference);
   }
 
-  private static Optional<L1Position> after(Optional<L1Entry> entry, Optional<L1Position> parent) {
-    return entry.map(found -> found.batch().position()).or(() -> parent);
-  }
-
   /** Returns an entry for this member's block, if there is one. */
-  Optional<L1Entry> entry(Optional<L1Position> parent, Epoch epoch) {
-    return following.flatMap(it -> it.source().entry(parent, committees.apply(epoch)));
-  }
-
-  /** Returns whether an entry leaves space for the rest of a block without transactions. */
-  static boolean fits(L1Entry entry, int maxPayloadBytes) {
-    return entry.encoded().length() + OTHER_BYTES <= maxPayloadBytes;
+  Optional<L1Entry> entry(Optional<L1Position> parent, Epoch epoch, boolean ends) {
+    return following.flatMap(
+        it -> new L1Step(parent, committees.apply(epoch), ends).choose(it.source()));
   }
 
   /** Returns how many bytes an entry may take after a block. */
@@ -200,7 +189,7 @@ final class Positions {
 
   /** Returns the application's part of a header that shows the position. */
   static Bytes prefix(Optional<L1Entry> entry, Optional<L1Position> parent) {
-    return after(entry, parent).map(L1Position::headerPrefix).orElse(Bytes.EMPTY);
+    return L1Step.after(entry, parent).map(L1Position::headerPrefix).orElse(Bytes.EMPTY);
   }
 
   /** Returns the first rule that a block's entry or header breaks. */
@@ -208,10 +197,7 @@ final class Positions {
     if (following.isEmpty()) {
       return entry.map(any -> "the payload has an L1 entry, but this node does not follow L1 (X1)");
     }
-    if (entry.isPresent() && block.header().end().isPresent()) {
-      return Optional.of("a block that ends its epoch must not have an L1 entry (I4)");
-    }
-    Optional<L1Position> expected = after(entry, parent).filter(any -> shows(block));
+    Optional<L1Position> expected = L1Step.after(entry, parent).filter(any -> shows(block));
     try {
       if (!L1Position.ofHeader(block.header().application()).equals(expected)) {
         return Optional.of(
@@ -222,8 +208,10 @@ final class Positions {
     } catch (DecodeException e) {
       return Optional.of("the L1 position in the header is malformed (X7): " + e.getMessage());
     }
+    Epoch epoch = block.leaf().epoch();
+    boolean ends = block.header().end().isPresent();
     L1Rules rules = following.get().rules();
     return entry.flatMap(
-        it -> rules.objectionTo(it, parent, committees.apply(block.leaf().epoch())));
+        it -> new L1Step(parent, committees.apply(epoch), ends).objectionTo(it, rules));
   }
 }

@@ -54,6 +54,7 @@ public enum ChainFormat {
   }
 
   /** Throws if an application needs the start of headers, which this format does not give it. */
+  @SuppressWarnings("deprecation")
   void requireSupport(Application inner) {
     if (this != EXECUTED && inner instanceof PositionWriter writer && writer.writesPosition()) {
       throw new IllegalStateException(

@@ -52,11 +52,6 @@ record L1Content(List<Transaction> transactions) {
     return transactions.stream().mapToInt(Payload::encodedLength).sum();
   }
 
-  boolean fits(BuildContext block) {
-    return transactions.size() <= block.maxTransactions()
-        && FRAMING + bytes() <= block.maxPayloadBytes();
-  }
-
   /**
    * Returns the context for the rest of a block. A pending transaction that equals a copy is left
    * out, because the copy decides it.

@@ -14,6 +14,7 @@ import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Rules;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.node.NodeException;
 import java.util.List;
 import java.util.Optional;
@@ -50,18 +51,10 @@ final class L1Delivery {
 
   /** Throws if this node reads L1, and some batch would fit in no block of this committee. */
   void requireCapacity(Committee committee) {
-    int bytes = L1Content.maxBytes(committee.size());
-    if (source.isPresent()
-        && (genesis.maxTransactions() < L1Content.MAX_TRANSACTIONS
-            || genesis.maxBlockBytes() < bytes)) {
-      throw new NodeException(
-          ("this network cannot follow L1: its blocks hold %d transactions and %d bytes, but the"
-                  + " largest batch with its copies needs %d and %d; start the node without an inbox")
-              .formatted(
-                  genesis.maxTransactions(),
-                  genesis.maxBlockBytes(),
-                  L1Content.MAX_TRANSACTIONS,
-                  bytes));
+    if (source.isPresent()) {
+      var largest =
+          new L1Step.Size(L1Content.MAX_TRANSACTIONS, L1Content.maxBytes(committee.size()));
+      L1Step.requireCapacity(genesis, largest, NodeException::new);
     }
   }
 
@@ -103,22 +96,26 @@ final class L1Delivery {
 
   /** Plans a block. One that ends its epoch has no entry, and its position is in the ending. */
   Plan plan(BuildContext context, MembersState parent, boolean ends) {
-    Optional<L1Entry> entry =
-        source
-            .filter(any -> !ends)
-            .flatMap(it -> it.entry(parent.position(), parent.membership().committee()))
-            .filter(it -> fits(it, context));
-    Optional<L1Position> position = entry.map(it -> it.batch().position()).or(parent::position);
+    Optional<L1Entry> entry = source.flatMap(step(parent, ends)::choose);
     L1Content content = entry.map(L1Content::of).orElse(L1Content.NONE);
+    if (entry.isPresent() && !fits(entry.get(), content, context)) {
+      entry = Optional.empty();
+      content = L1Content.NONE;
+    }
+    Optional<L1Position> position = L1Step.after(entry, parent.position());
     return new Plan(
         position.isPresent() ? content.rest(context) : context,
         content,
         position.filter(any -> !ends).map(L1Position::headerPrefix).orElse(Bytes.EMPTY));
   }
 
+  private static L1Step step(MembersState parent, boolean ends) {
+    return new L1Step(parent.position(), parent.membership().committee(), ends);
+  }
+
   /** Only a committee that has grown since the start can make this fail. */
-  private boolean fits(L1Entry entry, BuildContext context) {
-    boolean fits = L1Content.of(entry).fits(context);
+  private boolean fits(L1Entry entry, L1Content content, BuildContext context) {
+    boolean fits = L1Step.Size.of(content.transactions()).fits(context);
     if (!fits && !hasWarned) {
       LOG.warn(
           "the L1 batch from message {} does not fit in a block with its {} signatures: reduce the"
@@ -135,11 +132,14 @@ final class L1Delivery {
    *
    * @param payload null if the block is validated by its header
    * @param isFallback whether the block repeats its parent's state, and so names no position
-   * @throws ChangeException if the header is malformed
+   * @param named the position in the header
    */
   Optional<String> objectionTo(
-      Block block, @Nullable Payload payload, MembersState parent, boolean isFallback) {
-    Optional<L1Position> named = HeaderPart.position(parent.base().format(), block);
+      Block block,
+      @Nullable Payload payload,
+      MembersState parent,
+      boolean isFallback,
+      Optional<L1Position> named) {
     if (named.isEmpty() && parent.position().isEmpty()) {
       return Optional.empty();
     }
@@ -152,17 +152,17 @@ final class L1Delivery {
           ? Optional.empty()
           : Optional.of("a block without an L1 entry must name its parent's L1 position");
     }
-    if (entries.size() > 1 || block.header().end().isPresent()) {
-      return Optional.of("a block has at most one L1 entry, and none if it ends its epoch (I4)");
+    L1Step step = step(parent, block.header().end().isPresent());
+    Optional<String> excess = L1Step.objectionToCount(entries.size(), step.endsEpoch());
+    if (excess.isPresent()) {
+      return excess;
     }
     try {
       L1Entry entry = L1Entry.of(entries.get(0));
       if (!named.equals(Optional.of(entry.batch().position()))) {
         return Optional.of("the header must name the L1 position after the block's entry");
       }
-      return L1Content.of(entry)
-          .objectionTo(payload)
-          .or(() -> rules.objectionTo(entry, parent.position(), parent.membership().committee()));
+      return L1Content.of(entry).objectionTo(payload).or(() -> step.objectionTo(entry, rules));
     } catch (DecodeException e) {
       return Optional.of("the L1 entry is malformed: " + e.getMessage());
     }

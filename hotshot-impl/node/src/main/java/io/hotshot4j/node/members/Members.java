@@ -15,7 +15,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
@@ -336,7 +335,7 @@ public final class Members implements NodeExtension {
       return false;
     }
     MembersState state = now.state();
-    requireEpoch(change, state);
+    state.requireEpoch(change);
     change.requireQuorum();
     if (state.due().filter(due -> due.terms().equals(change.terms())).isPresent()) {
       return true;
@@ -370,45 +369,9 @@ public final class Members implements NodeExtension {
     return true;
   }
 
-  private static void requireEpoch(Change change, MembersState state) {
-    Membership membership = state.membership();
-    Hash genesis = membership.domain().genesis();
-    if (!change.domain().genesis().equals(genesis)) {
-      throw new ChangeException(
-          "another_network",
-          "the change is for another network: its genesis is %s, and this node's is %s"
-              .formatted(change.domain().genesis(), genesis));
-    }
-    int order = change.epoch().compareTo(membership.epoch());
-    if (order < 0) {
-      throw new ChangeException(
-          "replayed",
-          ("the change is for epoch %s, which has already ended, and cannot be replayed in epoch"
-                  + " %s: %s")
-              .formatted(
-                  change.epoch(),
-                  membership.epoch(),
-                  change.next().equals(state.roster())
-                      ? "the network already has the members that it names, so there is nothing to do"
-                      : "check the current members, and propose it again if you still want it"));
-    }
-    if (order > 0) {
-      throw new ChangeException(
-          "behind",
-          "the change is for epoch %s, but this node is still in epoch %s: wait until it catches up"
-              .formatted(change.epoch(), membership.epoch()));
-    }
-    if (!change.domain().equals(membership.domain())
-        || !change.current().equals(membership.committee())) {
-      throw ChangeException.invalid(
-          "the change does not list the members, chain ID and version of epoch %s: propose again"
-              .formatted(change.epoch()));
-    }
-  }
-
   /** Throws unless headers can still carry the change. */
   private void requireOpen(Change change, Applied now) {
-    requireEpoch(change, now.state());
+    now.state().requireEpoch(change);
     if (now.state().transfer().arriving(change.terms()).isEmpty()) {
       now.state().requireNext(change.terms());
     }

@@ -23,6 +23,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
@@ -258,11 +259,12 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
       Block block, @Nullable Payload payload, MembersState parent, Hash parentState) {
     boolean isFallback = host.format().isFallback(block, parentState);
     MembersState after = parent.validate(block, isFallback);
-    Optional<String> objection = l1.objectionTo(block, payload, parent, isFallback);
+    Optional<L1Position> named = HeaderPart.position(host.format(), block);
+    Optional<String> objection = l1.objectionTo(block, payload, parent, isFallback, named);
     if (objection.isPresent()) {
       throw ChangeException.invalid(objection.get());
     }
-    return after;
+    return after.at(named);
   }
 
   private static StateRef combined(StateRef inner, MembersState members) {

@@ -126,7 +126,10 @@ final class MembersState {
    * From the first batch on, only a fallback block names none.
    */
   MembersState at(Block block) {
-    Optional<L1Position> named = HeaderPart.position(base.format(), block);
+    return at(HeaderPart.position(base.format(), block));
+  }
+
+  MembersState at(Optional<L1Position> named) {
     return named.isEmpty() || named.equals(position)
         ? this
         : new MembersState(base, number, link, latest, transfer, named);
@@ -202,7 +205,8 @@ final class MembersState {
   // ---------------------------------------------------------------- applying
 
   /**
-   * Returns the state after a block that a voter is asked to accept.
+   * Returns the state after a block that a voter is asked to accept. The caller adds the L1
+   * position with {@link #at}.
    *
    * @param isFallback whether the block {@linkplain ChainFormat#isFallback may be the engine's}.
    *     Only such a block may omit the summary, and no snapshot is taken at it
@@ -219,7 +223,7 @@ final class MembersState {
 
   /** Returns the state after a decided block, whose signatures a quorum has verified. */
   MembersState apply(Block block) {
-    return after(block, false);
+    return after(block, false).at(block);
   }
 
   private MembersState after(Block block, boolean verifies) {
@@ -229,7 +233,7 @@ final class MembersState {
       return begin(block, number, rosterOf(header.end().get()));
     }
     if (base.format().isSilent(header)) {
-      return at(block);
+      return this;
     }
     Optional<Installment> installment;
     try {
@@ -241,7 +245,7 @@ final class MembersState {
     }
     if (installment.isEmpty()) {
       requirePart(block, repeated());
-      return at(block);
+      return this;
     }
     int proposer = membership().leader(block.view()).index();
     MembersState next =
@@ -252,7 +256,7 @@ final class MembersState {
             header.timestampMillis(),
             verifies);
     requirePart(block, next.summary(link, installment).encoded());
-    return next.at(block);
+    return next;
   }
 
   private void requirePart(Block block, Bytes expected) {
@@ -344,6 +348,43 @@ final class MembersState {
         height,
         isDropped ? Optional.empty() : Optional.of(new Complete(terms, next)),
         others.with(Optional.empty()));
+  }
+
+  /** Throws unless a change is for this network and epoch. */
+  void requireEpoch(Change change) {
+    Membership membership = membership();
+    Hash genesis = membership.domain().genesis();
+    if (!change.domain().genesis().equals(genesis)) {
+      throw new ChangeException(
+          "another_network",
+          "the change is for another network: its genesis is %s, and this node's is %s"
+              .formatted(change.domain().genesis(), genesis));
+    }
+    int order = change.epoch().compareTo(membership.epoch());
+    if (order < 0) {
+      throw new ChangeException(
+          "replayed",
+          ("the change is for epoch %s, which has already ended, and cannot be replayed in epoch"
+                  + " %s: %s")
+              .formatted(
+                  change.epoch(),
+                  membership.epoch(),
+                  change.next().equals(roster())
+                      ? "the network already has the members that it names, so there is nothing to do"
+                      : "check the current members, and propose it again if you still want it"));
+    }
+    if (order > 0) {
+      throw new ChangeException(
+          "behind",
+          "the change is for epoch %s, but this node is still in epoch %s: wait until it catches up"
+              .formatted(change.epoch(), membership.epoch()));
+    }
+    if (!change.domain().equals(membership.domain())
+        || !change.current().equals(membership.committee())) {
+      throw ChangeException.invalid(
+          "the change does not list the members, chain ID and version of epoch %s: propose again"
+              .formatted(change.epoch()));
+    }
   }
 
   /** Throws unless a change that no header has carried yet may have this sequence number. */

@@ -1,15 +1,18 @@
 package io.hotshot4j.state.internal.app;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.BuildContext;
-import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.state.internal.exec.L1Table;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.EntryForm;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,12 @@ public final class L1Entries {
     this.nanoTime = nanoTime;
   }
 
+  /** Throws unless a network's blocks have space for the largest entry. */
+  public static void requireCapacity(Genesis genesis) {
+    int bytes = EntryForm.maxPayloadBytes(genesis.committee().size());
+    L1Step.requireCapacity(genesis, new L1Step.Size(1, bytes), HotShotException::new);
+  }
+
   /** Takes entries from a source. Before the start. */
   public void follow(L1Source entries) {
     source = entries;
@@ -83,8 +92,8 @@ public final class L1Entries {
     source.onDecided(after);
   }
 
-  /** Returns the entry to propose in a block that does not end its epoch, if any. */
-  Optional<L1Entry> offer(Slot slot, Trie parent, BuildContext limits) {
+  /** Returns the entry to propose in a block, if any. */
+  Optional<L1Entry> offer(Slot slot, Trie parent, boolean endsEpoch, BuildContext limits) {
     if (!isFollowing() || limits.maxTransactions() == 0) {
       return Optional.empty();
     }
@@ -98,20 +107,20 @@ public final class L1Entries {
         || ownFailures > 0 && nanoTime.getAsLong() - pausedUntilNanos < 0) {
       return Optional.empty();
     }
-    return source
-        .entry(L1Table.position(parent), slot.epoch().committee())
-        .filter(entry -> fits(entry, limits.maxPayloadBytes()));
+    return new L1Step(L1Table.position(parent), slot.epoch().committee(), endsEpoch)
+        .choose(source)
+        .filter(entry -> fits(entry, limits));
   }
 
-  private boolean fits(L1Entry entry, int maxPayloadBytes) {
-    int length = Integer.BYTES + Payload.encodedLength(EntryForm.encode(entry));
-    if (length > maxPayloadBytes) {
+  private boolean fits(L1Entry entry, BuildContext limits) {
+    L1Step.Size size = L1Step.Size.of(List.of(EntryForm.encode(entry)));
+    if (!size.fits(limits)) {
       onUndeliverable(
           "the entry needs a block of %d bytes, but the limit is %d; name fewer members"
-              .formatted(length, maxPayloadBytes),
+              .formatted(size.bytes(), limits.maxPayloadBytes()),
           null);
     }
-    return length <= maxPayloadBytes;
+    return size.fits(limits);
   }
 
   /** Returns whether a block with messages has failed, so that they share none with calls. */

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
@@ -66,7 +67,7 @@ final class Speculation<R> {
   /** Builds a block from those of the pending requests that can run. */
   BlockDraft build(Slot slot, BuildContext context, boolean endsEpoch) throws DecodeException {
     Supplier<Optional<L1Entry>> entries =
-        () -> endsEpoch ? Optional.empty() : quarantine.l1.offer(slot, parentOf(slot), context);
+        () -> quarantine.l1.offer(slot, parentOf(slot), endsEpoch, context);
     Drafting.Draft<R> built =
         drafting.draft(slot, interrupts -> begin(slot, interrupts), entries, context);
     draft = built;
@@ -86,8 +87,10 @@ final class Speculation<R> {
       return layer;
     }
     Optional<L1Entry> entry = EntryForm.entry(payload.transactions());
-    if (entry.isPresent() && block.header().end().isPresent()) {
-      throw new DecodeException("a block that ends its epoch cannot have an L1 entry (I4)");
+    Optional<String> excess =
+        L1Step.objectionToCount(entry.isPresent() ? 1 : 0, block.header().end().isPresent());
+    if (excess.isPresent()) {
+      throw new DecodeException(excess.get());
     }
     Bytes skipped = ownData.apply(block.header());
     Drafting.Draft<R> own = draft;

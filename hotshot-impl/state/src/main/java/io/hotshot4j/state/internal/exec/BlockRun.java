@@ -13,6 +13,7 @@ import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.L1Rules;
+import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.state.internal.trie.Nodes;
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -126,9 +127,9 @@ public final class BlockRun<R> {
     if (!regime.allowsEntries()) {
       return Optional.of("a block cannot have an L1 entry under " + regime);
     }
-    Optional<String> objection =
-        new L1Rules(slot.epoch().genesis(), keys)
-            .objectionTo(entry, L1Table.position(state), slot.epoch().committee());
+    // Speculation has refused an entry in an ending block, before any hook ran.
+    L1Step step = new L1Step(L1Table.position(state), slot.epoch().committee(), false);
+    Optional<String> objection = step.objectionTo(entry, new L1Rules(slot.epoch().genesis(), keys));
     if (objection.isEmpty()) {
       L1Batch batch = entry.batch();
       L1Table.advance(state, batch.position());
