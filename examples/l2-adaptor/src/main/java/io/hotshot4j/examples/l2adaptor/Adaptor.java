@@ -2,6 +2,8 @@ package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.examples.common.seats.TableSettings;
+import io.hotshot4j.examples.common.seats.TableUrls;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
@@ -11,7 +13,6 @@ import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.examples.l2adaptor.rpc.Backend;
 import io.hotshot4j.examples.l2adaptor.rpc.RpcServer;
-import io.hotshot4j.examples.l2adaptor.seats.TableUrls;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
@@ -19,11 +20,13 @@ import io.hotshot4j.examples.l2adaptor.writer.RollupPhases;
 import io.hotshot4j.examples.l2adaptor.writer.RollupReader;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.settlement.internal.l1.SealedUrls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import java.io.IOException;
@@ -116,7 +119,10 @@ public final class Adaptor implements AutoCloseable {
     if (settings.table().isEmpty()) {
       return List::of;
     }
-    TableUrls urls = parts.add(TableUrls.of(settings.table().get(), genesis));
+    TableSettings table = settings.table().get();
+    SealedUrls sealed =
+        new SealedUrls(parts.add(L1Client.open(table.providers())), table.table(), genesis);
+    TableUrls urls = parts.add(new TableUrls(sealed::read, table.reach(), table.interval()));
     try {
       urls.poll();
       if (urls.get().isEmpty()) {

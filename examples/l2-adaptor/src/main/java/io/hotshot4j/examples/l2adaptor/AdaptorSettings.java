@@ -2,8 +2,8 @@ package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
-import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.l1.WriterSettings;

@@ -6,14 +6,16 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.ExecutionBlock;
+import io.hotshot4j.examples.common.seats.TableUrls;
 import io.hotshot4j.examples.evmnode.settlement.SettlementMeters;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
-import io.hotshot4j.examples.l2adaptor.seats.TableUrls;
 import io.hotshot4j.examples.sequencer.node.Execution;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.internal.l1.SealedUrls;
+import io.hotshot4j.support.internal.l1.L1Client;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.util.List;
@@ -38,7 +40,16 @@ record EngineRun(
       builder.onSettled(application::onSettled);
     }
     Hash genesis = node.epochs().latest().genesis().hash();
-    Optional<TableUrls> seats = settlement.get().table().map(it -> TableUrls.of(it, genesis));
+    Optional<TableUrls> seats =
+        settlement
+            .get()
+            .table()
+            .map(
+                it ->
+                    new TableUrls(
+                        new SealedUrls(L1Client.open(it.providers()), it.table(), genesis)::read,
+                        it.reach(),
+                        it.interval()));
     List<URI> members = settlement.get().members();
     seats.ifPresent(it -> builder.changingSequencers(() -> KnownNetwork.all(members, it)));
     LightClient client;

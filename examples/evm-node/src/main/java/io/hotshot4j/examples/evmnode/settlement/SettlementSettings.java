@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
-import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
+import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;

@@ -9,6 +9,7 @@ import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Storage;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.common.seats.ReachArgument;
 import io.hotshot4j.examples.sequencer.cli.NodeConverters;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;

@@ -8,17 +8,19 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.examples.common.seats.Reach;
+import io.hotshot4j.examples.common.seats.TableSettings;
+import io.hotshot4j.examples.common.seats.TableUrls;
 import io.hotshot4j.examples.l2adaptor.Wallet;
-import io.hotshot4j.examples.l2adaptor.seats.Reach;
-import io.hotshot4j.examples.l2adaptor.seats.TableSettings;
-import io.hotshot4j.examples.l2adaptor.seats.TableUrls;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.settlement.StakeTerms;
+import io.hotshot4j.settlement.internal.l1.SealedUrls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.L1Client;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -58,8 +60,9 @@ class SeatUrlsTest {
               Duration.ZERO);
       try (StakeTable table =
               StakeTable.builder(address, l1.url()).payer(Wallet.MNEMONIC).connect();
-          TableUrls urls = TableUrls.of(settings, genesis.hash());
-          TableUrls foreign = TableUrls.of(settings, Hash.ZERO)) {
+          L1Client rpc = L1Client.open(settings.providers());
+          TableUrls urls = urls(rpc, settings, genesis.hash());
+          TableUrls foreign = urls(rpc, settings, Hash.ZERO)) {
         table.register(leaver, 1, base + "leaver");
         table.register(mover, 1, base + "old");
         table.register(Ed25519.insecureKeyPair(2), 1, "");
@@ -91,5 +94,10 @@ class SeatUrlsTest {
   private static Set<String> poll(TableUrls urls) throws InterruptedException {
     urls.poll();
     return urls.get().stream().map(URI::getPath).collect(Collectors.toSet());
+  }
+
+  private static TableUrls urls(L1Client l1, TableSettings settings, Hash genesis) {
+    return new TableUrls(
+        new SealedUrls(l1, settings.table(), genesis)::read, settings.reach(), settings.interval());
   }
 }

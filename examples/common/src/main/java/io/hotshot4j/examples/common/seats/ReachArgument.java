@@ -1,6 +1,5 @@
-package io.hotshot4j.examples.l2adaptor.cli;
+package io.hotshot4j.examples.common.seats;
 
-import io.hotshot4j.examples.l2adaptor.seats.Reach;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;

@@ -1,11 +1,9 @@
-package io.hotshot4j.examples.l2adaptor.seats;
+package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.settlement.internal.l1.Seal;
-import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,39 +15,29 @@ import java.util.Optional;
  * it, so the latest seal is not enough. Seals need not be final, because no node is trusted. Not
  * thread-safe.
  */
-final class SealedUrls implements TableUrls.Source {
+public final class SealedUrls {
   private static final int MAX_SEALS = 8;
   private static final int MAX_URLS = 2 * StakeTableContract.MAX_SEATS;
 
-  private final List<JsonRpc> providers;
-  private final List<StakeTableContract> tables;
+  private final Rpc l1;
+  private final StakeTableContract table;
   private final Hash genesis;
   private Optional<Seal> known = Optional.empty();
   private List<String> urls = List.of();
-  private int turn;
 
-  SealedUrls(List<JsonRpc> providers, EthereumAddress table, Hash genesis) {
-    this.providers = providers;
-    this.tables = providers.stream().map(it -> new StakeTableContract(it, table)).toList();
+  /** Creates a reader of the table of the network with this genesis hash. */
+  public SealedUrls(Rpc l1, EthereumAddress table, Hash genesis) {
+    this.l1 = l1;
+    this.table = new StakeTableContract(l1, table);
     this.genesis = genesis;
   }
 
-  /** Stays with a provider until it fails. */
-  @Override
+  /** Returns the URLs as they were registered, those of the latest seal first. */
   public List<String> read() throws IOException {
-    for (int tries = 1; ; tries++) {
-      try {
-        return read(tables.get(turn), providers.get(turn).call("eth_blockNumber").counter());
-      } catch (IOException e) {
-        turn = (turn + 1) % tables.size();
-        if (tries == tables.size()) {
-          throw e;
-        }
-      }
-    }
+    return l1.fromOne(one -> read(one.call("eth_blockNumber").counter()));
   }
 
-  private List<String> read(StakeTableContract table, long head) throws IOException {
+  private List<String> read(long head) throws IOException {
     Optional<Seal> latest = table.sealed(head, genesis);
     if (latest.equals(known)) {
       return urls;

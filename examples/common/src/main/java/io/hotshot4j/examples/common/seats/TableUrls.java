@@ -1,9 +1,7 @@
-package io.hotshot4j.examples.l2adaptor.seats;
+package io.hotshot4j.examples.common.seats;
 
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.ClientThreads;
 import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -40,11 +38,11 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
 
   /** Returns the registered URLs, a bounded number of them. */
   @FunctionalInterface
-  interface Source {
+  public interface Source {
+    /** Reads the table. */
     List<String> read() throws IOException;
   }
 
-  private final Http l1;
   private final Http seats = new Http("hotshot-seat-http", MAX_PROBE_BYTES);
   private final ExecutorService threads =
       Executors.newCachedThreadPool(new ClientThreads("hotshot-seat-probe"));
@@ -60,8 +58,8 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
   private String summary = "";
   private int polls;
 
-  TableUrls(Http l1, Source source, Reach reach, Duration interval) {
-    this.l1 = l1;
+  /** Creates an instance without URLs, which must be closed even if it is not started. */
+  public TableUrls(Source source, Reach reach, Duration interval) {
     this.source = source;
     this.reach = reach;
     this.worker =
@@ -72,18 +70,9 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
               return interval;
             },
             defect -> {
-              report(defect.toString());
+              report(Problems.describe(defect));
               return interval;
             });
-  }
-
-  /** Returns an instance without URLs, which must be closed even if it is not started. */
-  public static TableUrls of(TableSettings settings, Hash genesis) {
-    Http l1 = new Http("hotshot-seat-l1-http", JsonRpc.MAX_RESPONSE_BYTES);
-    List<JsonRpc> providers =
-        settings.providers().stream().map(url -> new JsonRpc(l1, url, TIMEOUT)).toList();
-    Source source = new SealedUrls(providers, settings.table(), genesis);
-    return new TableUrls(l1, source, settings.reach(), settings.interval());
   }
 
   /** Starts polling in the background, and returns this. */
@@ -157,6 +146,5 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
     worker.close();
     threads.shutdownNow();
     seats.close();
-    l1.close();
   }
 }

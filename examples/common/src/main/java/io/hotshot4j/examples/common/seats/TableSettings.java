@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.l2adaptor.seats;
+package io.hotshot4j.examples.common.seats;
 
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;

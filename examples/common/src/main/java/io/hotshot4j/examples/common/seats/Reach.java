@@ -1,6 +1,5 @@
-package io.hotshot4j.examples.l2adaptor.seats;
+package io.hotshot4j.examples.common.seats;
 
-import io.hotshot4j.settlement.internal.l1.Registration;
 import io.hotshot4j.transport.tcp.internal.address.Interfaces;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +41,11 @@ public enum Reach {
   URI check(String registered, Resolver resolver) throws IOException {
     try {
       URI url = new URI(registered);
-      if (!Registration.isUrl(registered) || !url.getRawPath().matches("[\\w/.~-]*")) {
+      if (!registered.matches("https?://[!-~&&[^@?#]]+")
+          || url.getHost() == null
+          || url.getPort() == 0
+          || url.getPort() > 0xffff
+          || !url.getRawPath().matches("[\\w/.~-]*")) {
         throw new IOException("it is not a plain HTTP or HTTPS URL");
       }
       InetAddress[] addresses = resolver.resolve(url.getHost());

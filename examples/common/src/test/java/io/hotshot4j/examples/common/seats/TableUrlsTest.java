@@ -1,10 +1,9 @@
-package io.hotshot4j.examples.l2adaptor.seats;
+package io.hotshot4j.examples.common.seats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.hotshot4j.support.internal.http.Http;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -58,7 +57,7 @@ class TableUrlsTest {
           }
           return Stream.of(names).map(name -> url(name).toString()).toList();
         };
-    return new TableUrls(new Http("test", 1), source, reach, Duration.ZERO);
+    return new TableUrls(source, reach, Duration.ZERO);
   }
 
   @Test

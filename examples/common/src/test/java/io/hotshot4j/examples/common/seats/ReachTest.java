@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.l2adaptor.seats;
+package io.hotshot4j.examples.common.seats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
