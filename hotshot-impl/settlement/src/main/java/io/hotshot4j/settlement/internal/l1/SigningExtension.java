@@ -22,6 +22,8 @@ import io.hotshot4j.settlement.internal.signing.SignatureFile;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,7 +74,8 @@ public final class SigningExtension implements NodeExtension {
     EthereumKey own = EthereumKey.ofMember(key(run)::deriveSecret);
     SignatureFile file = read(run.file("end-signatures"));
     SharedTransport shared = new SharedTransport(inner);
-    prepared = chain -> new SignatureExchange(chain, own, file, shared);
+    Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
+    prepared = chain -> new SignatureExchange(time, chain, own, file, shared);
     return shared;
   }
 
@@ -80,7 +83,7 @@ public final class SigningExtension implements NodeExtension {
     try {
       return new SignatureFile(file);
     } catch (IOException e) {
-      throw new NodeException("cannot read " + file.orElseThrow() + ": " + e, e);
+      throw new NodeException("cannot read " + file.orElseThrow() + ": " + Problems.describe(e), e);
     }
   }
 
@@ -95,7 +98,8 @@ public final class SigningExtension implements NodeExtension {
             () -> engine.status().decidedHeight().value(),
             height -> engine.decided(new BlockHeight(height)).map(DecidedBlock::block),
             epoch -> committee(run.genesis(), epoch),
-            roots);
+            roots,
+            height -> engine.decided(new BlockHeight(height)).map(DecidedBlock::payload));
     exchange = Optional.of(run.own(Objects.requireNonNull(prepared).apply(chain)));
   }
 

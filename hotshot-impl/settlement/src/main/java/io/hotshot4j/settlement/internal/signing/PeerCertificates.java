@@ -10,7 +10,9 @@ import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -28,8 +30,10 @@ final class PeerCertificates implements Certificates {
   /** A member that has not applied the block yet ignores the request, so it is repeated. */
   static final int REPEAT_TICKS = 2;
 
+  private static final Duration POLL = Duration.ofMillis(20);
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  private final Scheduler time;
   private final OwnChain chain;
   private final Function<Epoch, Optional<EndCollector.End>> ends;
   private final EthereumKey key;
@@ -42,10 +46,12 @@ final class PeerCertificates implements Certificates {
   private int ticks;
 
   PeerCertificates(
+      Scheduler time,
       OwnChain chain,
       Function<Epoch, Optional<EndCollector.End>> ends,
       EthereumKey key,
       Peers peers) {
+    this.time = time;
     this.chain = chain;
     this.ends = ends;
     this.key = key;
@@ -114,32 +120,36 @@ final class PeerCertificates implements Certificates {
     return new StateCertificate(chain.genesis(), state, chain.committee(block.leaf().epoch()));
   }
 
-  synchronized AbiWriter await(StateCertificate certificate, long nanos)
+  AbiWriter await(StateCertificate certificate, long nanos)
       throws IOException, InterruptedException {
     await(certificate, certificate::isComplete, nanos);
     return certificate.arguments();
   }
 
-  private synchronized void await(
-      StateCertificate certificate, BooleanSupplier suffices, long nanos)
+  private void await(StateCertificate certificate, BooleanSupplier suffices, long nanos)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + nanos;
+    long began = time.nanoTime();
     try {
-      while (!suffices.getAsBoolean()) {
-        long left = deadline - System.nanoTime();
-        if (left <= 0) {
-          FinalizedState state = certificate.state();
-          throw new IncompleteException(
-              certificate,
-              ("too few members have signed block %d of epoch %d (%s). If this lasts, check that"
-                      + " they are running with the Settlement extension")
-                  .formatted(state.height(), state.epoch(), certificate.progress()));
-        }
-        TimeUnit.NANOSECONDS.timedWait(this, left);
+      while (!holds(suffices) && time.nanoTime() - began < nanos) {
+        time.sleep(POLL);
       }
     } finally {
-      pending = null;
+      synchronized (this) {
+        pending = null;
+      }
     }
+    if (!suffices.getAsBoolean()) {
+      FinalizedState state = certificate.state();
+      throw new IncompleteException(
+          certificate,
+          ("too few members have signed block %d of epoch %d (%s). If this lasts, check that"
+                  + " they are running with the Settlement extension")
+              .formatted(state.height(), state.epoch(), certificate.progress()));
+    }
+  }
+
+  private synchronized boolean holds(BooleanSupplier condition) {
+    return condition.getAsBoolean();
   }
 
   synchronized void tick(List<Received> messages) {
@@ -155,7 +165,7 @@ final class PeerCertificates implements Certificates {
         certificate.add(answer.signature());
       }
     }
-    notifyAll();
+
     if (!certificate.isComplete() && ++ticks % REPEAT_TICKS == 0) {
       peers.broadcast(requestFor(certificate.state()));
     }

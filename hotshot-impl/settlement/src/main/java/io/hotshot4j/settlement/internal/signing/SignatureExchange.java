@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,18 +28,23 @@ public final class SignatureExchange implements AutoCloseable {
   private final EndCollector ends;
   private final StateSigner signer;
   private final PeerCertificates certificates;
-  private final Worker worker = new Worker("hotshot-settlement-signer", this::tick, this::failed);
+  private final Worker worker;
   private boolean failing;
 
   /** Starts the thread. The engine must have started the transport. */
   public SignatureExchange(
-      OwnChain chain, EthereumKey key, SignatureFile file, SharedTransport transport) {
+      Scheduler time,
+      OwnChain chain,
+      EthereumKey key,
+      SignatureFile file,
+      SharedTransport transport) {
     this.chain = chain;
-    Random random = new Random();
+    Random random = new Random(time.random().nextLong());
     inbox = transport.inbox();
     ends = new EndCollector(chain, key, file, inbox, transport.peers(), random);
     signer = new StateSigner(chain, key, transport.peers(), random);
-    certificates = new PeerCertificates(chain, ends::signatures, key, transport.peers());
+    certificates = new PeerCertificates(time, chain, ends::signatures, key, transport.peers());
+    worker = new Worker(time, "hotshot-settlement-signer", this::tick, this::failed);
     worker.start();
   }
 

@@ -24,6 +24,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,7 +58,7 @@ class StateSigningTest implements Peers {
           epoch -> Optional.of(committee).filter(any -> epoch.value() <= 2),
           block -> Optional.of(block.header().stateCommitment()));
   private final PeerCertificates writer =
-      new PeerCertificates(chain, epoch -> Optional.empty(), key(0), this);
+      new PeerCertificates(Scheduler.SYSTEM, chain, epoch -> Optional.empty(), key(0), this);
   private final List<Message> sent = new ArrayList<>();
   private int reads;
 
