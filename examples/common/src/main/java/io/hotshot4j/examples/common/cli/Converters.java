@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.common.log.LogOutput;
+import io.hotshot4j.support.internal.http.ProviderUrls;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -31,6 +32,18 @@ public final class Converters {
     @Override
     public Integer convert(String value) {
       return (int) number(value, 1, 65_535);
+    }
+  }
+
+  /** One L1 provider's URL, or a comma-separated list, which {@link ProviderUrls#of} splits. */
+  public static final class Provider implements ITypeConverter<URI> {
+    @Override
+    public URI convert(String value) {
+      try {
+        return ProviderUrls.join(ProviderUrls.parse(value));
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
     }
   }
 

@@ -67,8 +67,12 @@ public final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
     }
   }
 
+  static String tooLarge(int most) {
+    return "the response exceeds the limit of " + most + " bytes";
+  }
+
   private void refuse(Flow.Subscription source) {
-    body.completeExceptionally(fault.apply("the response exceeds the limit of " + most + " bytes"));
+    body.completeExceptionally(fault.apply(tooLarge(most)));
     source.cancel();
   }
 

@@ -3,14 +3,21 @@ package io.hotshot4j.support.internal.http;
 import io.hotshot4j.support.internal.http.RpcException.Kind;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -41,8 +48,13 @@ public final class Http implements AutoCloseable {
   private final Set<Future<?>> pending = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /** A response's status and complete body. */
-  public record Response(int status, byte[] body) {}
+  /** A response's status, complete body and header Retry-After. */
+  public record Response(int status, byte[] body, Optional<String> retryAfter) {
+    /** Creates a response without that header. */
+    public Response(int status, byte[] body) {
+      this(status, body, Optional.empty());
+    }
+  }
 
   /** Creates a client that follows the JVM's proxy settings. */
   public Http(String threadName, int maxBytes) {
@@ -100,19 +112,64 @@ public final class Http implements AutoCloseable {
     } catch (JsonException e) {
       problem = "HTTP status " + response.status();
     }
-    throw new RpcException(problem);
+    throw new RpcException(problem).withStatus(response.status(), response.retryAfter());
   }
 
   /** Sends a request and waits for the whole response, whatever its status. */
   public Response send(HttpRequest.Builder builder, Duration timeout) throws RpcException {
     HttpRequest request = builder.build();
+    return send(request, request.uri(), timeout);
+  }
+
+  private Response send(HttpRequest request, URI url, Duration timeout) throws RpcException {
     HttpResponse.BodyHandler<byte[]> body =
         BoundedBody.atMost(maxBytes, message -> new RpcException(message, Kind.TOO_LARGE));
+    return exchange(
+        url,
+        timeout,
+        () -> {
+          HttpResponse<byte[]> response = client.send(request, body);
+          return new Response(
+              response.statusCode(), response.body(), response.headers().firstValue("Retry-After"));
+        });
+  }
+
+  /** Posts JSON with a bearer token, or else with the URL's user and password. */
+  Response post(URI url, Optional<String> token, byte[] body, Duration timeout)
+      throws RpcException {
+    if (!ProviderUrls.isHttp(url)) {
+      throw new RpcException("the URL must start with http:// or https:// and name a valid host");
+    }
+    Map<String, String> headers = new TreeMap<>(Map.of("Content-Type", "application/json"));
+    token
+        .map("Bearer "::concat)
+        .or(() -> ProviderUrls.basicToken(url).map("Basic "::concat))
+        .ifPresent(value -> headers.put("Authorization", value));
+    URI target = url.getRawAuthority().contains("@") ? ProviderUrls.withoutCredentials(url) : url;
+    if (target.getHost() != null) {
+      HttpRequest.Builder request = HttpRequest.newBuilder(target);
+      headers.forEach(request::header);
+      return send(request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(), url, timeout);
+    }
+    UrlConnectionPost post;
+    try {
+      post = new UrlConnectionPost(target, client.proxy().isEmpty(), timeout);
+    } catch (IOException e) {
+      throw describe(e, url);
+    }
+    try {
+      return exchange(url, timeout, () -> post.send(headers, body, maxBytes));
+    } catch (RpcException e) {
+      own.newThread(post::abort).start();
+      throw e;
+    }
+  }
+
+  private Response exchange(URI url, Duration timeout, Callable<Response> exchange)
+      throws RpcException {
     try {
       // On another thread, so that the timeout and close() also end a lookup of the host.
-      HttpResponse<byte[]> response =
-          await(threads.submit(() -> client.send(request, body)), timeout);
-      return new Response(response.statusCode(), response.body());
+      return await(threads.submit(exchange), timeout);
     } catch (CancellationException | RejectedExecutionException e) {
       throw closed();
     } catch (InterruptedException e) {
@@ -121,7 +178,7 @@ public final class Http implements AutoCloseable {
     } catch (TimeoutException e) {
       throw new RpcException("no response within " + timeout.toMillis() + " ms", Kind.TIMEOUT);
     } catch (ExecutionException e) {
-      throw closed ? closed() : describe(e.getCause() == null ? e : e.getCause(), request.uri());
+      throw closed ? closed() : describe(e.getCause() == null ? e : e.getCause(), url);
     }
   }
 
@@ -140,7 +197,7 @@ public final class Http implements AutoCloseable {
   }
 
   private static RpcException describe(Throwable failure, URI url) {
-    if (failure instanceof ConnectException) {
+    if (failure instanceof ConnectException || failure instanceof UnknownHostException) {
       return new RpcException("cannot connect", Kind.UNREACHABLE);
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -153,8 +210,8 @@ public final class Http implements AutoCloseable {
       return new RpcException("the response is not HTTP", Kind.NOT_HTTP);
     }
     // The JDK quotes an invalid response header, which may repeat the URL.
-    String text = new UrlSecrets(url).hide(failure.toString());
-    return new RpcException("the connection failed: " + Json.excerpt(text));
+    String text = new UrlSecrets(url).hide(Problems.describe(failure));
+    return new RpcException("the connection failed: " + Json.excerpt(text), Kind.LOST);
   }
 
   private static RpcException closed() {

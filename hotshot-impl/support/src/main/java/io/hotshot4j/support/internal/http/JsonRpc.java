@@ -4,7 +4,6 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,12 +26,17 @@ public final class JsonRpc implements Rpc {
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
 
-  private final Http http;
-  private final URI url;
+  private final Exchange server;
   private final UrlSecrets secrets;
-  private final Duration timeout;
   private final Access access;
   private final AtomicLong ids = new AtomicLong();
+
+  /** Carries requests to a server, which a test can do without a socket. */
+  @FunctionalInterface
+  public interface Exchange {
+    /** Sends an encoded request, and waits for the response. */
+    Http.Response post(byte[] body) throws RpcException;
+  }
 
   /** A method and its parameters, which are values that {@link Json#write} encodes. */
   public record Call(String method, @Nullable Object... parameters) {}
@@ -58,10 +62,17 @@ public final class JsonRpc implements Rpc {
 
   /** Creates an endpoint; the timeout applies to each request. */
   public JsonRpc(Http http, URI url, Duration timeout, Access access) {
-    this.http = http;
-    this.url = url;
+    this(url, body -> http.post(url, access.tokens().map(Supplier::get), body, timeout), access);
+  }
+
+  /** Creates an endpoint that only takes its name from the URL. */
+  public JsonRpc(URI url, Exchange server) {
+    this(url, server, new Access(Optional.empty(), "", ""));
+  }
+
+  private JsonRpc(URI url, Exchange server, Access access) {
+    this.server = server;
     this.secrets = new UrlSecrets(url);
-    this.timeout = timeout;
     this.access = access;
   }
 
@@ -73,14 +84,15 @@ public final class JsonRpc implements Rpc {
   /** Like {@link #call(String, Object...)}. */
   public Json call(Call call) throws RpcException {
     long id = ids.incrementAndGet();
+    Http.Response raw = send(call.method(), request(id, call));
     try {
-      Json response = exchange(request(id, call));
+      Json response = parse(raw);
       if (response.field("error").isNull() && response.field("id").integer() != id) {
         throw new RpcException("the response belongs to another request");
       }
       return result(call.method(), response);
     } catch (JsonException e) {
-      throw describe(call.method(), e);
+      throw describe(call.method(), e).withStatus(raw.status(), raw.retryAfter());
     }
   }
 
@@ -90,12 +102,16 @@ public final class JsonRpc implements Rpc {
    * @throws RpcErrorException if any call has an error; the others may have been executed
    */
   public List<Json> call(List<Call> calls) throws RpcException {
+    if (calls.isEmpty()) {
+      return List.of();
+    }
     long first = ids.getAndAdd(calls.size()) + 1;
     List<Object> requests = new ArrayList<>();
     calls.forEach(call -> requests.add(request(first + requests.size(), call)));
     List<Json> results = new ArrayList<>();
+    Http.Response raw = send(calls.get(0).method(), requests);
     try {
-      Map<Long, Json> responses = calls.isEmpty() ? Map.of() : byId(calls, exchange(requests));
+      Map<Long, Json> responses = byId(calls, parse(raw));
       for (Call call : calls) {
         Json response = responses.get(first + results.size());
         if (response == null) {
@@ -151,21 +167,24 @@ public final class JsonRpc implements Rpc {
     return new RpcErrorException(at(method) + "error " + code + ": " + text, code, reason, data);
   }
 
-  private Json exchange(Object request) throws JsonException {
-    Http.Response response;
+  private Http.Response send(String method, Object request) throws RpcException {
     try {
-      response = post(Json.write(request));
+      return post(Json.write(request));
     } catch (RpcException e) {
-      throw e.isUnreachable() ? e.withMessage(e.getMessage() + access.ifUnreachable()) : e;
+      throw e.withMessage(
+          at(method) + e.getMessage() + (e.isUnreachable() ? access.ifUnreachable() : ""));
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot encode a JSON-RPC request", e);
     }
+  }
+
+  private Json parse(Http.Response response) throws JsonException {
     int status = response.status();
     boolean denied = status == UNAUTHORIZED || status == FORBIDDEN;
     try {
       // Servers send JSON-RPC errors with any status. Advice about access is more useful, though.
       Json parsed = Json.parse("the response", response.body()).hiding(secrets::hide);
-      boolean isRpc = parsed.isArray() || !parsed.field("error").isNull();
+      boolean isRpc = parsed.isArray() || parsed.field("error").has("code");
       if (status == Http.OK || (isRpc && (!denied || access.ifDenied().isEmpty()))) {
         return parsed;
       }
@@ -182,16 +201,7 @@ public final class JsonRpc implements Rpc {
 
   /** Sends an encoded request, for a proxy. Pass errors in the response through {@link #error}. */
   public Http.Response post(byte[] body) throws RpcException {
-    HttpRequest.Builder request;
-    try {
-      request = HttpRequest.newBuilder(url);
-    } catch (IllegalArgumentException e) {
-      // The JDK's message quotes the URL.
-      throw new RpcException("the URL must start with http:// or https:// and name a valid host");
-    }
-    request.header("Content-Type", "application/json");
-    access.tokens().ifPresent(token -> request.header("Authorization", "Bearer " + token.get()));
-    return http.send(request.POST(HttpRequest.BodyPublishers.ofByteArray(body)), timeout);
+    return server.post(body);
   }
 
   private RpcException describe(String method, JsonException failure) {

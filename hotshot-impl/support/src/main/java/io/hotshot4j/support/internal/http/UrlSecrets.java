@@ -20,12 +20,12 @@ final class UrlSecrets {
         URI.create(
             Objects.requireNonNullElse(url.getScheme(), "http")
                 + "://"
-                + Objects.requireNonNullElse(url.getHost(), "invalid-host")
-                + (url.getPort() < 0 ? "" : ":" + url.getPort()));
+                + ProviderUrls.server(url).orElse("invalid-host"));
     String parts =
         Stream.of(
                 url.getHost() == null ? url.getRawSchemeSpecificPart() : url.getRawUserInfo(),
-                url.getUserInfo(),
+                ProviderUrls.credentials(url).orElse(null),
+                ProviderUrls.basicToken(url).orElse(null),
                 url.getRawPath(),
                 url.getPath(),
                 url.getRawQuery(),

@@ -1,6 +1,7 @@
 package io.hotshot4j.support.internal.time;
 
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
 /** Pauses that double up to a limit, in the caller's unit. It reads no clock. Not thread-safe. */
 public final class Backoff {
@@ -27,8 +28,13 @@ public final class Backoff {
 
   /** Returns the next pause, shortened at random by up to half so that clients spread out. */
   public long nextWithJitter() {
+    return nextWithJitter(ThreadLocalRandom.current());
+  }
+
+  /** Like {@link #nextWithJitter()}, with the caller's randomness. */
+  public long nextWithJitter(RandomGenerator random) {
     long pause = next();
-    return pause - ThreadLocalRandom.current().nextLong(pause / 2 + 1);
+    return pause - random.nextLong(pause / 2 + 1);
   }
 
   /** Starts again at the first pause. */

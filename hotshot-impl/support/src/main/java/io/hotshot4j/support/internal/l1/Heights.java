@@ -1,0 +1,114 @@
+package io.hotshot4j.support.internal.l1;
+
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hides the lag of back ends, by the blocks that a client has seen. An answer that lacks such a
+ * block is requested again. If that does not help, L1 has been reorganized or the earlier answer
+ * was false, and the new one counts. Thread-safe.
+ */
+final class Heights {
+  private static final String BLOCK = "eth_getBlockByNumber";
+  private static final String HEAD = "eth_blockNumber";
+
+  /** So long after a receipt, or so many blocks, every back end is taken to have its block. */
+  private static final Duration LAG = Duration.ofMinutes(1);
+
+  private static final int LAG_BLOCKS = 4;
+
+  /** An address without code is more often wrong than new, so this wait is under a second. */
+  private static final int ATTEMPTS_FOR_CODE = 5;
+
+  private record Receipt(long block, long nanos) {}
+
+  private final Scheduler time;
+  private final AtomicLong head = new AtomicLong();
+  private volatile @Nullable Receipt newest;
+
+  Heights(Scheduler time) {
+    this.time = time;
+  }
+
+  Json call(Endpoint provider, Duration retryTime, String method, @Nullable Object... given)
+      throws RpcException {
+    try {
+      if (method.equals(HEAD)) {
+        return Json.parse("the response", Json.write(Json.quantity(head(provider, retryTime))));
+      }
+      List<@Nullable Object> parameters = new ArrayList<>(Arrays.asList(given));
+      int latest = parameters.indexOf("latest");
+      if (latest >= 0 && followsReceipt()) {
+        parameters.set(latest, Json.quantity(head(provider, retryTime)));
+      }
+      int attempts = attemptsIfEmpty(method, parameters, latest >= 0);
+      Backoff pauses = Endpoint.pauses();
+      Json answer = provider.call(retryTime, method, parameters.toArray());
+      while (--attempts > 0 && (answer.isNull() || "0x".equals(answer.plain()))) {
+        provider.backOff(pauses);
+        answer = provider.call(retryTime, method, parameters.toArray());
+      }
+      if (method.equals("eth_getTransactionReceipt")
+          && answer.isObject()
+          && answer.field("blockNumber").isText()) {
+        long block = answer.field("blockNumber").counter();
+        newest = new Receipt(head.accumulateAndGet(block, Math::max), time.nanoTime());
+      }
+      return answer;
+    } catch (RpcException e) {
+      throw e;
+    } catch (IOException e) {
+      throw Contract.malformed(provider.server(), method, Problems.text(e));
+    }
+  }
+
+  private int attemptsIfEmpty(String method, List<@Nullable Object> parameters, boolean atLatest) {
+    Object first = parameters.isEmpty() ? "" : parameters.get(0);
+    if (method.equals(BLOCK) && first instanceof String tag && tag.matches("0x[0-9a-f]{1,15}")) {
+      return Long.decode(tag) <= head.get() ? Failure.LAGGING.attempts : 1;
+    }
+    boolean isGetter =
+        method.equals("eth_call") && first instanceof Map<?, ?> call && !call.containsKey("from");
+    return atLatest && (isGetter || method.equals("eth_getCode")) ? ATTEMPTS_FOR_CODE : 1;
+  }
+
+  private boolean followsReceipt() {
+    Receipt receipt = newest;
+    return receipt != null
+        && time.nanoTime() - receipt.nanos() < LAG.toNanos()
+        && head.get() - receipt.block() < LAG_BLOCKS;
+  }
+
+  private long head(Endpoint provider, Duration retryTime) throws JsonException {
+    long seen = head.get();
+    long reported = provider.call(retryTime, HEAD).counter();
+    if (reported < seen && !has(provider, retryTime, seen)) {
+      head.compareAndSet(seen, reported);
+    }
+    return head.accumulateAndGet(reported, Math::max);
+  }
+
+  private boolean has(Endpoint provider, Duration retryTime, long block) throws RpcException {
+    try {
+      return !call(provider, retryTime, BLOCK, Json.quantity(block), false).isNull();
+    } catch (RpcErrorException e) {
+      if (Failure.of(BLOCK, e) != Failure.LAGGING) {
+        throw e;
+      }
+      return false;
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.hotshot4j.support.internal.l1;
+
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+
+/** Why something cannot be read from L1, or must not be used. The message is safe to log. */
+public class L1Fault extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  /** Where the cause lies. */
+  public enum Kind {
+    /** No provider gave a usable answer. */
+    PROVIDER,
+    /** The address is not that of a contract that this network can use. */
+    CONTRACT,
+    /** L1, as the provider shows it, contradicts what this node has decided. */
+    OTHER_HISTORY,
+    /** L1 knows more of the chain than this node does yet. */
+    NODE_BEHIND,
+    /** This member has an objection to the bridge or the stake table. */
+    OBJECTION,
+    /** The node's signer does not sign. */
+    SIGNER,
+    /** A batch has a quorum, but no block includes it. */
+    NOT_INCLUDED,
+    /** The node's own code has thrown an unexpected exception. */
+    DEFECT
+  }
+
+  private final Kind kind;
+
+  /** Creates a fault whose message says what to do. */
+  public L1Fault(Kind kind, String message) {
+    super(message);
+    this.kind = kind;
+  }
+
+  /** Returns a failure as a fault. An I/O error of no other kind is the provider's. */
+  public static L1Fault of(Exception failure) {
+    return failure instanceof L1Fault typed
+        ? typed
+        : new L1Fault(
+            failure instanceof IOException ? Kind.PROVIDER : Kind.DEFECT, Problems.text(failure));
+  }
+
+  /** Returns where the cause lies. */
+  public Kind kind() {
+    return kind;
+  }
+
+  @Override
+  public String getMessage() {
+    return String.valueOf(super.getMessage());
+  }
+}
