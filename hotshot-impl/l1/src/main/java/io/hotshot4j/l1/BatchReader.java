@@ -2,6 +2,7 @@ package io.hotshot4j.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.l1.L1Header;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -191,13 +192,7 @@ final class BatchReader {
   }
 
   private void requireSameChain(L1Block decided) throws IOException {
-    Hash found = provider.block(decided.number()).hash();
-    if (!found.equals(decided.hash())) {
-      throw new IOException(
-          ("the chain has L1 block %d with the hash %s, but the provider has %s; either the provider"
-                  + " is wrong, or L1 has reverted a finalized block")
-              .formatted(decided.number(), decided.hash(), found));
-    }
+    L1Header.requireSame(decided.number(), decided.hash(), provider.block(decided.number()).hash());
   }
 
   private L1Batch batch(long first, long number) throws IOException {

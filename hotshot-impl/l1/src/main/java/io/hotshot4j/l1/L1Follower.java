@@ -9,6 +9,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Transport;
@@ -100,8 +101,7 @@ public final class L1Follower implements L1Source {
               + " payload; start the node without an inbox");
     }
     Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES);
-    RpcProvider rpc =
-        new RpcProvider(new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS), inbox);
+    RpcProvider rpc = new RpcProvider(new JsonRpc(http, provider, TIMEOUT, L1Client.ACCESS), inbox);
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge, needsBridge);
     try {
       if (signing == null) {
@@ -158,7 +158,7 @@ public final class L1Follower implements L1Source {
    */
   public Optional<L1Bridge> readBridge() throws IOException {
     try (Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES)) {
-      Rpc rpc = new JsonRpc(http, provider, TIMEOUT, RpcProvider.ACCESS);
+      Rpc rpc = new JsonRpc(http, provider, TIMEOUT, L1Client.ACCESS);
       return new RpcProvider(rpc, inbox).terms().bridge();
     }
   }

@@ -1,6 +1,7 @@
 package io.hotshot4j.l1;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.http.RpcException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -14,13 +15,9 @@ interface Provider {
    */
   record Terms(Hash genesis, long step, Optional<L1Bridge> bridge) {}
 
-  /** The provider answered, but not in the form that was asked for. */
-  final class MalformedAnswer extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    MalformedAnswer(String message) {
-      super(message);
-    }
+  /** Returns whether the provider answered, but not in the form that was asked for. */
+  static boolean isMalformed(IOException failure) {
+    return failure instanceof RpcException call && (call.isMalformed() || call.isTooLarge());
   }
 
   Terms terms() throws IOException;

@@ -93,7 +93,7 @@ final class Signing {
       undelivered = reader.undelivered(position);
       problem = ignored < PATIENCE ? Optional.empty() : Optional.of(NOT_INCLUDED);
     } catch (IOException e) {
-      malformed = malformed + (e instanceof Provider.MalformedAnswer ? 1 : 0);
+      malformed = malformed + (Provider.isMalformed(e) ? 1 : 0);
       signs = false;
       problem = Optional.of(String.valueOf(e.getMessage()));
     }

@@ -3,7 +3,6 @@ package io.hotshot4j.l1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +13,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.L1Client;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -65,7 +65,7 @@ class RpcProviderTest {
         });
     server.start();
     URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v3/" + SECRET);
-    JsonRpc rpc = new JsonRpc(http, url, Duration.ofMinutes(1), RpcProvider.ACCESS);
+    JsonRpc rpc = new JsonRpc(http, url, Duration.ofMinutes(1), L1Client.ACCESS);
     provider = new RpcProvider(rpc, EthereumAddress.parse(INBOX));
   }
 
@@ -195,15 +195,15 @@ class RpcProviderTest {
             block("'0x5'", hash, "'0x-1'"),
             block("'0x5'", hash, "'" + SECRET + "'"),
             "'result':[]")) {
-      assertInstanceOf(Provider.MalformedAnswer.class, failure(answer, "block"), answer);
+      assertTrue(Provider.isMalformed(failure(answer, "block")), answer);
     }
   }
 
   @Test
   void anAnswerThatIsNotJsonRpcIsMalformed() {
     for (String answer : List.of("junk", "'other':1", "'error':{'code':'x'}")) {
-      assertInstanceOf(Provider.MalformedAnswer.class, failure(answer, "block"), answer);
-      assertInstanceOf(Provider.MalformedAnswer.class, failure(answer, "count"), answer);
+      assertTrue(Provider.isMalformed(failure(answer, "block")), answer);
+      assertTrue(Provider.isMalformed(failure(answer, "count")), answer);
     }
   }
 
@@ -227,17 +227,17 @@ class RpcProviderTest {
             string("01" + message(1, 0, 4097)),
             string("01" + message(1, -1, 3)),
             string("01" + SENDER + "00".repeat(16) + "ffffffff"))) {
-      assertInstanceOf(Provider.MalformedAnswer.class, failure(result(digits), "read"), digits);
+      assertTrue(Provider.isMalformed(failure(result(digits), "read")), digits);
     }
   }
 
   @Test
   void rejectsMalformedNumbers() {
     for (String digits : List.of("01", word(-1), "01" + "00".repeat(31), word(1) + "00")) {
-      assertInstanceOf(Provider.MalformedAnswer.class, failure(result(digits), "count"), digits);
+      assertTrue(Provider.isMalformed(failure(result(digits), "count")), digits);
     }
     answers.add(result(HASH));
-    assertInstanceOf(Provider.MalformedAnswer.class, failure(result(word(0)), "terms"));
+    assertTrue(Provider.isMalformed(failure(result(word(0)), "terms")));
   }
 
   @Test

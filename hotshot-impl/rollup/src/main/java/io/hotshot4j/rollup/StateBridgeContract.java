@@ -13,10 +13,9 @@ import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.L1Fault;
 import java.io.IOException;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@code StateBridge} in the latest L1 block, and builds its calls. Thread-safe. */
@@ -33,11 +32,12 @@ final class StateBridgeContract {
   }
 
   /** The provider's answers show that the address is not that of a {@code StateBridge}. */
-  static final class NotGenuineException extends IOException {
+  static final class NotGenuineException extends L1Fault {
     private static final long serialVersionUID = 1L;
 
     NotGenuineException(EthereumAddress address) {
       super(
+          Kind.CONTRACT,
           ("the contract at %s is not a StateBridge that was created with this release's code for"
                   + " this L1, so its deployer may be able to take the funds; use the address that"
                   + " Rollup.deploy returns")
@@ -91,14 +91,11 @@ final class StateBridgeContract {
   }
 
   private Terms readTerms() throws IOException {
-    requireCode();
     try {
-      return readConstants();
-    } catch (RpcErrorException e) {
-      // The genuine contract's getters never revert.
-      throw e.reason().toLowerCase(Locale.ROOT).contains("revert")
-          ? new NotGenuineException(address())
-          : e;
+      return provider().fromOne(one -> readConstants());
+    } catch (Contract.Refused e) {
+      // The genuine contract's getters never revert, but a back end may not have it yet.
+      throw e.hasNoCode() ? e : new NotGenuineException(address());
     }
   }
 
@@ -106,7 +103,7 @@ final class StateBridgeContract {
     Hash genesis = queue.genesis();
     Bytes lightClient = queue.lightClient().orElse(EthereumAddress.ZERO).bytes();
     Bytes own = address().bytes();
-    L1Bridge bridge = new L1Bridge(own, own, lightClient, number("step()"), queue.window(), false);
+    L1Bridge bridge = new L1Bridge(own, own, lightClient, queue.step(), queue.window(), false);
     StateBridgeCode code = StateBridgeCode.of(provider());
     if (!BridgeCreation.isGenuine(code, genesis, bridge)) {
       throw new NotGenuineException(address());
@@ -116,7 +113,8 @@ final class StateBridgeContract {
 
   void requireCode() throws IOException {
     if (!BridgeCreation.exists(provider(), address())) {
-      throw new IOException(
+      throw new L1Fault(
+          L1Fault.Kind.CONTRACT,
           ("%s has no contract at %s; check the bridge's address, and that the provider serves the"
                   + " right L1 and is in sync")
               .formatted(provider(), address()));
@@ -124,19 +122,15 @@ final class StateBridgeContract {
   }
 
   boolean isOpen() throws IOException {
-    return number("isOpen()") != 0;
+    return contract.number("isOpen()") != 0;
   }
 
   /** Returns the highest number of withdrawals whose root is stored. */
   long withdrawals() throws IOException {
-    return number("withdrawals()");
+    return contract.number("withdrawals()");
   }
 
   boolean isPaid(long index) throws IOException {
     return Contract.number(contract.read("paid(uint64)", new AbiWriter().number(index), 1), 0) != 0;
-  }
-
-  private long number(String function) throws IOException {
-    return Contract.number(contract.read(function, 1), 0);
   }
 }

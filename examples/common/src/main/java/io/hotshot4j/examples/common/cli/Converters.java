@@ -7,6 +7,7 @@ import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.common.log.LogOutput;
 import io.hotshot4j.support.internal.http.ProviderUrls;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -44,6 +45,22 @@ public final class Converters {
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(e.getMessage());
       }
+    }
+  }
+
+  /** The step of an inbox or a bridge, in L1 blocks. */
+  public static final class Step implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      return number(value, 1, MessageQueue.MAX_STEP);
+    }
+  }
+
+  /** The window of an inbox or a bridge. */
+  public static final class Window implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String value) {
+      return duration(value, Duration.ofMinutes(1), MessageQueue.MAX_WINDOW);
     }
   }
 

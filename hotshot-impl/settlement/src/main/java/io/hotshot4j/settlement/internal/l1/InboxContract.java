@@ -8,29 +8,20 @@ import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Reads an {@code Inbox} or {@code Bridge} contract in the latest L1 block, and builds the data of
  * transactions for {@link Deployer#transact}.
  */
-public final class InboxContract {
-  /** The default time after which an unconfirmed message stops deposits. */
-  public static final Duration WINDOW = Duration.ofHours(12);
-
-  private static final Hash SENT = Keccak.hash(Bytes.ofUtf8("Sent(uint64,address,uint64,uint64)"));
-
-  private final Contract contract;
-
+public final class InboxContract extends MessageQueue {
   /** Creates a reader for the contract at an address. */
   public InboxContract(Rpc provider, EthereumAddress address) {
-    contract = new Contract(provider, address);
+    super(provider, address);
   }
 
   /** Returns the data that creates an inbox. The light client may be address zero. */
@@ -91,77 +82,9 @@ public final class InboxContract {
         .call("withdraw(" + SettledBlock.TYPE + ",bytes,bytes)");
   }
 
-  /** Returns the contract's address. */
-  public EthereumAddress address() {
-    return contract.address();
-  }
-
-  /** Returns the hash of the network's genesis. */
-  public Hash genesis() throws IOException {
-    return Hash.of(contract.read("genesis()", 1).toByteArray());
-  }
-
-  /** Returns the light client's address, if the inbox has one. */
-  public Optional<EthereumAddress> lightClient() throws IOException {
-    return addressOf("lightClient()");
-  }
-
-  /** Returns the exit address, or empty if this is not a bridge. */
-  public Optional<EthereumAddress> exit() throws IOException {
-    return addressOf("exit()");
-  }
-
-  /** Returns the number of messages that have been sent. */
-  public long count() throws IOException {
-    return number("count()");
-  }
-
-  /** Returns the index of the first unconfirmed message. A bridge is closed while this is 0. */
-  public long next() throws IOException {
-    return number("next()");
-  }
-
-  /** Returns the age of the oldest unconfirmed message by L1's clock; zero if there is none. */
-  public Duration age() throws IOException {
-    return Duration.ofSeconds(number("age()"));
-  }
-
-  /** Returns the {@link #age} above which a bridge refuses deposits. */
-  public Duration window() throws IOException {
-    return Duration.ofSeconds(number("window()"));
-  }
-
-  /** Returns whether the {@link #age} is above the {@link #window}. */
-  public boolean isOverdue() throws IOException {
-    return number("overdue()") != 0;
-  }
-
   /** Returns whether a bridge has paid the transfer with this Ethereum hash. */
   public boolean isPaid(Hash transaction) throws IOException {
     AbiWriter hash = new AbiWriter().word(transaction);
-    return Contract.number(contract.read("paid(bytes32)", hash, 1), 0) != 0;
-  }
-
-  /** Returns the index of the message that the transaction with this receipt has sent. */
-  public long indexIn(Json receipt) throws IOException {
-    for (Json log : receipt.field("logs").items()) {
-      List<Json> topics = log.field("topics").items();
-      if (log.field("address").bytes().equals(address().bytes())
-          && topics.size() > 1
-          && topics.get(0).hash().equals(SENT)) {
-        return Contract.number(topics.get(1).bytes(Hash.LENGTH), 0);
-      }
-    }
-    throw new IOException(
-        "the L1 transaction sent no message; check that " + address() + " is an inbox");
-  }
-
-  private long number(String function) throws IOException {
-    return Contract.number(contract.read(function, 1), 0);
-  }
-
-  private Optional<EthereumAddress> addressOf(String function) throws IOException {
-    return Optional.of(Contract.addressAt(contract.read(function, 1), 0))
-        .filter(found -> !found.equals(EthereumAddress.ZERO));
+    return Contract.number(contract().read("paid(bytes32)", hash, 1), 0) != 0;
   }
 }

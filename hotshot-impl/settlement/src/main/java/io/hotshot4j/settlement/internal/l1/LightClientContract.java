@@ -8,6 +8,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.L1Fault;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -40,8 +41,7 @@ public final class LightClientContract {
 
   /** Returns the light client that a contract names with its function {@code lightClient()}. */
   public static LightClientContract usedBy(Rpc provider, EthereumAddress user) throws IOException {
-    Bytes word = new Contract(provider, user).read("lightClient()", 1);
-    return new LightClientContract(provider, Contract.addressAt(word, 0));
+    return new LightClientContract(provider, new Contract(provider, user).address("lightClient()"));
   }
 
   /** Returns the contract's address. */
@@ -51,9 +51,10 @@ public final class LightClientContract {
 
   /** Throws unless this is a light client of the network with this genesis hash. */
   public void requireGenesis(Hash genesis) throws IOException {
-    Hash found = hashAt(contract.read("genesis()", 1), 0);
+    Hash found = contract.hash("genesis()");
     if (!found.equals(genesis)) {
-      throw new IOException(
+      throw new L1Fault(
+          L1Fault.Kind.CONTRACT,
           ("the light client %s belongs to the network with genesis %s, not %s; use the contracts"
                   + " that were deployed for this network")
               .formatted(address(), found, genesis));

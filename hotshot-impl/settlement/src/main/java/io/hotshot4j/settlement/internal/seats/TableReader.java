@@ -10,7 +10,7 @@ import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.settlement.internal.l1.StakedSeat;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.L1Header;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -62,13 +62,7 @@ public final class TableReader {
 
         @Override
         public Hash hashOf(long block) throws IOException {
-          Json answer = rpc.call("eth_getBlockByNumber", Json.quantity(block), false);
-          if (answer.isNull()) {
-            throw new IOException(
-                "%s does not have L1 block %d yet; if this lasts, check that it is in sync"
-                    .formatted(rpc, block));
-          }
-          return answer.field("hash").hash();
+          return L1Header.read(rpc, block).hash();
         }
       };
     }
@@ -173,13 +167,7 @@ public final class TableReader {
 
   private static Optional<Sealed> read(Source source, StakeTableContract.Terms terms, L1Block at)
       throws IOException {
-    Hash found = source.hashOf(at.number());
-    if (!found.equals(at.hash())) {
-      throw new IOException(
-          ("the chain has L1 block %d with the hash %s, but the provider has %s; either the provider"
-                  + " is wrong, or L1 has reverted a finalized block")
-              .formatted(at.number(), at.hash(), found));
-    }
+    L1Header.requireSame(at.number(), at.hash(), source.hashOf(at.number()));
     Seal seal = source.sealed(at.number(), terms.genesis()).orElse(null);
     if (seal == null) {
       return Optional.empty();
