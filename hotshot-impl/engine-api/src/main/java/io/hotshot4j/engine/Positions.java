@@ -16,6 +16,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Rules;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.l1.internal.L1Step;
+import io.hotshot4j.support.internal.chain.PositionSearch;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -78,13 +79,9 @@ final class Positions {
     return following.isPresent();
   }
 
-  private static boolean shows(Block block) {
-    return block.header().payloadLength() > 0 && block.header().end().isEmpty();
-  }
-
   /** Returns whether a node can start from a block without those below it. Any thread. */
   boolean canStartAt(Block block) {
-    return following.isEmpty() || shows(block);
+    return following.isEmpty() || PositionSearch.showsPosition(block);
   }
 
   /** Returns the height of the block that the next start has to read. Any thread. */
@@ -106,7 +103,7 @@ final class Positions {
   /** Records the next decided block, or that of a snapshot. */
   void onDecided(Block block) {
     height = block.height();
-    if (following.isPresent() && shows(block)) {
+    if (following.isPresent() && PositionSearch.showsPosition(block)) {
       show(new Shown(height, read(block)));
     }
   }
@@ -134,19 +131,27 @@ final class Positions {
   }
 
   private Shown find() {
-    for (BlockHeight at = height; at.value() > 0; at = new BlockHeight(at.value() - 1)) {
-      Optional<Block> block = chain.blocks().apply(at).map(DecidedBlock::block);
-      if (block.isEmpty()) {
-        throw new EngineException(
-            ("cannot tell how far the chain has followed L1, because block %s is pruned: restore the"
-                    + " state directory from a backup, or start with an empty one and the same key")
-                .formatted(at));
-      }
-      if (shows(block.get())) {
-        return new Shown(at, read(block.get()));
-      }
+    Optional<Block> found =
+        stored(height.value())
+            .map(top -> PositionSearch.from(top, at -> stored(at.height().value() - 1)))
+            .filter(PositionSearch::showsPosition);
+    return new Shown(
+        found.map(Block::height).orElse(BlockHeight.GENESIS), found.flatMap(Positions::read));
+  }
+
+  /** Returns a decided block, or empty for the genesis. */
+  private Optional<Block> stored(long at) {
+    if (at == 0) {
+      return Optional.empty();
     }
-    return new Shown(BlockHeight.GENESIS, Optional.empty());
+    Optional<Block> block = chain.blocks().apply(new BlockHeight(at)).map(DecidedBlock::block);
+    if (block.isEmpty()) {
+      throw new EngineException(
+          ("cannot tell how far the chain has followed L1, because block %s is pruned: restore the"
+                  + " state directory from a backup, or start with an empty one and the same key")
+              .formatted(at));
+    }
+    return block;
   }
 
   private static Optional<L1Position> read(Block decided) {
@@ -197,7 +202,8 @@ final class Positions {
     if (following.isEmpty()) {
       return entry.map(any -> "the payload has an L1 entry, but this node does not follow L1 (X1)");
     }
-    Optional<L1Position> expected = L1Step.after(entry, parent).filter(any -> shows(block));
+    Optional<L1Position> expected =
+        L1Step.after(entry, parent).filter(any -> PositionSearch.showsPosition(block));
     try {
       if (!L1Position.ofHeader(block.header().application()).equals(expected)) {
         return Optional.of(

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.PositionWriter;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * How a chain's headers and snapshots carry the state of changes. It is part of the rules for valid
@@ -37,6 +38,20 @@ public enum ChainFormat {
    * Otherwise a header with a prefix is invalid.
    */
   EXECUTED;
+
+  /**
+   * Returns the L1 position that a header of {@link #BLOCK_TREE} or {@link #EXECUTED} names. It is
+   * empty before the first batch, if the block inherits its position, or if the header is
+   * malformed.
+   */
+  public static Optional<L1Position> l1Position(BlockHeader header) {
+    try {
+      // The formats differ only in that an ending header of EXECUTED never has a position.
+      return HeaderPart.position(BLOCK_TREE, header);
+    } catch (ChangeException e) {
+      return Optional.empty();
+    }
+  }
 
   /** Returns the application's part of a header with both kinds of data. */
   Bytes join(Bytes members, Bytes own) {

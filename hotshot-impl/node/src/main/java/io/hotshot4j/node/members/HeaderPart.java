@@ -1,6 +1,7 @@
 package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -78,12 +79,12 @@ sealed interface HeaderPart {
     }
 
     /** Returns the part of a block that ends its epoch. */
-    static Ending of(ChainFormat format, Block block) throws DecodeException {
-      CanonicalReader reader = new CanonicalReader(format.membersData(block.header()));
+    static Ending of(ChainFormat format, BlockHeader header) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(format.membersData(header));
       if (reader.u8() != ENDING) {
         throw new DecodeException("a block that ends an epoch must name the next addresses");
       }
-      Committee next = block.header().end().orElseThrow().committee();
+      Committee next = header.end().orElseThrow().committee();
       Ending ending =
           new Ending(
               reader.hash(),
@@ -116,14 +117,14 @@ sealed interface HeaderPart {
    *
    * @throws ChangeException if the header is malformed
    */
-  static Optional<L1Position> position(ChainFormat format, Block block) {
+  static Optional<L1Position> position(ChainFormat format, BlockHeader header) {
     try {
       if (format != ChainFormat.BLOCK_TREE) {
         return Optional.empty();
       }
-      return block.header().end().isPresent()
-          ? Ending.of(format, block).position()
-          : L1Position.ofHeader(block.header().application());
+      return header.end().isPresent()
+          ? Ending.of(format, header).position()
+          : L1Position.ofHeader(header.application());
     } catch (DecodeException e) {
       throw ChangeException.invalid(
           "the header's application data does not match the members: " + e.getMessage());

@@ -258,7 +258,7 @@ public final class Members implements NodeExtension {
       return Optional.of(now.state().base().first().get());
     }
     try {
-      HeaderPart.Ending ending = HeaderPart.Ending.of(format, membership.root());
+      HeaderPart.Ending ending = HeaderPart.Ending.of(format, membership.root().header());
       return Stream.concat(ending.roster().stream(), now.state().base().unlisted().stream())
           .filter(roster -> roster.hash().equals(ending.hash()))
           .findFirst();

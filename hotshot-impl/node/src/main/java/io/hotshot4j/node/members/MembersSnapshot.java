@@ -106,7 +106,7 @@ final class MembersSnapshot {
 
   private static MembersState afterEnd(Block block, CanonicalReader reader, MembersState state)
       throws DecodeException {
-    HeaderPart.Ending ending = HeaderPart.Ending.of(state.base().format(), block);
+    HeaderPart.Ending ending = HeaderPart.Ending.of(state.base().format(), block.header());
     Roster next =
         ending.roster().isPresent()
             ? ending.roster().get()

@@ -126,7 +126,7 @@ final class MembersState {
    * From the first batch on, only a fallback block names none.
    */
   MembersState at(Block block) {
-    return at(HeaderPart.position(base.format(), block));
+    return at(HeaderPart.position(base.format(), block.header()));
   }
 
   MembersState at(Optional<L1Position> named) {

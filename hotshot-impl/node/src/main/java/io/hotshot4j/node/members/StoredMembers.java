@@ -91,7 +91,7 @@ final class StoredMembers {
   }
 
   private MembersState afterEnd(At from, Block block) throws DecodeException {
-    HeaderPart.Ending ending = HeaderPart.Ending.of(format, block);
+    HeaderPart.Ending ending = HeaderPart.Ending.of(format, block.header());
     return ending.roster().isPresent()
         ? from.state().begin(block, ending.number(), ending.roster().get())
         : replay(from, ending.link()).apply(block);

@@ -93,7 +93,8 @@ class MembersApplicationTest {
         "change nothing");
     assertRejected(node, node.block(0, good.header().application()), "unknown kind");
     assertEquals(
-        Optional.of(roster(0, 4)), HeaderPart.Ending.of(node.format, node.decide(good)).roster());
+        Optional.of(roster(0, 4)),
+        HeaderPart.Ending.of(node.format, node.decide(good).header()).roster());
   }
 
   @Test
@@ -262,7 +263,7 @@ class MembersApplicationTest {
         node, carrying(node, 1, Installment.of(large, large.approvals(), 0)), "members only");
     node.restart(node.tip().height().value());
     assertEquals(1, node.carry(large), "after a restart, the node continues where the chain is");
-    assertEquals(Optional.empty(), HeaderPart.Ending.of(node.format, node.end()).roster());
+    assertEquals(Optional.empty(), HeaderPart.Ending.of(node.format, node.end().header()).roster());
 
     assertEquals(2, node.carry(approved(node.membership(), 2, roster(0, 160))));
     node.end();

@@ -2,61 +2,59 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.examples.common.http.ApiError;
-import io.hotshot4j.examples.sequencer.members.HeaderPosition;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.members.ChainFormat;
 import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.support.internal.chain.PositionSearch;
 import java.util.Optional;
 
 /** Reads the L1 position of stored blocks. It depends only on the chain, so it never changes. */
 record L1Positions(ChainReader reader) {
   /** Returns the position that a header itself names. */
   static Optional<L1Position> namedBy(Block block) {
-    return HeaderPosition.of(block.header());
+    return ChainFormat.l1Position(block.header());
   }
 
   /**
-   * Returns the position after a block. After activation, only blocks that end an epoch of an EVM
-   * chain or keep the state commitment name none, and they inherit it. So the search stops at the
-   * first other block.
+   * Returns the position after a block.
    *
    * @throws ApiError if that block is pruned, on a chain that follows L1
    */
   Optional<L1Position> after(Block block) {
-    Optional<Block> source = source(block);
-    if (source.isEmpty() && latest().flatMap(L1Positions::namedBy).isPresent()) {
+    try {
+      return inherited(block);
+    } catch (ApiError pruned) {
+      if (followsL1()) {
+        throw pruned;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private boolean followsL1() {
+    try {
+      return reader.headerAt(reader.height()).flatMap(this::inherited).isPresent();
+    } catch (ApiError pruned) {
+      return false;
+    }
+  }
+
+  private Optional<L1Position> inherited(Block block) {
+    return namedBy(
+        PositionSearch.from(
+            block,
+            at -> namedBy(at).isPresent() ? Optional.empty() : Optional.of(below(at, block))));
+  }
+
+  private Block below(Block at, Block asked) {
+    Optional<Block> parent = reader.headerAt(at.height().value() - 1);
+    if (parent.isEmpty()) {
       throw ApiError.notFound(
           "pruned",
           "block %s inherits its L1 position from a block that has been pruned; try another node"
-              .formatted(block.height()));
+              .formatted(asked.height()));
     }
-    return source.flatMap(L1Positions::namedBy);
-  }
-
-  private Optional<Block> latest() {
-    return reader.headerAt(reader.height()).flatMap(this::source);
-  }
-
-  /** Returns the block whose header gives a block's position, or shows that it has none. */
-  private Optional<Block> source(Block block) {
-    Block at = block;
-    while (at.height().value() > 0 && namedBy(at).isEmpty()) {
-      boolean ends = at.header().end().isPresent();
-      if (!ends && at.header().payloadLength() > 0) {
-        break;
-      }
-      Optional<Block> parent = reader.headerAt(at.height().value() - 1);
-      if (parent.isEmpty()) {
-        return parent;
-      }
-      if (hasSameState(at, parent.get())) {
-        at = firstWithState(parent.get());
-      } else if (ends) {
-        at = parent.get();
-      } else {
-        break;
-      }
-    }
-    return Optional.of(at);
+    return firstWithState(parent.get());
   }
 
   /** An idle EVM chain keeps its state for any number of blocks, and no state ever recurs. */
@@ -66,7 +64,7 @@ record L1Positions(ChainReader reader) {
     while (step > 0) {
       long height = first.height().value() - step;
       Optional<Block> lower = height < 0 ? Optional.empty() : reader.headerAt(height);
-      if (lower.isPresent() && hasSameState(block, lower.get())) {
+      if (lower.isPresent() && PositionSearch.hasSameState(block, lower.get())) {
         first = lower.get();
         step *= 2;
       } else {
@@ -74,9 +72,5 @@ record L1Positions(ChainReader reader) {
       }
     }
     return first;
-  }
-
-  private static boolean hasSameState(Block one, Block other) {
-    return one.header().stateCommitment().equals(other.header().stateCommitment());
   }
 }

@@ -14,9 +14,9 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.examples.sequencer.members.HeaderPosition;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.members.ChainFormat;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.util.BitSet;
 import java.util.List;
@@ -116,7 +116,8 @@ public record Evidence(
     long next = fields.number("next", Long.MAX_VALUE);
     Bytes inbox = fields.encoded("inbox", bytes -> bytes);
     if (inbox.length() != EthereumAddress.LENGTH
-        || !HeaderPosition.of(header).equals(Optional.of(new L1Position(inbox, block, next)))) {
+        || !ChainFormat.l1Position(header)
+            .equals(Optional.of(new L1Position(inbox, block, next)))) {
       throw new DocumentException(
           "'" + fields.where() + "' contradicts the header's application data");
     }

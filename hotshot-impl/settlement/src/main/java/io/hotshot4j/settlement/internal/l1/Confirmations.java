@@ -1,7 +1,6 @@
 package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
@@ -9,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
+import io.hotshot4j.support.internal.chain.PositionSearch;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
@@ -149,30 +149,29 @@ public final class Confirmations implements ConfirmCalls {
     reached =
         reached.filter(it -> resumed++ < MAX_RESUMED && it.height().value() < top.height().value());
     if (reached.isEmpty()) {
-      lowest = Math.max(1, top.height().value() - MAX_SEARCHED);
+      lowest = top.height().value() - MAX_SEARCHED;
     }
     long began = nanos.getAsLong();
-    Block block = reached.orElse(top);
-    while (block.height().value() > lowest && positionOf(block).isEmpty()) {
-      if (nanos.getAsLong() - began > SEARCH_TIME.toNanos()) {
-        reached = Optional.of(block);
-        resumed = 0;
-        throw new IOException("the search for the last L1 position goes on in the next round");
-      }
-      BlockHeader header = block.header();
-      Block parent = chain.block(block.height().value() - 1);
-      if (!parent.commitment().equals(block.leaf().parent())) {
-        throw new IOException("a node returned a false parent of block " + block.height());
-      }
-      if (header.end().isEmpty()
-          && !header.stateCommitment().equals(parent.header().stateCommitment())) {
-        break;
-      }
-      block = parent;
-    }
-    return block;
+    return PositionSearch.from(reached.orElse(top), block -> verifiedParent(block, began));
   }
 
+  private Optional<Block> verifiedParent(Block block, long began) throws IOException {
+    if (block.height().value() <= lowest || positionOf(block).isPresent()) {
+      return Optional.empty();
+    }
+    if (nanos.getAsLong() - began > SEARCH_TIME.toNanos()) {
+      reached = Optional.of(block);
+      resumed = 0;
+      throw new IOException("the search for the last L1 position goes on in the next round");
+    }
+    Block parent = chain.block(block.height().value() - 1);
+    if (!parent.commitment().equals(block.leaf().parent())) {
+      throw new IOException("a node returned a false parent of block " + block.height());
+    }
+    return Optional.of(parent);
+  }
+
+  /** The inbox reads only the start of a header's data, so an ending header does not count. */
   private static Optional<L1Position> positionOf(Block block) throws IOException {
     try {
       return L1Position.ofHeader(block.header().application());

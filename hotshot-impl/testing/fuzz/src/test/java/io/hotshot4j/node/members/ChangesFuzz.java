@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.NextEpoch;
-import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.fuzz.Laws;
@@ -70,11 +69,7 @@ public final class ChangesFuzz {
       Laws.canonical(
           data,
           200,
-          input ->
-              HeaderPart.Ending.of(
-                  ChainFormat.BLOCK_TREE,
-                  Block.extending(
-                      CARRYING.leaf(), new View(2), Epoch.FIRST, block.header().ending(NEXT))),
+          input -> HeaderPart.Ending.of(ChainFormat.BLOCK_TREE, block.header().ending(NEXT)),
           HeaderPart::encoded);
     }
   }
