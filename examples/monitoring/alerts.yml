@@ -1,11 +1,11 @@
-# Alert rules for Prometheus. Scrape /metrics of each sequencer with job="sequencer" and the
-# --metrics-port of the CDN server with job="cdn-server". The rules work at any scrape
-# interval up to Prometheus' default of one minute.
+# Alert rules for Prometheus. Scrape /metrics of each node with job="sequencer", of each L2 adaptor
+# with job="l2-adaptor", and the --metrics-port of the CDN server with job="cdn-server". The rules
+# work at any scrape interval up to Prometheus' default of one minute.
 groups:
   - name: hotshot
     rules:
       - alert: HotShotProcessDown
-        expr: up{job=~"sequencer|cdn-server"} == 0
+        expr: up{job=~"sequencer|cdn-server|l2-adaptor"} == 0
         for: 1m
         # Members work without the CDN server. Nodes that do not also raise HotShotNodeNotReady.
         labels: {severity: '{{ if eq $labels.job "cdn-server" }}warning{{ else }}critical{{ end }}'}
@@ -108,3 +108,48 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B left on its disk"
           description: "When free space falls below the reserve (5% of the disk, from 16 MiB to 1 GiB), the node leaves the network until space is freed."
+  - name: hotshot-settlement
+    rules:
+      - alert: HotShotWriterFails
+        expr: hotshot_settlement_writer_failing == 1 or hotshot_adaptor_writer_failing == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot post to L1"
+          description: "Withdrawals wait unless another payer posts. The log gives the reason, such as the balance or the gas price."
+      - alert: HotShotPayerLow
+        expr: hotshot_l1_problem{cause="payer_low"} == 1 or hotshot_adaptor_writer_low == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the payer of {{ $labels.instance }} is running out of ether"
+          description: "Its balance does not cover a day at the current gas price. Fund the account."
+      - alert: HotShotBridgeOverdue
+        # Every node sees this, and one alert is enough. A new bridge is closed until its first confirmation.
+        expr: max by (cause) (last_over_time(hotshot_l1_problem{cause=~"bridge_overdue|bridge_closed"}[2m])) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "messages from L1 are not confirmed in time ({{ $labels.cause }})"
+          description: "A bridge refuses deposits meanwhile. Check that a funded payer runs, and /v0/status/l1 on the members."
+      - alert: HotShotSettlementStale
+        expr: max by (cause) (last_over_time(hotshot_l1_problem{cause=~"light_client_stale|withdrawals_unconfirmed"}[2m])) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "the chain is not being settled on L1 ({{ $labels.cause }})"
+          description: "New withdrawals cannot be claimed. Check that a funded payer runs, and /v0/status/l1 on its node."
+      - alert: HotShotSettlementUnverified
+        expr: hotshot_l1_problem{cause=~"contracts_unreadable|other_chain"} == 1 or hotshot_adaptor_l1_failing == 1
+        for: 5m
+        labels: {severity: '{{ if eq $labels.cause "other_chain" }}critical{{ else }}warning{{ end }}'}
+        annotations:
+          summary: "{{ $labels.instance }} cannot confirm that L1 has settled its chain"
+          description: "It cannot read the contracts, or they hold another history. The log says which."
+      - alert: HotShotStakesFail
+        expr: hotshot_l1_problem{cause=~"stakes_failing|committee_ignored"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not follow changes of stake ({{ $labels.cause }})"
+          description: "The current members go on. GET /v0/status/l1 on that node reports the reason."

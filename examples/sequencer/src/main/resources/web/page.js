@@ -145,10 +145,23 @@ function showEpoch(state) {
 /** The same age raises the alert HotShotL1Stale. */
 const L1_STALE_SECONDS = 1800
 
+function showSettlement({ settlement, payer, problems }) {
+  // The follower and the stake table have their own lines.
+  const lines = problems.filter((it) => !['follower_failing', 'stakes_failing'].includes(it.cause)).map((it) => `${it.area}: ${it.message}`)
+  if (find('l1-problems').textContent !== lines.join('')) {
+    find('l1-problems').replaceChildren(...lines.map((textContent) => Object.assign(document.createElement('p'), { className: 'notice bad', textContent })))
+  }
+  setText('l1-settled', settlement ? whole.format(settlement.finalized_height) : '–')
+  setText('l1-settled-age', settlement && settlement.age_seconds !== null ? `newest state ${duration(settlement.age_seconds)} old` : '')
+  setText('l1-balance', payer?.balance_wei ? (Number(payer.balance_wei) / 1e18).toFixed(3) + ' ETH' : '–')
+  setText('l1-gas', payer ? whole.format(payer.gas_last_day) + ' gas in 24 hours' : 'this node has no payer')
+}
+
 function showL1(state) {
   const l1 = state.l1
   const position = l1.position
-  find('l1').hidden = !l1.following && !position
+  find('l1').hidden = !l1.following && !position && !l1.settlement && !l1.problems.length
+  showSettlement(l1)
   find('l1-problem').hidden = !l1.problem
   setText('l1-problem', l1.problem ? 'This node cannot follow L1: ' + l1.problem : '')
   setText('l1-block', position ? whole.format(position.number) : '–')

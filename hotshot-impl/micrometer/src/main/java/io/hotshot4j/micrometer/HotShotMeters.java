@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Flow;
@@ -109,6 +110,15 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
             () -> epochOf(engine.get())));
     engine.get();
     return Objects.requireNonNull(meters.get());
+  }
+
+  /**
+   * Returns the metrics of a node's connection to Ethereum: deposits, settlement, stakes and payer.
+   *
+   * @param metrics such as {@code () -> ethereum.status().metrics(Instant.now())}
+   */
+  public static MeterBinder ofEthereum(Supplier<Map<String, Double>> metrics) {
+    return new EthereumMeters(Objects.requireNonNull(metrics, "metrics"));
   }
 
   private static Optional<EpochStatus> epochOf(HotShotNode node) {

@@ -3,6 +3,7 @@ package io.hotshot4j.settlement;
 import io.hotshot4j.l1.L1Status;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -72,5 +73,16 @@ public record EthereumStatus(
   /** Copies the map. */
   public EthereumStatus {
     problems = Collections.unmodifiableMap(new TreeMap<>(problems));
+  }
+
+  /**
+   * Returns this status as numbers, for {@code HotShotMeters.ofEthereum} or another metrics
+   * library. Every status has the same names. Heights of the light client, its age and the balance
+   * are NaN if they are empty here.
+   *
+   * @param now the time from which the age of the L1 position is computed
+   */
+  public Map<String, Double> metrics(Instant now) {
+    return EthereumMetrics.of(this, now);
   }
 }

@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,9 @@ final class NodeMeters {
     this.node = node;
     engine = new HotShotMeters(node::status, () -> node.readiness().ready(), () -> epoch(node));
     engine.bindTo(meters.registry());
-    new L1Meters(() -> L1Report.of(node)).bindTo(meters.registry());
+    HotShotMeters.ofEthereum(
+            () -> L1Meters.of(node.l1Position(), L1Report.statusOf(node), Instant.now()))
+        .bindTo(meters.registry());
     Gauge.builder(
             "hotshot.members",
             () -> node.currentEpoch().map(now -> now.committee().size()).orElse(0))

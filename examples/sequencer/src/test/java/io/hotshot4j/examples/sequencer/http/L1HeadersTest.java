@@ -106,7 +106,8 @@ class L1HeadersTest {
         MAPPER.readTree(
             """
             {"following": false, "position": null, "age_seconds": null, "undelivered": 0,
-             "missing_signers": [], "dropped": 0, "problem": null, "stake_table": null}"""),
+             "missing_signers": [], "dropped": 0, "problem": null, "stake_table": null,
+             "settlement": null, "payer": null, "problems": []}"""),
         api.get("/v0/status/l1"));
 
     api.node.l1Position = Optional.of(position(12));

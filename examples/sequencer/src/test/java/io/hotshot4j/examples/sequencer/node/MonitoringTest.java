@@ -43,6 +43,7 @@ class MonitoringTest {
     assertTrue(asked.size() >= 8, asked::toString);
     Set<String> missing = new TreeSet<>(asked);
     missing.removeAll(meters(scrape()));
+    missing.removeIf(name -> name.startsWith("hotshot_adaptor_")); // Checked in that module.
     assertEquals(Set.of(), missing);
   }
 

@@ -55,6 +55,17 @@ class ScrapeIntervalTest {
       hotshot_l1_missing_signers      | 0x40      | 1x40
       hotshot_l1_failing              | 0x40      | 1x40
       hotshot_l1_dropped_total        | 2x40      | 0+1x40
+      hotshot_l1_stake_unready        | 0x40      | 1x40
+      hotshot_l1_problem{cause="payer_low"}          | 0x40  | 1x40
+      hotshot_l1_problem{cause="bridge_overdue"}     | _     | 1x40
+      hotshot_l1_problem{cause="light_client_stale"} | _     | 1x40
+      hotshot_l1_problem{cause="other_chain"}        | _     | 1x40
+      hotshot_l1_problem{cause="stakes_failing"}     | _     | 1x40
+      hotshot_settlement_age_seconds                 | 60x40 | 60+60x40
+      hotshot_settlement_finalized_height            | 7x40  | 7x40
+      hotshot_settlement_writer_balance_ether        | 5x40  | 0x40
+      hotshot_settlement_writer_gas_day              | 9x40  | 0x40
+      hotshot_settlement_writer_failing              | 0x40  | 1x40
       hotshot_evm_stalled             | 0x40      | 1x40
       hotshot_evm_fork_mismatch       | 0x40      | 1x40
       hotshot_disk_free_bytes         | 90x40     | 10x40
@@ -85,6 +96,18 @@ class ScrapeIntervalTest {
             .toList();
     assertTrue(checks.size() >= 8, checks::toString);
     promtool(SERIES, 2, checks);
+  }
+
+  @Test
+  void theAdaptorsAlertsEndWithTheirCauses() throws Exception {
+    String series =
+        """
+        hotshot_adaptor_writer_failing | 1x20 0x20
+        hotshot_adaptor_writer_low     | 1x20 0x20
+        hotshot_adaptor_l1_failing     | 1x20 0x20
+        """;
+    String firing = FIRING.formatted("");
+    promtool(series, 1, List.of(check(firing, "19m", 3), check(firing, "22m", 0)));
   }
 
   /** A sample counts from the start of its scrape but is visible only from its end. */
