@@ -1,5 +1,6 @@
 package io.hotshot4j.node;
 
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -106,7 +107,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
     try {
       observe(disk.usableBytes(), disk.reserveBytes(), disk.isLow() ? Space.LOW : Space.ENOUGH);
     } catch (IOException e) {
-      LOG.debug("cannot determine the free space of {}: {}", directory, e + "");
+      LOG.debug("cannot determine the free space of {}: {}", directory, Problems.describe(e));
     }
     if (space == Space.FULL && untilReclaim >= 0 && untilReclaim-- == 0) {
       reclaim();
@@ -151,7 +152,10 @@ final class DiskWatch implements Runnable, AutoCloseable {
       node.reclaim();
     } catch (IOException | RuntimeException e) {
       if (!reclaimFailed && !thread.isShutdown()) {
-        LOG.warn("cannot prune old blocks in {}; free a few MiB first: {}", directory, e + "");
+        LOG.warn(
+            "cannot prune old blocks in {}; free a few MiB first: {}",
+            directory,
+            Problems.describe(e));
       }
       reclaimFailed = true;
       untilReclaim = RETRY_CHECKS;

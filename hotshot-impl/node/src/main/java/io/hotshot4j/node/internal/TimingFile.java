@@ -4,6 +4,7 @@ import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -111,7 +112,10 @@ public final class TimingFile {
     try {
       DurableFiles.write(file, format(timing, checksum(timing)));
     } catch (IOException e) {
-      LOG.warn("the next start may need the CDN server: cannot write {}: {}", file, e + "");
+      LOG.warn(
+          "the next start may need the CDN server: cannot write {}: {}",
+          file,
+          Problems.describe(e));
     }
   }
 }

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
@@ -186,7 +187,7 @@ public final class DiskStorage implements ConsensusStorage {
           ? Optional.of(new StoredBlock(block.get(), proof.get()))
           : Optional.empty();
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(Problems.describe(e), e);
     }
   }
 
@@ -202,7 +203,7 @@ public final class DiskStorage implements ConsensusStorage {
       BlockEntry entry = index.decided(height.value());
       return entry == null ? Optional.empty() : Optional.of(Segment.name(entry.block().segment()));
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(Problems.describe(e), e);
     }
   }
 
@@ -212,7 +213,7 @@ public final class DiskStorage implements ConsensusStorage {
       BlockEntry entry = index.block(leaf);
       return entry == null ? Optional.empty() : read(entry, entry.block());
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(Problems.describe(e), e);
     }
   }
 

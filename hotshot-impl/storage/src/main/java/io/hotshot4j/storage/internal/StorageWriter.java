@@ -4,6 +4,7 @@ import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -148,7 +149,10 @@ final class StorageWriter {
       step.run();
     } catch (IOException | RuntimeException | Error e) {
       failure = e;
-      LOG.error("storage {} has failed and accepts no more appends: {}", disk.describe(""), e + "");
+      LOG.error(
+          "storage {} has failed and accepts no more appends: {}",
+          disk.describe(""),
+          Problems.describe(e));
     }
   }
 
@@ -233,7 +237,7 @@ final class StorageWriter {
     try {
       return index.block(leaf) != null;
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(Problems.describe(e), e);
     }
   }
 

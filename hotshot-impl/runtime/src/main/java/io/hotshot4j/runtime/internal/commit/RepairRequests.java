@@ -6,6 +6,7 @@ import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.context.Reports;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -30,7 +31,10 @@ public final class RepairRequests implements BlockRepair {
   public CompletableFuture<FinalBlock> get(
       BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
     reports.trouble(
-        "cannot read the block at height " + height + "; requesting it from peers: " + why);
+        "cannot read the block at height "
+            + height
+            + "; requesting it from peers: "
+            + Problems.describe(why));
     CompletableFuture<FinalBlock> found = new CompletableFuture<>();
     loop.post(new LoopEvent.BlockUnreadable(height, again, why, true, found));
     needed.complete(null);

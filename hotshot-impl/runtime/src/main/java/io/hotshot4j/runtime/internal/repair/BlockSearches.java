@@ -8,6 +8,7 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
@@ -166,7 +167,11 @@ public final class BlockSearches {
     /** The error for a block that nobody has supplied. */
     public HotShotException failure(Throwable why) {
       String start =
-          "Cannot read the block at height " + height + " from the storage (" + why + ")";
+          "Cannot read the block at height "
+              + height
+              + " from the storage ("
+              + Problems.describe(why)
+              + ")";
       return new HotShotException(
           others.isEmpty()
               ? start

@@ -13,6 +13,7 @@ import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -169,7 +170,7 @@ public final class SnapshotFetch {
     try {
       return search();
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(Problems.describe(e), e);
     }
   }
 

@@ -6,6 +6,7 @@ import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.record.StreamName;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -131,7 +132,7 @@ final class StreamDownloads extends Downloads {
     try {
       shortage = Space.shortage(files.store.freeBytes(), length, length - stored);
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(Problems.describe(e), e);
     }
     if (shortage.isPresent() && !warned) {
       warned = true;

@@ -19,6 +19,7 @@ import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.record.StreamName;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -295,11 +296,12 @@ public final class StreamedSnapshots extends Snapshots {
   }
 
   private void failed(DecidedBlock at, Exception why) {
-    trouble.accept("cannot take a snapshot at height " + at.height() + ": " + why);
+    trouble.accept(
+        "cannot take a snapshot at height " + at.height() + ": " + Problems.describe(why));
   }
 
   private void cannotDelete(IOException why) {
-    trouble.accept("cannot delete an unused snapshot: " + why);
+    trouble.accept("cannot delete an unused snapshot: " + Problems.describe(why));
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.Topic;
 import java.util.List;
@@ -193,7 +194,11 @@ public final class Startup {
    */
   BlockLog.Decided repairLast(BlockLog log, BlockHeight last, Throwable why) {
     node.reports()
-        .trouble("cannot read the block at height " + last + "; requesting it from peers: " + why);
+        .trouble(
+            "cannot read the block at height "
+                + last
+                + "; requesting it from peers: "
+                + Problems.describe(why));
     LastBlockRepair repair = new LastBlockRepair(node, log, last);
     String failed = "Cannot fetch the last decided block";
     loop.add(repair);
