@@ -105,7 +105,8 @@ public final class Members implements NodeExtension {
 
   /**
    * Puts a source's entries into this node's blocks, and refuses submissions to their namespace.
-   * Call it before the node starts. A node without a source still validates entries.
+   * Call it before the node starts. The default is {@link NodeRun#l1Source}. A node without a
+   * source still validates entries.
    *
    * @throws IllegalStateException unless the format is {@link ChainFormat#BLOCK_TREE}
    */
@@ -141,10 +142,19 @@ public final class Members implements NodeExtension {
 
   @Override
   public Application wrapApplication(NodeRun run, Application application) {
-    return wrap(application, run.genesis(), run.crypto().signer().publicKey(), run.storage());
+    Optional<L1Source> ofRun =
+        Optional.of(run.l1Source())
+            .filter(it -> format == ChainFormat.BLOCK_TREE && !it.equals(L1Source.NONE));
+    return wrap(
+        application, run.genesis(), run.crypto().signer().publicKey(), run.storage(), ofRun);
   }
 
-  Application wrap(Application inner, Genesis genesis, PublicKey key, ConsensusStorage storage) {
+  Application wrap(
+      Application inner,
+      Genesis genesis,
+      PublicKey key,
+      ConsensusStorage storage,
+      Optional<L1Source> ofRun) {
     self = key;
     if (genesis.availability().isDispersed() && !(inner instanceof DispersedApplication)) {
       return inner; // The engine refuses it, and explains why.
@@ -157,7 +167,7 @@ public final class Members implements NodeExtension {
             stored,
             this::onApplied,
             this::partAfter,
-            l1,
+            l1.or(() -> ofRun),
             this::requireAddresses,
             ignored);
     if (inner instanceof StreamingSnapshotApplication streaming) {

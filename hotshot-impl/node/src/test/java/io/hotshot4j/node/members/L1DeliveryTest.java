@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
@@ -19,16 +20,20 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -150,6 +155,28 @@ class L1DeliveryTest {
       SampleNode plain = new SampleNode(small);
       Exception refusal = assertThrows(NodeException.class, () -> follow(plain, L1Source.NONE));
       assertHas("needs 17 and " + least.maxBlockBytes(), String.valueOf(refusal.getMessage()));
+    }
+  }
+
+  @Test
+  void onlyASequencerTakesTheSourceOfItsRun() {
+    Map<String, Object> parts =
+        Map.of(
+            "l1Source",
+            inbox,
+            "genesis",
+            node.genesis,
+            "crypto",
+            Ed25519.suite(SampleMembers.key(0)),
+            "storage",
+            node.storage);
+    NodeRun run =
+        SampleNode.stub(NodeRun.class, (name, any) -> Objects.requireNonNull(parts.get(name)));
+    Application lenient = SampleNode.stub(Application.class, (name, any) -> Optional.empty());
+    for (ChainFormat format : ChainFormat.values()) {
+      Application wrapped =
+          Members.create(format, any -> Optional.empty()).wrapApplication(run, lenient);
+      assertEquals(format == ChainFormat.BLOCK_TREE, wrapped.objectionTo(RESERVED).isPresent());
     }
   }
 

@@ -122,7 +122,8 @@ final class SampleNode {
     l1.ifPresent(members::followL1);
     PublicKey self = genesis.committee().member(0).key();
     application =
-        (SnapshotMembersApplication) members.wrap(new Tree(archived), genesis, self, storage);
+        (SnapshotMembersApplication)
+            members.wrap(new Tree(archived), genesis, self, storage, Optional.empty());
     application.setEpochHistory(epochs);
     application.onStart(tip().height());
   }
@@ -188,7 +189,7 @@ final class SampleNode {
     }
   }
 
-  private static <T> T stub(Class<T> type, BiFunction<String, Object[], Object> answer) {
+  static <T> T stub(Class<T> type, BiFunction<String, Object[], Object> answer) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),

@@ -87,7 +87,8 @@ final class L1Machine implements BlockArchive {
             new ForgettingSequencer(this).ignoreHeaderData(),
             world.genesis,
             world.keys.get(index).publicKey(),
-            storage);
+            storage,
+            Optional.empty());
     return (Application)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
