@@ -2,6 +2,7 @@ package io.hotshot4j.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.L1Header;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,11 +17,11 @@ import java.util.function.Function;
 /** Reads the batches that may follow a position. Not thread-safe. */
 final class BatchReader {
   /** The provider's answers show that the follower is configured for the wrong inbox. */
-  static final class WrongInbox extends IOException {
+  static final class WrongInbox extends L1Fault {
     private static final long serialVersionUID = 1L;
 
     WrongInbox(String message) {
-      super(message);
+      super(Kind.CONTRACT, message);
     }
   }
 
@@ -112,6 +113,28 @@ final class BatchReader {
     return repeated.map(terms -> terms.bridge().map(L1Bridge::exit).orElse(Bytes.EMPTY));
   }
 
+  /** The result of a poll. A node that is not a member reads no batches. */
+  record Reading(List<L1Batch> batches, long undelivered) {}
+
+  /** Reads from the first provider that passes all checks. See {@link Provider#poll}. */
+  Reading poll(Optional<L1Position> position, List<Long> others, boolean isMember, boolean isQuiet)
+      throws IOException {
+    long named =
+        others.stream().reduce(position.map(at -> at.block().number()).orElse(0L), Math::max);
+    return provider.poll(
+        isQuiet && position.isPresent(),
+        named,
+        isNew -> {
+          if (isNew) {
+            doubt();
+          }
+          if (!isMember) {
+            terms(position);
+          }
+          return new Reading(isMember ? read(position, others) : List.of(), undelivered(position));
+        });
+  }
+
   /** Reads everything again next time, in case an answer was false. */
   void doubt() {
     lower.clear();
@@ -141,7 +164,8 @@ final class BatchReader {
     long first = position.map(L1Position::next).orElse(0L);
     long confirmed = provider.confirmed();
     if (confirmed > first) {
-      throw new IOException(
+      throw new L1Fault(
+          L1Fault.Kind.NODE_BEHIND,
           ("the inbox has proof that %d messages were delivered, but this node has seen %d; unless"
                   + " it is catching up, the chain was started again from its genesis, and must not"
                   + " deliver them twice")
@@ -170,7 +194,7 @@ final class BatchReader {
   private void requireAllowed(L1Bridge found) throws IOException {
     Optional<String> objection = bridge.orElseThrow().apply(found);
     if (objection.isPresent()) {
-      throw new IOException(objection.get());
+      throw new L1Fault(L1Fault.Kind.OBJECTION, objection.get());
     }
   }
 
@@ -199,7 +223,7 @@ final class BatchReader {
     return new L1Batch(inbox, provider.block(number), first, provider.read(first, number));
   }
 
-  long undelivered(Optional<L1Position> position) throws IOException {
+  private long undelivered(Optional<L1Position> position) throws IOException {
     return Math.max(0, provider.count() - position.map(L1Position::next).orElse(0L));
   }
 }

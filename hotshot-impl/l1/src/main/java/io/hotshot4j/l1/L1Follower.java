@@ -5,21 +5,24 @@ import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.l1.internal.FollowerAccess;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.http.ProviderUrls;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,11 +40,26 @@ public final class L1Follower implements L1Source {
   private static final Duration TICK = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** The largest answer is a block with the hashes of its transactions. */
-  private static final int MAX_ANSWER_BYTES = 4 << 20;
+  private static final Duration CHECK_LIMIT = Duration.ofSeconds(15);
+
+  /** Read by {@link FollowerAccess}. */
+  static final FollowerAccess ACCESS =
+      new FollowerAccess() {
+        @Override
+        public Builder builder(EthereumAddress inbox, Supplier<L1Client> client) {
+          return new Builder(inbox, client, false);
+        }
+
+        @Override
+        public Optional<L1Fault> fault(L1Follower follower) {
+          return Optional.ofNullable(follower.signing).flatMap(Signing::fault);
+        }
+      };
 
   private final EthereumAddress inbox;
-  private final URI provider;
+  private final Supplier<L1Client> client;
+  private final boolean ownsClient;
+  private final boolean isPaced;
   private final Duration pollInterval;
   private final Optional<Function<L1Bridge, Optional<String>>> bridge;
 
@@ -55,8 +73,10 @@ public final class L1Follower implements L1Source {
 
   private L1Follower(Builder builder) {
     this.inbox = builder.inbox;
-    this.provider = builder.provider;
-    this.pollInterval = builder.pollInterval;
+    this.client = builder.client;
+    this.ownsClient = builder.ownsClient;
+    this.isPaced = builder.pollInterval.isEmpty();
+    this.pollInterval = builder.pollInterval.orElse(L1Client.FASTEST_PACE);
     this.needsBridge = builder.needsBridge;
     this.bridge =
         builder.bridge.map(own -> found -> restriction.apply(found).or(() -> own.apply(found)));
@@ -66,24 +86,27 @@ public final class L1Follower implements L1Source {
    * Returns a builder.
    *
    * @param inbox the address of the inbox contract, as {@code 0x} and 40 hexadecimal digits
-   * @param provider a JSON-RPC endpoint of L1, which no other member should use
+   * @param provider a JSON-RPC endpoint of L1, which no other member should use, or several with
+   *     commas between them
    * @throws IllegalArgumentException if the address or the URL is malformed
    */
   public static Builder builder(String inbox, URI provider) {
-    return new Builder(EthereumAddress.parse(inbox), provider);
+    EthereumAddress address = EthereumAddress.parse(inbox);
+    List<URI> urls = ProviderUrls.of(Collections.singletonList(provider));
+    return new Builder(address, () -> L1Client.open(urls, TIMEOUT), true);
   }
 
   /** Returns the transport for the engine, which also carries signatures. Call it for each run. */
   public Transport wrap(Transport transport) {
     SignatureChannel wrapped = new SignatureChannel(transport);
     channel = wrapped;
-    return wrapped;
+    return wrapped.transport();
   }
 
   /**
    * Starts a thread that polls L1 for an engine. Call it after the application has reported its
    * position. Before the first batch, the first call waits for the provider's answers about the
-   * inbox, up to 5 seconds each, and goes on without them.
+   * inbox, up to 15 seconds, and goes on without them.
    *
    * @return what stops the thread; close it before the engine
    * @throws IllegalStateException if no transport is wrapped, the network has a DA committee, or
@@ -100,31 +123,47 @@ public final class L1Follower implements L1Source {
           "a network with a DA committee cannot follow L1, because its members vote without the"
               + " payload; start the node without an inbox");
     }
-    Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES);
-    RpcProvider rpc = new RpcProvider(new JsonRpc(http, provider, TIMEOUT, L1Client.ACCESS), inbox);
+    L1Client l1 = client.get();
+    Provider rpc = new PacedProvider(l1, inbox, isPaced);
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge, needsBridge);
     try {
       if (signing == null) {
-        reader.checkAtStart(decided);
+        checkAtStart(l1, reader);
       }
     } catch (BatchReader.WrongInbox e) {
-      http.close();
+      release(l1);
       throw new IllegalStateException(e.getMessage(), e);
     } catch (IOException e) {
       LOG.debug("the inbox will be checked when the provider answers", e);
     }
-    Signing run = new Signing(reader, wrapped.mailbox, genesis.domain(), crypto, wrapped::publish);
+    Signing run =
+        new Signing(
+            reader, wrapped.mailbox, genesis.domain(), crypto, l1.scheduler(), wrapped::publish);
     signing = run;
     reading = Optional.of(reader);
-    Rounds rounds = new Rounds(engine, run);
-    Worker worker = new Worker("hotshot-l1-follower", rounds, rounds::failed);
-    LOG.info("following the inbox {} on L1 through {}", inbox, rpc.rpc());
+    Rounds rounds = new Rounds(engine, run, l1.scheduler());
+    Worker worker = new Worker(l1.scheduler(), "hotshot-l1-follower", rounds, rounds::failed);
+    LOG.info("following the inbox {} on L1 through {}", inbox, l1);
     worker.start();
     return () -> {
-      try (http) {
-        worker.close();
-      }
+      worker.close();
+      release(l1);
     };
+  }
+
+  private void checkAtStart(L1Client l1, BatchReader reader) throws IOException {
+    Optional<L1Position> position = decided;
+    if (position.isPresent()) {
+      reader.checkAtStart(position); // This needs no provider.
+    } else {
+      l1.within(CHECK_LIMIT, provider -> reader.poll(position, List.of(), false, false));
+    }
+  }
+
+  private void release(L1Client l1) {
+    if (ownsClient) {
+      l1.close();
+    }
   }
 
   @Override
@@ -153,13 +192,15 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * Asks the provider for the bridge, if the inbox is one, and waits up to 5 seconds for each
-   * answer. The follower need not have started.
+   * Asks the provider for the bridge, if the inbox is one, and waits up to 15 seconds. The follower
+   * need not have started.
    */
   public Optional<L1Bridge> readBridge() throws IOException {
-    try (Http http = new Http("hotshot-l1-provider", MAX_ANSWER_BYTES)) {
-      Rpc rpc = new JsonRpc(http, provider, TIMEOUT, L1Client.ACCESS);
-      return new RpcProvider(rpc, inbox).terms().bridge();
+    L1Client l1 = client.get();
+    try {
+      return l1.within(CHECK_LIMIT, provider -> new RpcProvider(provider, inbox).terms()).bridge();
+    } finally {
+      release(l1);
     }
   }
 
@@ -183,18 +224,22 @@ public final class L1Follower implements L1Source {
   private final class Rounds implements Worker.Round {
     private final HotShotNode engine;
     private final Signing run;
-    private final WaitLog waits =
-        new WaitLog(
-            System::nanoTime,
-            cause -> LOG.info("waiting for L1: {}", cause),
-            cause -> LOG.warn("cannot follow L1: {}", cause));
+    private final Scheduler time;
+    private final WaitLog waits;
 
     private Optional<L1Position> polled = Optional.empty();
-    private long polledNanos = System.nanoTime() - pollInterval.toNanos();
+    private long polledNanos;
 
-    Rounds(HotShotNode engine, Signing run) {
+    Rounds(HotShotNode engine, Signing run, Scheduler time) {
       this.engine = engine;
       this.run = run;
+      this.time = time;
+      waits =
+          new WaitLog(
+              time::nanoTime,
+              cause -> LOG.info("waiting for L1: {}", cause),
+              cause -> LOG.warn("cannot follow L1: {}", cause));
+      polledNanos = time.nanoTime() - pollInterval.toNanos();
     }
 
     @Override
@@ -206,10 +251,10 @@ public final class L1Follower implements L1Source {
       Optional<L1Position> position = decided;
       // A node that catches up sees the position move all the time.
       boolean hurries = !position.equals(polled) && run.status(position).problem().isEmpty();
-      if (System.nanoTime() - polledNanos >= pollInterval.toNanos() / (hurries ? 8 : 1)) {
+      if (time.nanoTime() - polledNanos >= pollInterval.toNanos() / (hurries ? 8 : 1)) {
         polled = position;
         run.poll(position, committee);
-        polledNanos = System.nanoTime();
+        polledNanos = time.nanoTime();
         Optional<String> problem = run.status(position).problem();
         if (problem.isPresent()) {
           waits.warn(problem.get());
@@ -225,7 +270,8 @@ public final class L1Follower implements L1Source {
     }
 
     Duration failed(RuntimeException failure) {
-      waits.warn(failure.toString());
+      run.fail(failure);
+      waits.warn(Problems.text(failure));
       return pollInterval;
     }
   }
@@ -233,31 +279,29 @@ public final class L1Follower implements L1Source {
   /** Configures a follower. */
   public static final class Builder {
     private final EthereumAddress inbox;
-    private final URI provider;
-    private Duration pollInterval = Duration.ofSeconds(4);
+    private final Supplier<L1Client> client;
+    private final boolean ownsClient;
+    private Optional<Duration> pollInterval = Optional.empty();
     private Optional<Function<L1Bridge, Optional<String>>> bridge = Optional.empty();
     private boolean needsBridge;
 
-    private Builder(EthereumAddress inbox, URI provider) {
-      String scheme = String.valueOf(provider.getScheme()).toLowerCase(Locale.ROOT);
-      if (!List.of("http", "https").contains(scheme) || provider.getHost() == null) {
-        throw new IllegalArgumentException(
-            "the L1 provider's URL must start with http:// or https:// and name a valid host");
-      }
+    private Builder(EthereumAddress inbox, Supplier<L1Client> client, boolean ownsClient) {
       this.inbox = inbox;
-      this.provider = provider;
+      this.client = client;
+      this.ownsClient = ownsClient;
     }
 
     /**
-     * Sets the time between polls, from 100 ms to a minute. The default is 4 seconds. Members
-     * should use the same.
+     * Sets the time between polls, from 100 ms to a minute. Each of them then asks the provider. By
+     * default a member polls every 4 seconds, but asks only as often as L1's finality requires.
+     * Members should use the same.
      */
     public Builder pollInterval(Duration interval) {
       if (interval.compareTo(TICK) < 0 || interval.compareTo(Duration.ofMinutes(1)) > 0) {
         throw new IllegalArgumentException(
             "the poll interval must be 100 ms to 1 minute, not " + interval);
       }
-      this.pollInterval = interval;
+      this.pollInterval = Optional.of(interval);
       return this;
     }
 

@@ -20,6 +20,22 @@ interface Provider {
     return failure instanceof RpcException call && (call.isMalformed() || call.isTooLarge());
   }
 
+  /** The reads of one poll. */
+  interface Poll<T> {
+    /** Reads; {@code isNew} means that earlier answers came from another provider. */
+    T read(boolean isNew) throws IOException;
+  }
+
+  /**
+   * Makes the reads of one poll from one provider.
+   *
+   * @param isQuiet whether earlier answers may be reused
+   * @param named the highest block that the chain or a member calls final
+   */
+  default <T> T poll(boolean isQuiet, long named, Poll<T> poll) throws IOException {
+    return poll.read(false);
+  }
+
   Terms terms() throws IOException;
 
   /** Returns the number of the latest finalized block. */

@@ -8,13 +8,16 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -23,7 +26,10 @@ import java.util.function.Consumer;
  * collects, and any thread may ask for an entry or the status.
  */
 final class Signing {
-  private static final long SIGNER_SECONDS = 10;
+  private static final Duration SIGNER_TIMEOUT = Duration.ofSeconds(10);
+
+  /** After so many polls without a quorum, every poll asks the provider. */
+  private static final int USUAL_POLLS = 4;
 
   /** After how many polls old answers are read again, and a batch with a quorum is overdue. */
   private static final int PATIENCE = 15;
@@ -36,6 +42,7 @@ final class Signing {
   private final Mailbox mailbox;
   private final SigningDomain domain;
   private final CryptoSuite crypto;
+  private final Scheduler scheduler;
   private final Consumer<ByteBuffer> broadcast;
   private final SignedBatches signed = new SignedBatches();
 
@@ -52,18 +59,20 @@ final class Signing {
   private volatile long undelivered;
   private volatile long malformed;
   private volatile boolean signs;
-  private volatile Optional<String> problem = Optional.empty();
+  private volatile Optional<L1Fault> problem = Optional.empty();
 
   Signing(
       BatchReader reader,
       Mailbox mailbox,
       SigningDomain domain,
       CryptoSuite crypto,
+      Scheduler scheduler,
       Consumer<ByteBuffer> broadcast) {
     this.reader = reader;
     this.mailbox = mailbox;
     this.domain = domain;
     this.crypto = crypto;
+    this.scheduler = scheduler;
     this.broadcast = broadcast;
   }
 
@@ -80,23 +89,36 @@ final class Signing {
     mailbox.advance(committee);
     PublicKey self = crypto.signer().publicKey();
     try {
-      if (committee.indexOf(self).isPresent()) {
-        List<L1Batch> batches = reader.read(position, mailbox.numbers());
+      boolean isMember = committee.indexOf(self).isPresent();
+      BatchReader.Reading reading =
+          reader.poll(
+              position, mailbox.numbers(), isMember, problem.isEmpty() && waited < USUAL_POLLS);
+      if (isMember) {
+        List<L1Batch> batches = reading.batches();
         sign(batches, committee);
-        signs = true;
         // The batch of the position itself is signed too, to show that this member is reading.
         waited += L1Rules.objectionTo(batches.get(0), position).isEmpty() ? 1 : 0;
-      } else {
-        signs = false;
-        reader.terms(position);
       }
-      undelivered = reader.undelivered(position);
-      problem = ignored < PATIENCE ? Optional.empty() : Optional.of(NOT_INCLUDED);
+      signs = isMember;
+      undelivered = reading.undelivered();
+      problem =
+          ignored < PATIENCE
+              ? Optional.empty()
+              : Optional.of(new L1Fault(L1Fault.Kind.NOT_INCLUDED, NOT_INCLUDED));
     } catch (IOException e) {
       malformed = malformed + (Provider.isMalformed(e) ? 1 : 0);
-      signs = false;
-      problem = Optional.of(String.valueOf(e.getMessage()));
+      fail(e);
     }
+  }
+
+  /** Reports a failure until the next poll succeeds. */
+  void fail(Exception failure) {
+    signs = false;
+    problem = Optional.of(L1Fault.of(failure));
+  }
+
+  Optional<L1Fault> fault() {
+    return problem;
   }
 
   /**
@@ -134,13 +156,12 @@ final class Signing {
 
   private Signature signature(Hash batch) throws IOException, InterruptedException {
     try {
-      return crypto
-          .signer()
-          .sign(L1Batch.statement(domain, batch))
-          .toCompletableFuture()
-          .get(SIGNER_SECONDS, TimeUnit.SECONDS);
+      return scheduler.await(
+          crypto.signer().sign(L1Batch.statement(domain, batch)).toCompletableFuture(),
+          SIGNER_TIMEOUT);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the node's signer did not sign the batch: " + e, e);
+      throw new L1Fault(
+          L1Fault.Kind.SIGNER, "the node's signer did not sign the batch: " + Problems.describe(e));
     }
   }
 
@@ -166,6 +187,11 @@ final class Signing {
 
   L1Status status(Optional<L1Position> position) {
     List<PublicKey> missing = signs ? signed.missing() : List.of();
-    return new L1Status(position, undelivered, missing, malformed + mailbox.dropped(), problem);
+    return new L1Status(
+        position,
+        undelivered,
+        missing,
+        malformed + mailbox.dropped(),
+        problem.map(L1Fault::getMessage));
   }
 }

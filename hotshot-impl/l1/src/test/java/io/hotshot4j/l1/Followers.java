@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,6 +59,7 @@ final class Followers {
               mailboxes.get(i),
               Samples.GENESIS.domain(),
               new CryptoSuite(signer, Ed25519.verifier(), Ed25519.quorumScheme()),
+              Scheduler.SYSTEM,
               frame -> broadcast(self, frame)));
     }
   }

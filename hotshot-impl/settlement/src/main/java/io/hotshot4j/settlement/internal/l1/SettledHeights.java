@@ -7,6 +7,9 @@ import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.FinalizedValue;
+import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -20,6 +23,7 @@ import java.util.function.LongConsumer;
 public final class SettledHeights implements FinalityPoller.Reader {
   private final EthereumAddress address;
   private final Source source;
+  private final FinalizedValue<LightClientContract.Newest> finalized = new FinalizedValue<>();
   private final Consumer<BlockHeight> onSettled;
 
   /** Gives the chain of the node's current run. */
@@ -39,19 +43,28 @@ public final class SettledHeights implements FinalityPoller.Reader {
   @Override
   public void read(Rpc provider, long known, LongConsumer found) throws IOException {
     LightClientContract lightClient = new LightClientContract(provider, address);
-    lightClient.requireGenesis(source.chain().genesis());
+    lightClient.requireGenesis(chain().genesis());
     Optional<LightClientContract.Newest> newer =
-        lightClient.newest("finalized").filter(newest -> newest.height() > known);
+        finalized.read(provider, lightClient::newest).filter(newest -> newest.height() > known);
     if (newer.isPresent()) {
-      check(newer.get(), source.chain());
+      check(newer.get(), chain());
       onSettled.accept(new BlockHeight(newer.get().height()));
       found.accept(newer.get().height());
     }
   }
 
+  private OwnChain chain() throws L1Fault {
+    try {
+      return source.chain();
+    } catch (IOException e) {
+      throw new L1Fault(L1Fault.Kind.NODE_BEHIND, Problems.text(e));
+    }
+  }
+
   private void check(LightClientContract.Newest state, OwnChain chain) throws IOException {
     if (state.height() > chain.decidedHeight().getAsLong()) {
-      throw new IOException(
+      throw new L1Fault(
+          L1Fault.Kind.NODE_BEHIND,
           "the light client is at height %d, which this node has not reached; this ends when the node has caught up"
               .formatted(state.height()));
     }
@@ -66,11 +79,13 @@ public final class SettledHeights implements FinalityPoller.Reader {
             .apply(own.get())
             .orElseThrow(
                 () ->
-                    new IOException(
+                    new L1Fault(
+                        L1Fault.Kind.NODE_BEHIND,
                         "this node cannot check the state at height %d yet: it lacks the root"
                             .formatted(state.height())));
     if (time != state.timestampMillis() || !root.equals(state.blocks())) {
-      throw new IOException(
+      throw new L1Fault(
+          L1Fault.Kind.OTHER_HISTORY,
           ("the light client %s has another chain than this node: at height %d it has root %s and"
                   + " time %d, but this node has root %s and time %d. Check the light client's"
                   + " address and compare with another provider")

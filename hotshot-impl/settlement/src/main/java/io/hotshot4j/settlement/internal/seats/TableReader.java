@@ -10,6 +10,7 @@ import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.settlement.internal.l1.StakedSeat;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.L1Header;
 import java.io.IOException;
 import java.time.Instant;
@@ -17,22 +18,34 @@ import java.util.Optional;
 
 /** Reads the seal that counts at the chain's L1 position. One thread polls, and any may read. */
 public final class TableReader {
-  private static final int REFRESH_POLLS = 15;
+  /** At one position, the table is read again after so many polls, and then at the longer pace. */
+  private static final int FIRST_REFRESH = 15;
+
+  private static final int REFRESH_POLLS = 150;
   private static final String OPEN =
       "the stake table %s is open to anyone and has no slashing, so whoever borrows enough stake"
           + " could take the bridge's funds; deploy a table with an admitter";
+  private static final String MAY_BE_BRIDGE =
+      "the table is open, and the inbox may be a bridge until it is read";
+
   private static final String OTHER_CLIENT =
       "the stake table %s uses the light client %s, not the bridge's 0x%s, so it could release"
           + " stakes that still control the bridge; deploy a table with the bridge's address as its"
           + " light client";
 
   /** The provider's answers show that the node is configured for the wrong table. */
-  public static final class WrongTable extends IOException {
+  public static final class WrongTable extends L1Fault {
     private static final long serialVersionUID = 1L;
 
     WrongTable(String message) {
-      super(message);
+      super(Kind.CONTRACT, message);
     }
+  }
+
+  /** The reads of one poll. */
+  public interface Read {
+    /** Makes them. */
+    Result from(Source provider) throws IOException;
   }
 
   /** A provider's view of the table. */
@@ -46,10 +59,20 @@ public final class TableReader {
     /** Returns the hash of an L1 block. */
     Hash hashOf(long block) throws IOException;
 
+    /** See {@link Rpc#fromOne}. */
+    default Result fromOne(Read read) throws IOException {
+      return read.from(this);
+    }
+
     /** Returns the view of a JSON-RPC provider. */
     static Source of(Rpc rpc, EthereumAddress table) {
       StakeTableContract contract = new StakeTableContract(rpc, table);
       return new Source() {
+        @Override
+        public Result fromOne(Read read) throws IOException {
+          return rpc.fromOne(provider -> read.from(Source.of(provider, table)));
+        }
+
         @Override
         public StakeTableContract.Terms terms() throws IOException {
           return contract.terms();
@@ -73,9 +96,14 @@ public final class TableReader {
    *
    * @param sealed the latest seal that has been read, which a failure does not remove; a refused
    *     table has none
-   * @param problem why the seal must not be followed now
+   * @param fault why the seal must not be followed now
    */
-  public record Result(Optional<Sealed> sealed, Optional<String> problem) {}
+  public record Result(Optional<Sealed> sealed, Optional<L1Fault> fault) {
+    /** Returns the message of the fault. */
+    public Optional<String> problem() {
+      return fault.map(L1Fault::getMessage);
+    }
+  }
 
   private final EthereumAddress table;
   private volatile Optional<StakeTableContract.Terms> known = Optional.empty();
@@ -142,27 +170,40 @@ public final class TableReader {
       Optional<L1Bridge> bridge) {
     boolean isKnown = position.isPresent() && position.equals(polled) && result.problem().isEmpty();
     polled = position;
-    if (++polls % REFRESH_POLLS != 0 && isKnown && bridge.flatMap(this::objectionTo).isEmpty()) {
+    polls = isKnown ? polls + 1 : 0;
+    if (polls % REFRESH_POLLS != FIRST_REFRESH
+        && isKnown
+        && bridge.flatMap(this::objectionTo).isEmpty()) {
       return;
     }
     try {
-      StakeTableContract.Terms terms = terms(source, genesis);
-      Optional<String> objection = bridge.flatMap(this::objectionTo);
-      if (terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))) {
-        fail("the table is open, and the inbox may be a bridge until it is read");
-      } else if (objection.isPresent() || position.isEmpty()) {
-        result = new Result(Optional.empty(), objection);
-      } else {
-        result = new Result(read(source, terms, position.get().block()), Optional.empty());
-      }
+      result =
+          source.fromOne(
+              provider -> {
+                StakeTableContract.Terms terms = terms(provider, genesis);
+                Optional<String> objection = bridge.flatMap(this::objectionTo);
+                if (terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))) {
+                  return failed(new L1Fault(L1Fault.Kind.OBJECTION, MAY_BE_BRIDGE));
+                }
+                if (objection.isPresent() || position.isEmpty()) {
+                  return new Result(
+                      Optional.empty(),
+                      objection.map(text -> new L1Fault(L1Fault.Kind.OBJECTION, text)));
+                }
+                return new Result(read(provider, terms, position.get().block()), Optional.empty());
+              });
     } catch (IOException e) {
-      fail(String.valueOf(e.getMessage()));
+      result = failed(L1Fault.of(e));
     }
   }
 
   /** Keeps this node from following the table until a poll succeeds. */
   public void fail(String problem) {
-    result = new Result(result.sealed(), Optional.of(problem));
+    result = failed(new L1Fault(L1Fault.Kind.DEFECT, problem));
+  }
+
+  private Result failed(L1Fault fault) {
+    return new Result(result.sealed(), Optional.of(fault));
   }
 
   private static Optional<Sealed> read(Source source, StakeTableContract.Terms terms, L1Block at)

@@ -1,29 +1,32 @@
 package io.hotshot4j.support.internal.l1;
 
-import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows what a contract holds in finalized L1 blocks, with one poll in each interval. Providers
- * are asked in rotation and the height never decreases, so one that fails or lags does no harm.
- * They are trusted not to report too much. Thread-safe.
+ * Follows what a contract holds in finalized L1 blocks, at an interval or whenever finality moves.
+ * The height never decreases, so a provider that fails or lags does no harm. Providers are trusted
+ * not to report too much. Thread-safe.
  */
 public final class FinalityPoller implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FinalityPoller.class);
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** After finality has moved, a second read makes up for a back end that lagged. */
+  private static final Duration SECOND_READ = Duration.ofSeconds(15);
+
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
   /** Reads one kind of contract. */
   @FunctionalInterface
@@ -36,30 +39,41 @@ public final class FinalityPoller implements AutoCloseable {
         throws IOException, InterruptedException;
   }
 
-  private final Http http = new Http("hotshot-l1-finality-http", JsonRpc.MAX_RESPONSE_BYTES);
-  private final List<JsonRpc> providers;
+  private final L1Client l1;
   private final Reader reader;
   private final Worker worker;
   private final AtomicLong finalizedUntil = new AtomicLong();
-  private volatile String problem = "";
-  private int turn;
+  private volatile Optional<L1Fault> fault = Optional.empty();
+  private long finalizedBlock = -1;
+  private long dueNanos;
 
-  /** Creates a poller, which must be closed even if it is not started. */
+  /** Creates a poller with a client of its own. */
   public FinalityPoller(List<URI> providers, Duration interval, Reader reader) {
-    this.providers =
-        providers.stream().map(provider -> new JsonRpc(http, provider, TIMEOUT)).toList();
+    this(L1Client.open(providers), Optional.of(interval), reader);
+  }
+
+  /** Creates a poller, which does not close the client. Without an interval, L1 sets the pace. */
+  public FinalityPoller(L1Client l1, Optional<Duration> interval, Reader reader) {
+    this.l1 = l1;
     this.reader = reader;
     this.worker =
         new Worker(
+            l1.scheduler(),
             "hotshot-l1-finality",
             () -> {
-              poll();
-              return interval;
+              if (interval.isPresent() || isDue()) {
+                poll();
+              }
+              return interval.orElse(fault.isPresent() ? l1.pace() : L1Client.FASTEST_PACE);
             },
             defect -> {
               LOG.error("reading L1 finality failed", defect);
-              problem = "reading L1 finality failed: " + defect;
-              return interval;
+              fault =
+                  Optional.of(
+                      new L1Fault(
+                          L1Fault.Kind.DEFECT,
+                          "reading L1 finality failed: " + Problems.text(defect)));
+              return interval.orElse(l1.pace());
             });
   }
 
@@ -76,38 +90,69 @@ public final class FinalityPoller implements AutoCloseable {
 
   /** Returns why the last poll failed with every provider, or an empty string if it did not. */
   public String problem() {
-    return problem;
+    return fault.map(L1Fault::getMessage).orElse("");
+  }
+
+  /** Returns the {@link #problem} with its kind. */
+  public Optional<L1Fault> fault() {
+    return fault;
+  }
+
+  private boolean isDue() {
+    long before = finalizedBlock;
+    try {
+      finalizedBlock = l1.finalized();
+    } catch (IOException e) {
+      fail(e);
+      return false;
+    }
+    long now = l1.scheduler().nanoTime();
+    if (finalizedBlock == before && fault.isEmpty() && now - dueNanos < 0) {
+      return false;
+    }
+    dueNanos = now + (finalizedBlock == before ? LONGEST_PAUSE : SECOND_READ).toNanos();
+    return true;
   }
 
   /** Asks providers until one answers. */
-  public void poll() throws InterruptedException {
-    List<String> failures = new ArrayList<>();
-    while (failures.size() < providers.size() && !worker.isClosed()) {
-      Rpc provider = providers.get(turn);
-      turn = (turn + 1) % providers.size();
-      try {
-        reader.read(
-            provider,
-            finalizedUntil.get(),
-            height -> finalizedUntil.accumulateAndGet(height, Math::max));
-        problem = "";
-        return;
-      } catch (IOException e) {
-        failures.add((e instanceof RpcException ? "" : provider + ": ") + Problems.text(e));
-      }
+  public void poll() {
+    try {
+      l1.fromOne(this::read);
+      fault = Optional.empty();
+    } catch (IOException e) {
+      fail(e);
     }
+  }
+
+  private long read(Rpc provider) throws IOException {
+    try {
+      reader.read(
+          provider,
+          finalizedUntil.get(),
+          height -> finalizedUntil.accumulateAndGet(height, Math::max));
+      return finalizedUntil.get();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    } catch (RpcException | Contract.Refused e) {
+      throw e; // These name the provider.
+    } catch (IOException e) {
+      throw new L1Fault(L1Fault.of(e).kind(), provider + ": " + Problems.text(e));
+    }
+  }
+
+  private void fail(IOException failure) {
     if (!worker.isClosed()) {
-      String now = "cannot read the finalized L1 block: " + String.join("; ", failures);
-      if (!Problems.isSame(now, problem)) {
+      String now = "cannot read the finalized L1 block: " + Problems.text(failure);
+      if (!Problems.isSame(now, problem())) {
         LOG.warn("{}", now);
       }
-      problem = now;
+      fault = Optional.of(new L1Fault(L1Fault.of(failure).kind(), now));
     }
   }
 
   @Override
   public void close() {
     worker.close();
-    http.close();
   }
 }

@@ -33,12 +33,15 @@ import org.jspecify.annotations.Nullable;
  * client has returned, unless the provider lacks those blocks for several seconds. Thread-safe.
  */
 public final class L1Client implements Rpc, AutoCloseable {
+  /** The time between polls of an L1 that finalizes quickly. */
+  public static final Duration FASTEST_PACE = Duration.ofSeconds(4);
+
   /** How long a request is repeated while another provider has not been tried. */
   static final Duration BRIEF_RETRIES = Duration.ofSeconds(3);
 
   private static final Duration RETRIES = Duration.ofSeconds(30);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration FASTEST_PACE = Duration.ofSeconds(4);
+  private static final int REREADS = 4;
   private static final Duration SLOWEST_PACE = Duration.ofSeconds(24);
 
   /** Polling adds about 2 % to the time that L1 takes to finalize a block. */
@@ -142,6 +145,10 @@ public final class L1Client implements Rpc, AutoCloseable {
           Finality old = finality;
           long began = scheduler.nanoTime();
           L1Header block = L1Header.read(provider, L1Header.FINALIZED);
+          // A back end that lags reports an earlier block.
+          for (int i = 0; i < REREADS && old != null && block.number() < old.number(); i++) {
+            block = L1Header.read(provider, L1Header.FINALIZED);
+          }
           long age = scheduler.currentTimeMillis() / 1000 - block.timeSeconds();
           long seconds =
               old == null || old.number() != block.number()
