@@ -1,6 +1,7 @@
 package io.hotshot4j.client;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
@@ -284,6 +285,21 @@ public final class HotShotClient implements AutoCloseable {
    */
   public long height() {
     return ask(Node::height);
+  }
+
+  /**
+   * Returns the verified block at a height, or throws a {@link ClientException} if no node has it.
+   */
+  public Block block(long height) {
+    return ask(node -> node.block(height));
+  }
+
+  /**
+   * Returns the verified audit path from a block to the root in a later one, as contracts need it,
+   * or throws a {@link ClientException}.
+   */
+  public List<Hash> auditPath(Block older, Block newer) {
+    return ask(node -> node.auditPath(older, newer));
   }
 
   /**

@@ -233,6 +233,26 @@ final class Node {
             connections.threads());
   }
 
+  /** The verified audit path from a block to the root in a later one. */
+  CompletableFuture<List<Hash>> auditPath(Block older, Block newer) {
+    return ancestry(older.leaf(), newer)
+        .thenApply(
+            claim ->
+                claim
+                    .map(Ancestry::proof)
+                    .filter(it -> it.verify(older.leaf(), newer))
+                    .orElseThrow(() -> NodeFault.of("the audit path is false"))
+                    .path());
+  }
+
+  /** The verified block at a height. Any namespace serves to prove it. */
+  CompletableFuture<Block> block(long height) {
+    String path = "availability/block/" + height + "/" + (height + 1) + "/namespace/0";
+    return askForProof(path, pace.answer())
+        .thenComposeAsync(answer -> checked(0, height, successful(answer)), connections.threads())
+        .thenApply(batch -> batch.contents().get(0).block());
+  }
+
   /** Skips the two blocks and the commit proof, for which the client has its own. */
   private static BlockProof path(Bytes answer) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(answer);

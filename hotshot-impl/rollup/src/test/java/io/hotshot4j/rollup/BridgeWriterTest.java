@@ -14,12 +14,14 @@ import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.l1.Account;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -196,9 +198,10 @@ class BridgeWriterTest {
           }
         };
     Duration time = Duration.ofSeconds(20);
-    var l1 = new WriterSettings(List.of(bridge.url()), bridge.lightClient, time, time, 0, 0);
-    Account payer = l1.account(Account.key("%064x".formatted(1)));
-    try (BatchWriter rounds = new BatchWriter(l1, payer, unsigned).confirming(writer)) {
+    var settings = new WriterSettings(List.of(), bridge.lightClient, time, time, 0, 0);
+    L1Client l1 = new L1Client(List.of(provider), Scheduler.SYSTEM);
+    try (BatchWriter rounds =
+        settings.writer(l1, Payer.of("%064x".formatted(1)), unsigned).confirming(writer)) {
       rounds.round();
     }
     assertTrue(bridge.calls.toString().contains("isFinalized"));

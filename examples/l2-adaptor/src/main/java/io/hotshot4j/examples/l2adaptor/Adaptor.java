@@ -20,6 +20,7 @@ import io.hotshot4j.examples.l2adaptor.writer.RollupPhases;
 import io.hotshot4j.examples.l2adaptor.writer.RollupReader;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.settlement.LightClientCalls;
 import io.hotshot4j.settlement.internal.l1.SealedUrls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -27,6 +28,8 @@ import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import java.io.IOException;
@@ -45,7 +48,6 @@ import org.slf4j.LoggerFactory;
 public final class Adaptor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Adaptor.class);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
   private final Resources parts = new Resources(e -> LOG.warn("closing failed", e));
 
@@ -60,7 +62,14 @@ public final class Adaptor implements AutoCloseable {
     try {
       Hash genesis =
           KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers());
-      Supplier<List<URI>> seats = seats(settings, genesis);
+      Optional<L1Client> l1 =
+          settings
+              .contract()
+              .map(ContractSettings::providers)
+              .filter(urls -> !urls.isEmpty())
+              .or(() -> settings.table().map(TableSettings::providers))
+              .map(urls -> parts.add(L1Client.open(urls)));
+      Supplier<List<URI>> seats = seats(l1, settings, genesis);
       HotShotClient anybody =
           parts.add(KnownNetwork.connect(genesis, settings.sequencers(), seats, checkpoint));
       HotShotClient hotshot = settings.token().map(anybody::withToken).orElse(anybody);
@@ -69,7 +78,7 @@ public final class Adaptor implements AutoCloseable {
       long namespace = settings.namespace().orElse(rules.chainId());
       Optional<EthereumAddress> contract = settings.contract().map(ContractSettings::address);
       Optional<ContractFacts> facts =
-          settings.contract().flatMap(where -> check(where, settings, genesis, namespace));
+          settings.contract().flatMap(where -> check(l1, where, settings, genesis, namespace));
       long firstHeight = facts.map(ContractFacts::start).or(settings::firstHeight).orElse(1L);
       RollupId id = new RollupId(genesis, namespace, rules.chainId(), firstHeight, contract);
       Optional<Terms> opening =
@@ -84,7 +93,18 @@ public final class Adaptor implements AutoCloseable {
       Optional<BatchWriter> writer =
           settings
               .writer()
-              .map(how -> parts.add(write(how, settings, seats, hotshot, id, feed, phase1.get())));
+              .map(
+                  how ->
+                      parts.add(
+                          write(
+                              l1.orElseThrow(),
+                              how,
+                              settings,
+                              seats,
+                              hotshot,
+                              id,
+                              feed,
+                              phase1.get())));
       Optional<FinalityPoller> settlement =
           settings
               .contract()
@@ -115,13 +135,12 @@ public final class Adaptor implements AutoCloseable {
   }
 
   /** Waits for the first poll, because every configured node may be gone. */
-  private Supplier<List<URI>> seats(AdaptorSettings settings, Hash genesis) {
+  private Supplier<List<URI>> seats(Optional<L1Client> l1, AdaptorSettings settings, Hash genesis) {
     if (settings.table().isEmpty()) {
       return List::of;
     }
     TableSettings table = settings.table().get();
-    SealedUrls sealed =
-        new SealedUrls(parts.add(L1Client.open(table.providers())), table.table(), genesis);
+    SealedUrls sealed = new SealedUrls(l1.orElseThrow(), table.table(), genesis);
     TableUrls urls = parts.add(new TableUrls(sealed::read, table.reach(), table.interval()));
     try {
       urls.poll();
@@ -135,9 +154,13 @@ public final class Adaptor implements AutoCloseable {
   }
 
   private static Optional<ContractFacts> check(
-      ContractSettings where, AdaptorSettings settings, Hash genesis, long namespace) {
+      Optional<L1Client> l1,
+      ContractSettings where,
+      AdaptorSettings settings,
+      Hash genesis,
+      long namespace) {
     return KnownContract.check(
-        where.providers().stream().map(url -> new JsonRpc(url, CHECK_TIMEOUT)).toList(),
+        l1.map(L1Client::providers).orElse(List.of()),
         where.address(),
         settings.storage(),
         new KnownContract.Expected(genesis, namespace, settings.firstHeight()));
@@ -163,7 +186,8 @@ public final class Adaptor implements AutoCloseable {
     }
   }
 
-  private static BatchWriter write(
+  private BatchWriter write(
+      L1Client l1,
       WriterSettings how,
       AdaptorSettings settings,
       Supplier<List<URI>> seats,
@@ -178,15 +202,11 @@ public final class Adaptor implements AutoCloseable {
                 () ->
                     new IllegalArgumentException(
                         "writing to L1 requires a funded account: set --sequencer-mnemonic"));
-    return RollupPhases.startWriter(
-        how,
-        key,
-        hotshot,
-        id,
-        new Rules(id.chainId()),
-        progress,
-        phase1,
-        () -> KnownNetwork.all(settings.sequencers(), seats));
+    Supplier<List<URI>> nodes = () -> KnownNetwork.all(settings.sequencers(), seats);
+    LightClientCalls calls =
+        parts.add(
+            new LightClientCalls(hotshot.genesis(), hotshot::epochs, nodes, new SharedClient(l1)));
+    return RollupPhases.startWriter(l1, how, Payer.of(key), hotshot, id, progress, phase1, calls);
   }
 
   @Override

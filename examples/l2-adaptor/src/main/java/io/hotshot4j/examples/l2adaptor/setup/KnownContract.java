@@ -6,7 +6,6 @@ import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.Problems;
@@ -54,7 +53,7 @@ public final class KnownContract {
    * @return empty if there are no providers and nothing is stored
    */
   public static Optional<ContractFacts> check(
-      List<JsonRpc> providers,
+      List<? extends Rpc> providers,
       EthereumAddress address,
       Optional<Path> directory,
       Expected expected) {
@@ -87,7 +86,7 @@ public final class KnownContract {
   }
 
   /** Reads a contract. At least one provider must answer, and all that do must agree. */
-  public static ContractFacts read(List<JsonRpc> providers, EthereumAddress address) {
+  public static ContractFacts read(List<? extends Rpc> providers, EthereumAddress address) {
     List<String> problems = new ArrayList<>();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       problems.clear();
@@ -107,7 +106,7 @@ public final class KnownContract {
   }
 
   private static Map<ContractFacts, Rpc> ask(
-      List<JsonRpc> providers, EthereumAddress address, List<String> problems) {
+      List<? extends Rpc> providers, EthereumAddress address, List<String> problems) {
     Map<ContractFacts, Rpc> answers = new LinkedHashMap<>();
     for (Rpc provider : providers) {
       try {

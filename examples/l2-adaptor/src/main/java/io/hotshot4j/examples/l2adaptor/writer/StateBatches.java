@@ -1,73 +1,67 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.settlement.internal.l1.EpochEnds;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
-import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Phase 2: one finalized state, signed by the members, fixes all blocks below it. While those have
- * no rollup transaction, states go only to the light client, to keep its escape hatch closed.
- *
- * <p>The {@linkplain EpochEnds ends of epochs} come first, whether or not there is a batch.
+ * no rollup transaction, states go only to the light client, to keep its escape hatch closed. The
+ * ends of epochs come first, whether or not there is a batch.
  */
-final class StateBatches implements Batches {
-  private final LongSupplier hotshotHeight;
-  private final EpochEnds ends;
-  private final Backlog backlog;
-  private final Duration maxStateAge;
+record StateBatches(
+    LongSupplier hotshotHeight, Backlog backlog, Updates updates, Duration maxStateAge)
+    implements Batches {
+  private static final String SEQUENCE =
+      "sequence((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)";
 
-  /**
-   * Creates the batches of one rollup.
-   *
-   * @param fetchEpochs asks a node for further ends, with the client that the backlog reads from
-   */
-  StateBatches(
-      LongSupplier hotshotHeight,
-      Supplier<EpochHistory> fetchEpochs,
-      Backlog backlog,
-      Certificates certificates,
-      Duration maxStateAge) {
-    this.hotshotHeight = hotshotHeight;
-    this.ends = new EpochEnds(fetchEpochs, certificates);
-    this.backlog = backlog;
-    this.maxStateAge = maxStateAge;
+  /** See {@link io.hotshot4j.settlement.LightClientCalls#update}. */
+  interface Updates {
+    Optional<Bytes> towards(String lightClient, long height)
+        throws IOException, InterruptedException;
   }
 
   @Override
   public Optional<Batch> next(Contract rollup) throws IOException, InterruptedException {
-    LightClientContract lightClient =
-        LightClientContract.usedBy(rollup.provider(), rollup.address());
-    return ends.next(
-        lightClient, (epoch, finalized) -> within(epoch, finalized, rollup, lightClient));
+    EthereumAddress address = Contract.addressAt(rollup.read("lightClient()", 1), 0);
+    Optional<Bytes> end = updates.towards(address.toString(), 0);
+    if (end.isPresent()) {
+      return Optional.of(batch(end.get(), false, address));
+    }
+    Contract lightClient = new Contract(rollup.provider(), address);
+    long height = hotshotHeight.getAsLong();
+    long written = Contract.number(rollup.read("sequencedUntil()", 1), 0);
+    boolean hasBatch = backlog.hasTransaction(written, height);
+    // The backlog's blocks may have shown that the epoch has ended.
+    Optional<Bytes> update =
+        updates.towards(address.toString(), hasBatch || isOld(lightClient) ? height : 0);
+    if (update.isPresent()) {
+      return Optional.of(batch(update.get(), hasBatch, address));
+    }
+    return hasBatch && Contract.number(lightClient.read("newest()", 4), 1) >= height
+        ? Optional.of(new Batch(noState().call(SEQUENCE), false))
+        : Optional.empty();
   }
 
-  private Optional<Batch> within(
-      Membership epoch, long finalized, Contract rollup, LightClientContract lightClient)
-      throws IOException, InterruptedException {
-    long height = hotshotHeight.getAsLong();
-    boolean isNewer = EpochEnds.isNewer(height, epoch, finalized);
-    long written = Contract.number(rollup.read("sequencedUntil()", 1), 0);
-    if (backlog.hasTransaction(written, isNewer ? height : Math.min(height, finalized))) {
-      AbiWriter state = isNewer ? ends.signed(lightClient, epoch, height) : noState();
-      return Optional.of(new Batch(state.call("sequence" + LightClientContract.ARGUMENTS), false));
+  /** The rollup contract takes the same arguments as the light client, and passes them on. */
+  private static Batch batch(Bytes update, boolean hasBatch, EthereumAddress lightClient)
+      throws IOException {
+    Bytes arguments = update.slice(4, update.length() - 4);
+    boolean endsEpoch = Contract.number(arguments, 0) != Contract.number(arguments, 5);
+    if (endsEpoch || !hasBatch) {
+      return new Batch(update, endsEpoch, Optional.of(lightClient));
     }
-    if (isNewer && isOld(lightClient)) {
-      return Optional.of(lightClient.update(ends.signed(lightClient, epoch, height), false));
-    }
-    return Optional.empty();
+    CanonicalWriter call = new CanonicalWriter(update.length()).raw(AbiWriter.selector(SEQUENCE));
+    return new Batch(call.raw(arguments).toBytes(), false);
   }
 
   /** Given a state that is not newer, the rollup contract uses the light client's own. */
@@ -80,7 +74,10 @@ final class StateBatches implements Batches {
   }
 
   /** The light client measures the age, so it is L1's clock that counts, as for the hatch. */
-  private boolean isOld(LightClientContract lightClient) throws IOException {
-    return !maxStateAge.isZero() && lightClient.isOlderThan(maxStateAge.toSeconds());
+  private boolean isOld(Contract lightClient) throws IOException {
+    AbiWriter age = new AbiWriter().number(maxStateAge.toSeconds());
+    return !maxStateAge.isZero()
+        && Contract.number(lightClient.read("lagOverEscapeHatchThreshold(uint256)", age, 1), 0)
+            != 0;
   }
 }

@@ -23,11 +23,15 @@ import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ProxyProvider.Fault;
+import io.hotshot4j.settlement.LightClientCalls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -91,7 +95,9 @@ class BatchWriterTest {
     RollupId id =
         new RollupId(hotshot.genesis().hash(), Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(rollup));
     Rules rules = new Rules(Wallet.CHAIN);
+    L1Client l1 = closing(L1Client.open(List.of(providers)));
     return RollupPhases.startWriter(
+        l1,
         new WriterSettings(
             List.of(providers),
             rollup,
@@ -101,10 +107,9 @@ class BatchWriterTest {
             500_000_000_000L,
             Duration.ZERO,
             Optional.empty()),
-        account(account),
+        Payer.of(account(account)),
         client,
         id,
-        rules,
         new Feed(
             client,
             id,
@@ -113,7 +118,12 @@ class BatchWriterTest {
             Optional.empty()),
         TransactionBatches.of(
             client, id, () -> client.height() + 1, () -> Optional.of(Stage.USED), false),
-        () -> hotshot.addresses(0));
+        closing(
+            new LightClientCalls(
+                hotshot.genesis(),
+                client::epochs,
+                () -> hotshot.addresses(0),
+                new SharedClient(l1))));
   }
 
   /** One that can be executed, and one that cannot and is left out on L1, too. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
@@ -16,7 +17,6 @@ import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
-import io.hotshot4j.examples.l2adaptor.writer.NodeBlocks;
 import io.hotshot4j.examples.sequencer.node.L1Settings;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
@@ -185,14 +185,11 @@ class ForcedTransactionTest {
     }
 
     // The writer needs a path only if the state's own header has no position.
-    NodeBlocks blocks = new NodeBlocks(() -> hotshot.addresses(0));
-    Eventually.retryUntil(
-        "a path",
-        () -> {
-          long until = get("/status/block-height").asLong();
-          return new BlockProof(blocks.path(1, until))
-              .verify(blocks.block(1).leaf(), blocks.block(until));
-        });
+    try (HotShotClient reader = HotShotClient.of(hotshot.genesis(), hotshot.addresses(0))) {
+      Block first = reader.block(1);
+      Block last = reader.block(reader.height());
+      assertTrue(new BlockProof(reader.auditPath(first, last)).verify(first.leaf(), last));
+    }
   }
 
   @Test

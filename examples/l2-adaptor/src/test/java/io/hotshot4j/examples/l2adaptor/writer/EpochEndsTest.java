@@ -29,6 +29,7 @@ import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import io.hotshot4j.settlement.LightClientCalls;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
@@ -231,10 +232,9 @@ class EpochEndsTest {
     return certificate.arguments().call(function + ARGUMENTS);
   }
 
-  private HttpCertificates signatures(String... names) {
+  private List<URI> urls(String... names) {
     String base = "http://127.0.0.1:" + nodes.getAddress().getPort() + "/";
-    return new HttpCertificates(
-        genesis, Stream.of(names).map(it -> URI.create(base + it)).toList());
+    return Stream.of(names).map(it -> URI.create(base + it)).toList();
   }
 
   private StateBatches batches(String... names) {
@@ -249,9 +249,9 @@ class EpochEndsTest {
         };
     return new StateBatches(
         () -> height,
-        this::fetchEpochs,
         new Backlog(source, id, new Rules(Wallet.CHAIN), () -> Optional.of(Stage.USED)),
-        signatures(names),
+        new LightClientCalls(genesis, this::fetchEpochs, () -> urls(names), List.of(l1.url()))
+            ::update,
         Duration.ZERO);
   }
 
@@ -385,8 +385,11 @@ class EpochEndsTest {
   void aDeploymentTakesOnlyTheCommitteeThatTheChainNames() throws IOException {
     for (int epoch = 0; epoch < 4; epoch++) {
       assertEquals(
-          COMMITTEES.get(epoch).hash(), signatures("liar", "8").committee(epochs.get(epoch)));
+          COMMITTEES.get(epoch).hash(),
+          new HttpCertificates(genesis, urls("liar", "8")).committee(epochs.get(epoch)));
     }
-    assertThrows(IOException.class, () -> signatures("liar").committee(epochs.get(3)));
+    assertThrows(
+        IOException.class,
+        () -> new HttpCertificates(genesis, urls("liar")).committee(epochs.get(3)));
   }
 }

@@ -7,15 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
@@ -24,22 +19,26 @@ import io.hotshot4j.examples.l2adaptor.chain.Message;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
-import io.hotshot4j.settlement.internal.signing.Certificates;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.l1.Account;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.ConfirmCalls;
-import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,8 +54,7 @@ class WriterRoundsTest {
   private static final Bytes TRANSFER = WALLET.transfer(0).encoded();
   private static final Terms TERMS = new Terms(KEY.address(), 2);
   private static final Hash HASH = Hash.of(new byte[Hash.LENGTH]);
-  private static final Genesis GENESIS =
-      Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("member")))));
+
   private static final EthereumAddress LIGHT_CLIENT = EthereumAddress.parse("0x" + "22".repeat(20));
   private static final Duration INTERVAL = Duration.ofSeconds(4);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -68,6 +66,7 @@ class WriterRoundsTest {
   private Optional<Stage> stage = Optional.of(Stage.NEW);
   private Runnable whileWaiting = () -> {};
   private long height = 1;
+  private long newest;
   private long nanos;
   private int blocksRead;
 
@@ -88,39 +87,47 @@ class WriterRoundsTest {
 
   /** Its daily gas is enough for two batches. Each wait lasts half of its patience. */
   private BatchWriter writer(Duration maxStateAge) {
-    Account.Sleeper sleeper =
-        millis -> {
-          nanos += PATIENCE.toNanos() / 2;
-          whileWaiting.run();
-        };
-    Account account = new Account(KEY, PATIENCE, 50 * GWEI, 2 * GAS_LIMIT, () -> nanos, sleeper);
+    var client =
+        new io.hotshot4j.support.internal.l1.L1Client(
+            List.of(new JsonRpc(l1.url(), PATIENCE)), time());
+    Sender sender = Sender.writer(client, Payer.of(KEY), PATIENCE, 50 * GWEI, 2 * GAS_LIMIT);
     RollupId id = new RollupId(HASH, Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(ROLLUP));
     Backlog backlog = new Backlog(this::read, id, new Rules(Wallet.CHAIN), () -> stage);
     return new BatchWriter(
-        new WriterSettings(
-            List.of(l1.url()), ROLLUP, INTERVAL, PATIENCE, 0, 0, maxStateAge, Optional.empty()),
-        account,
+        client,
+        ROLLUP,
+        INTERVAL,
+        sender,
         new RollupPhases(
-            KEY.address(),
+            Payer.of(KEY),
             rollup -> Optional.of(new Batches.Batch(TRANSFER, false)),
-            new StateBatches(
-                () -> height,
-                () -> new Epochs(GENESIS, Ed25519.quorumScheme()),
-                backlog,
-                new Signed(),
-                maxStateAge)));
+            new StateBatches(() -> height, backlog, this::update, maxStateAge)));
   }
 
-  private static final class Signed implements Certificates {
-    @Override
-    public AbiWriter at(Signers signers, long height) {
-      return new AbiWriter().number(height);
-    }
+  private Optional<Bytes> update(String lightClient, long to) {
+    AbiWriter state = new AbiWriter();
+    new FinalizedState(1, to, HASH, HASH, 0, 1, HASH).words().forEach(state::word);
+    return Optional.of(state.call("update()")).filter(any -> to > newest);
+  }
 
-    @Override
-    public AbiWriter atEnd(Signers signers) {
-      throw new AssertionError("no epoch ends");
-    }
+  /** Time passes only while the writer waits. */
+  private Scheduler time() {
+    return (Scheduler)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Scheduler.class},
+            (self, method, arguments) ->
+                switch (method.getName()) {
+                  case "sleep" -> {
+                    nanos += Math.max(((Duration) arguments[0]).toNanos(), PATIENCE.toNanos() / 2);
+                    whileWaiting.run();
+                    yield 0;
+                  }
+                  case "nanoTime" -> nanos;
+                  case "currentTimeMillis" -> nanos / 1_000_000;
+                  case "random" -> new Random(1);
+                  default -> throw new AssertionError(method);
+                });
   }
 
   /** Gives all blocks at once, including the newest, as a node does. */
@@ -233,7 +240,7 @@ class WriterRoundsTest {
   void anOldStateIsReplacedInTheLightClientAlone() throws Exception {
     String lag = "lagOverEscapeHatchThreshold(uint256)";
     writer = writer(Duration.ofSeconds(20));
-    l1.view("latest", "newest()", 1, 2, 0, 0);
+    newest = 2;
     l1.view("latest", lag, new AbiWriter().number(20), new AbiWriter().number(1));
     decide();
     assertBatchesAfterRound(0);

@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.Certificates.Signers;
-import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.l1.Batches.Batch;
 import java.io.IOException;
 import java.util.Optional;
@@ -16,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * the light client has an end, it still trusts the former committee.
  */
 public final class EpochEnds {
-  /** Builds the next call while the light client is in the network's latest epoch. */
+  /** Chooses the height to post while the light client is in the network's latest epoch. */
   @FunctionalInterface
   public interface Within {
-    /** {@code finalized} is the height of the light client's newest state. */
-    Optional<Batch> next(Membership epoch, long finalized) throws IOException, InterruptedException;
+    /** Nothing is posted unless the result is above {@code newest}, the light client's height. */
+    long height(long newest) throws IOException, InterruptedException;
   }
 
   private final Supplier<EpochHistory> fetchEpochs;
@@ -53,7 +52,7 @@ public final class EpochEnds {
     // The blocks and states that the call needs may show that the epoch has ended.
     if (!hasEnded(epoch)) {
       try {
-        Optional<Batch> batch = within.next(latest, newest.height());
+        Optional<Batch> batch = state(lightClient, latest, newest.height(), within);
         if (!hasEnded(epoch)) {
           return batch;
         }
@@ -66,18 +65,17 @@ public final class EpochEnds {
     return Optional.of(lightClient.update(certificates.atEnd(signers(lightClient, epoch)), true));
   }
 
-  /** Returns whether the light client would accept this epoch's state at a height. */
-  public static boolean isNewer(long height, Membership epoch, long finalized) {
-    // The committee signs only blocks above the end of the previous epoch.
-    return height > Math.max(finalized, epoch.root().height().value());
-  }
-
-  /** Returns the certificate of the state at a height of the light client's epoch. */
-  public AbiWriter signed(LightClientContract lightClient, Membership epoch, long height)
+  private Optional<Batch> state(
+      LightClientContract lightClient, Membership epoch, long newest, Within within)
       throws IOException, InterruptedException {
+    long height = within.height(newest);
+    // The committee signs only blocks above the end of the previous epoch.
+    if (height <= Math.max(newest, epoch.root().height().value())) {
+      return Optional.empty();
+    }
     Signers signers = signers(lightClient, epoch.epoch().value());
     try {
-      return certificates.at(signers, height);
+      return Optional.of(lightClient.update(certificates.at(signers, height), false));
     } catch (IOException e) {
       // The height may be in a later epoch, of which former members return no state at all.
       fetchEpochs.get();

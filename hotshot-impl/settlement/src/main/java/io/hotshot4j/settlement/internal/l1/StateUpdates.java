@@ -50,13 +50,10 @@ public final class StateUpdates implements Destination {
         new EpochEnds(run.chain()::epochs, sequencers.map(http -> http.after(peers)).orElse(peers));
     return ends.next(
         lightClient,
-        (epoch, finalized) -> {
+        newest -> {
           long height = chosen.orElseGet(run.chain().decidedHeight());
-          if (!EpochEnds.isNewer(height, epoch, finalized)) {
-            return Optional.empty();
-          }
-          Thread.sleep(HEAD_START_MILLIS);
-          return Optional.of(lightClient.update(ends.signed(lightClient, epoch, height), false));
+          Thread.sleep(height > newest ? HEAD_START_MILLIS : 0);
+          return height;
         });
   }
 }

@@ -1,19 +1,14 @@
 package io.hotshot4j.support.internal.l1;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -29,48 +24,67 @@ public final class BatchWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
 
-  private final Http http = new Http("hotshot-l1-writer-http", JsonRpc.MAX_RESPONSE_BYTES);
-  private final WriterSettings settings;
-  private final List<JsonRpc> providers;
-  private final Account account;
+  private final L1Client l1;
+  private final Contract contract;
+  private final Duration interval;
+  private final Sender sender;
   private final Destination destination;
-  private final Worker worker = new Worker("hotshot-l1-writer", this::round, this::failed);
+  private final Worker worker;
   private final AtomicLong batches = new AtomicLong();
   private final AtomicLong stateUpdates = new AtomicLong();
   private volatile long writtenUntil;
-  private volatile String problem = "";
-  private volatile Optional<Confirmer> confirmer = Optional.empty();
+  private final Alarm posting = new Alarm();
+  private final Alarm confirming = new Alarm();
+  private volatile Optional<ConfirmCalls> confirms = Optional.empty();
   private boolean simulationFailed;
+  private boolean hasLoggedAccount;
   private Duration retry = FIRST_RETRY;
-  private int turn;
 
-  /** Creates a writer, which must be closed even if it is not started. */
-  public BatchWriter(WriterSettings settings, Account account, Destination destination) {
-    this.settings = settings;
-    this.providers =
-        settings.providers().stream()
-            .map(provider -> new JsonRpc(http, provider, settings.patience()))
-            .toList();
-    this.account = account;
+  /** Creates a writer, which must be closed before its client. */
+  public BatchWriter(
+      L1Client l1,
+      EthereumAddress contract,
+      Duration interval,
+      Sender sender,
+      Destination destination) {
+    this.l1 = l1;
+    this.contract = new Contract(l1, contract);
+    this.interval = interval;
+    this.sender = sender;
     this.destination = destination;
+    worker = new Worker(l1.scheduler(), "hotshot-l1-writer", this::round, this::failed);
+  }
+
+  /** Creates a writer with a client of its own. */
+  public BatchWriter(WriterSettings settings, Payer payer, Destination destination) {
+    this(L1Client.open(settings.providers()), settings, payer, destination);
+  }
+
+  private BatchWriter(L1Client l1, WriterSettings how, Payer payer, Destination destination) {
+    this(
+        l1,
+        how.contract(),
+        how.interval(),
+        Sender.writer(l1, payer, how.patience(), how.maxGasPrice(), how.gasPerDay()),
+        destination);
   }
 
   /** Makes this writer confirm an inbox after each round in which L1 answers, and returns it. */
   public BatchWriter confirming(ConfirmCalls confirmations) {
-    confirmer = Optional.of(new Confirmer(confirmations, account));
+    confirms = Optional.of(confirmations);
     return this;
   }
 
   /** Starts the thread, and returns this writer. */
   public BatchWriter start() {
-    LOG.info("writing batches to {} from account {}", settings.contract(), account.address());
+
     worker.start();
     return this;
   }
 
   /** Returns why the writer cannot write, or an empty string if it can. */
   public String problem() {
-    return problem.isEmpty() ? confirmer.map(Confirmer::problem).orElse("") : problem;
+    return posting.problem.isEmpty() ? confirming.problem : posting.problem;
   }
 
   /** Returns the number of batches that this writer has seen mined since it started. */
@@ -85,7 +99,7 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Returns the gas of the last 24 hours, which counts against the daily limit. */
   public long gasUsedToday() {
-    return account.gasUsedToday();
+    return sender.gasUsedToday();
   }
 
   /** Returns the HotShot height of the contract's cursor as last read; 0 if unknown. */
@@ -95,112 +109,131 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Runs one round and returns the delay before the next. */
   public Duration round() throws InterruptedException {
-    Rpc provider = providers.get(turn);
-    turn = (turn + 1) % providers.size();
     try {
-      Duration delay = step(new Contract(provider, settings.contract()));
+      if (!hasLoggedAccount) {
+        LOG.info("writing batches to {} from account {}", contract.address(), sender.address());
+        hasLoggedAccount = true;
+      }
+      Duration delay = post();
       retry = FIRST_RETRY;
-      confirm(provider);
+      confirm();
       return delay;
-    } catch (Account.OverBudgetException e) {
-      report("batches paused: " + e.getMessage());
-      confirm(provider);
-      return settings.interval();
     } catch (IOException | IllegalArgumentException e) {
-      report("no batch was written: " + Problems.text(e));
+      boolean isPaused =
+          e instanceof SendException own && own.kind() == SendException.Kind.OVER_BUDGET;
+      posting.raise((isPaused ? "batches paused: " : "no batch was written: ") + Problems.text(e));
       if (!(e instanceof RpcException)) {
-        confirm(provider); // An earlier state may be enough, if members have stopped signing.
+        confirm(); // An earlier state may be enough, if members have stopped signing.
       }
-      Duration delay = retry;
-      if (turn == 0 && retry.multipliedBy(2).compareTo(settings.interval()) <= 0) {
-        retry = retry.multipliedBy(2); // Every provider has had its turn.
+      Duration delay = isPaused ? interval : retry;
+      if (retry.multipliedBy(2).compareTo(interval) <= 0) {
+        retry = retry.multipliedBy(2);
       }
       return delay;
-    }
-  }
-
-  private void confirm(Rpc provider) throws InterruptedException {
-    if (confirmer.isPresent()) {
-      confirmer.get().round(provider);
     }
   }
 
   /** Handles an unexpected exception: a bug, or a response that nothing has anticipated. */
   private Duration failed(RuntimeException defect) {
     LOG.error("writing a batch failed", defect);
-    report("no batch was written: " + defect);
+    posting.raise("no batch was written: " + Problems.text(defect));
     return Duration.ofSeconds(10);
   }
 
-  private Duration step(Contract contract) throws IOException, InterruptedException {
+  private Duration post() throws IOException, InterruptedException {
     writtenUntil = destination.writtenUntil(contract);
     Optional<Batches.Batch> next = destination.next(contract);
     if (next.isEmpty()) {
       simulationFailed = false;
-      report("");
-      return settings.interval();
+      posting.end();
+      return interval;
     }
     Batches.Batch batch = next.get();
-    Optional<EthereumAddress> to = Optional.of(batch.lightClient().orElse(settings.contract()));
-    long gas;
+    boolean isState = batch.lightClient().isPresent();
+    // Routine calls leave gas for confirms and the ends of epochs, which count as full.
+    boolean canWait = confirms.isPresent() && !batch.isFull();
+    Optional<Json> receipt;
     try {
-      gas = account.estimate(contract.provider(), to, batch.call(), BigInteger.ZERO);
+      receipt = sender.post(batch.lightClient().orElse(contract.address()), batch.call(), canWait);
       simulationFailed = false;
-    } catch (RpcErrorException e) {
+    } catch (SendException e) {
+      if (e.kind() != SendException.Kind.REVERTED) {
+        throw e;
+      }
       if (simulationFailed) {
-        throw new IOException(
-            contract.provider().server() + " cannot simulate the call: " + Json.excerpt(e.reason()),
-            e);
+        throw new IOException(l1.server() + " cannot simulate the call: " + e.getMessage(), e);
       }
       // Another writer may have been faster, which the contract will show in the next round.
       simulationFailed = true;
       return Duration.ZERO;
     }
-    // Routine calls leave gas for confirms and the ends of epochs, which count as full.
-    boolean canWait = confirmer.isPresent() && !batch.isFull();
     boolean succeeded =
-        count(
-            batch,
-            account.send(contract.provider(), to, batch.call(), BigInteger.ZERO, gas, canWait));
+        receipt.isPresent()
+            && succeeded(isState ? "light client updated" : "batch written", receipt.get());
+    if (succeeded) {
+      (isState ? stateUpdates : batches).incrementAndGet();
+      posting.end();
+    }
     writtenUntil = destination.writtenUntil(contract);
-    return succeeded && batch.isFull() ? Duration.ZERO : settings.interval();
+    return receipt.isEmpty() ? FIRST_RETRY : succeeded && batch.isFull() ? Duration.ZERO : interval;
   }
 
-  /** Logs and counts a mined call, and returns whether it succeeded. */
-  private boolean count(Batches.Batch batch, Json receipt) throws IOException {
-    long used = receipt.field("gasUsed").quantity().longValue();
+  /** Its failures delay no batch or state. */
+  private void confirm() throws InterruptedException {
+    if (confirms.isEmpty()) {
+      return;
+    }
+    EthereumAddress inbox = confirms.get().inbox();
+    try {
+      Optional<Bytes> call = confirms.get().next(l1);
+      if (call.isPresent()) {
+        Optional<Json> receipt = sender.post(inbox, call.get(), false);
+        if (receipt.isPresent() && !succeeded("inbox confirmed", receipt.get())) {
+          throw new IOException("the L1 transaction reverted");
+        }
+      }
+      confirming.end();
+    } catch (IOException | IllegalArgumentException e) {
+      confirming.raise("cannot confirm the inbox " + inbox + ": " + Problems.text(e));
+    }
+  }
+
+  /** Logs a mined call. */
+  private boolean succeeded(String effect, Json receipt) throws IOException {
+    long used = receipt.field("gasUsed").counter();
     Hash hash = receipt.field("transactionHash").hash();
     if (receipt.field("status").quantity().signum() == 0) {
       LOG.warn("L1 transaction {} reverted and used {} gas", hash, used);
       return false;
     }
-    if (batch.lightClient().isPresent()) {
-      stateUpdates.incrementAndGet();
-      LOG.info("light client updated in L1 transaction {} for {} gas", hash, used);
-    } else {
-      batches.incrementAndGet();
-      LOG.info("batch written in L1 transaction {} for {} gas", hash, used);
-    }
-    report("");
+    LOG.info("{} in L1 transaction {} for {} gas", effect, hash, used);
     return true;
   }
 
   /** Logs each new problem once, and its end. */
-  private void report(String now) {
-    if (worker.isClosed()) {
-      return;
+  private final class Alarm {
+    private volatile String problem = "";
+
+    void raise(String now) {
+      if (worker.isClosed()) {
+        return;
+      }
+      if (!Problems.isSame(now, problem)) {
+        LOG.warn("{}", now);
+      }
+      problem = now;
     }
-    if (now.isEmpty() && !problem.isEmpty()) {
-      LOG.info("writing batches has resumed");
-    } else if (!Problems.isSame(now, problem)) {
-      LOG.warn("{}", now);
+
+    void end() {
+      if (!problem.isEmpty()) {
+        LOG.info("writing batches has resumed");
+      }
+      problem = "";
     }
-    problem = now;
   }
 
   @Override
   public void close() {
     worker.close();
-    http.close();
   }
 }

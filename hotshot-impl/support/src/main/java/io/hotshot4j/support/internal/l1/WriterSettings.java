@@ -66,9 +66,15 @@ public record WriterSettings(
     return interval.multipliedBy(5);
   }
 
-  /** Returns an account with these limits. */
-  public Account account(EthereumKey key) {
-    return new Account(key, patience, maxGasPrice, gasPerDay);
+  /** Returns a writer with these settings, on a client of the providers. */
+  public BatchWriter writer(L1Client l1, Payer payer, Destination destination) {
+    Sender sender = Sender.writer(l1, payer, patience, maxGasPrice, gasPerDay);
+    return new BatchWriter(l1, contract, interval, sender, destination);
+  }
+
+  /** Returns the payer with a key. */
+  public Payer account(EthereumKey key) {
+    return Payer.of(key);
   }
 
   /** Omits the providers, whose URLs may hold API keys. */

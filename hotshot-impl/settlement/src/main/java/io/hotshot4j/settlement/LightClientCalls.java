@@ -1,0 +1,99 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.settlement.internal.l1.Confirmations;
+import io.hotshot4j.settlement.internal.l1.EpochEnds;
+import io.hotshot4j.settlement.internal.l1.HttpCertificates;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.Batches;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.SharedClient;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * Builds the calls that keep a light client and an inbox up to date, for a program that is not a
+ * node and sends its own L1 transactions, such as a rollup's batch writer. It collects the members'
+ * signatures from the HTTP API of sequencers, none of which it trusts. Not thread-safe.
+ */
+public final class LightClientCalls implements AutoCloseable {
+  private final Hash genesis;
+  private final L1Client l1;
+  private final HttpCertificates certificates;
+  private final EpochEnds ends;
+
+  /**
+   * Creates an instance without sending a request.
+   *
+   * @param epochs fetches the verified epochs, as {@code HotShotClient.epochs} does
+   * @param sequencers gives API URLs, which must include a quorum of the current members
+   * @param providers JSON-RPC URLs of L1, at least one
+   */
+  public LightClientCalls(
+      Genesis genesis,
+      Supplier<EpochHistory> epochs,
+      Supplier<List<URI>> sequencers,
+      List<URI> providers) {
+    this.genesis = genesis.hash();
+    l1 = SharedClient.open(providers);
+    certificates = new HttpCertificates(genesis, sequencers);
+    ends = new EpochEnds(epochs, certificates);
+  }
+
+  /**
+   * Returns the data of the next call of {@code update} that takes a light client towards a height,
+   * or empty if it is there. If the light client's epoch has ended, the call brings that end,
+   * whatever the height.
+   *
+   * @param height a decided height, or 0 for the ends of epochs alone
+   * @throws IOException if L1 cannot be read, or too few members sign
+   */
+  public Optional<Bytes> update(String lightClient, long height)
+      throws IOException, InterruptedException {
+    LightClientContract contract = new LightClientContract(l1, EthereumAddress.parse(lightClient));
+    return ends.next(contract, newest -> height).map(Batches.Batch::call);
+  }
+
+  /**
+   * Returns the data of an inbox's {@code confirm} if that is due, as for {@link
+   * LightClient.Builder#inbox}.
+   *
+   * @param blocks gives the decided block at a height
+   * @param paths gives the audit path from a block to the root in a later one
+   * @throws IOException if L1 cannot be read, a block or path is false, or the inbox is overdue and
+   *     nothing can be confirmed
+   */
+  public Optional<Bytes> confirm(
+      String inbox, LongFunction<Block> blocks, BiFunction<Block, Block, List<Hash>> paths)
+      throws IOException {
+    Confirmations.Chain chain =
+        new Confirmations.Chain() {
+          @Override
+          public Block block(long height) {
+            return blocks.apply(height);
+          }
+
+          @Override
+          public List<Hash> path(long height, long until) {
+            return paths.apply(block(height), block(until));
+          }
+        };
+    return new Confirmations(EthereumAddress.parse(inbox), genesis, chain, l1.scheduler()).next(l1);
+  }
+
+  @Override
+  public void close() {
+    certificates.close();
+    l1.close();
+  }
+}
