@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.chaos.process.Prometheus.Alert;
 import io.hotshot4j.chaos.proxy.ChaosProxy;
 import io.hotshot4j.chaos.proxy.Conditions;
 import io.hotshot4j.harness.Eventually;
@@ -13,6 +12,8 @@ import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.Prometheus;
+import io.hotshot4j.harness.Prometheus.Alert;
 import io.hotshot4j.harness.ScenarioException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -268,7 +269,9 @@ class AlertsTest {
   @Test
   @Order(11)
   void eachRuleHasHadItsFault() {
-    assertEquals(prometheus.names(), fired);
+    assertEquals(prometheus.names().get("hotshot"), fired);
+    // The other group needs contracts and a payer. SettlementAlertsTest of evm-node has its faults.
+    assertEquals(Set.of("hotshot", "hotshot-settlement"), prometheus.names().keySet());
   }
 
   private void await(String name, Predicate<Alert> isMeant) {

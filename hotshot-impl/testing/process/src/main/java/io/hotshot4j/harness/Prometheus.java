@@ -1,10 +1,7 @@
-package io.hotshot4j.chaos.process;
+package io.hotshot4j.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.hotshot4j.harness.ProcessNetwork;
-import io.hotshot4j.harness.Program;
-import io.hotshot4j.harness.ScenarioException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -21,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -28,7 +26,7 @@ import java.util.regex.Pattern;
  * The real Prometheus with a copy of our alert rules. Every time in them, and how often it looks,
  * is divided by a pace: what takes an operator ten minutes to learn takes a test half a one.
  */
-final class Prometheus implements AutoCloseable {
+public final class Prometheus implements AutoCloseable {
   private static final Path RULES = Program.launchers().resolve("../monitoring/alerts.yml");
 
   /** How often an operator's looks, and what the rules are written for. */
@@ -41,7 +39,7 @@ final class Prometheus implements AutoCloseable {
   private final HttpClient http = HttpClient.newHttpClient();
   private final int port = ProcessNetwork.freePort();
   private final Program program;
-  private final Set<String> names = new TreeSet<>();
+  private final Map<String, Set<String>> groups = new TreeMap<>();
 
   /**
    * An alert that Prometheus has.
@@ -51,7 +49,7 @@ final class Prometheus implements AutoCloseable {
    * @param labels whom it is about
    * @param text what an operator reads
    */
-  record Alert(String name, boolean isFiring, JsonNode labels, String text) {}
+  public record Alert(String name, boolean isFiring, JsonNode labels, String text) {}
 
   /**
    * Begins to look.
@@ -60,10 +58,19 @@ final class Prometheus implements AutoCloseable {
    * @param pace how much faster than an operator's
    * @param jobs the ports to ask, by the name of their job
    */
-  Prometheus(Path directory, int pace, Map<String, List<Integer>> jobs) {
+  public Prometheus(Path directory, int pace, Map<String, List<Integer>> jobs) {
     try {
       String rules = Files.readString(RULES);
-      NAME.matcher(rules).results().forEach(found -> names.add(found.group(1)));
+      for (String group : rules.split("- name: ", -1)) {
+        NAME.matcher(group)
+            .results()
+            .forEach(
+                found ->
+                    groups
+                        .computeIfAbsent(
+                            group.lines().findFirst().orElseThrow(), any -> new TreeSet<>())
+                        .add(found.group(1)));
+      }
       Path config = directory.resolve("prometheus.yml");
       Files.writeString(directory.resolve("alerts.yml"), faster(rules, pace));
       Files.writeString(config, config(SCRAPE_MILLIS / pace + "ms", jobs));
@@ -82,7 +89,8 @@ final class Prometheus implements AutoCloseable {
     program.start();
   }
 
-  static Optional<String> obstacle() {
+  /** Returns why it cannot run here, if it cannot. */
+  public static Optional<String> obstacle() {
     return Program.isInstalled("prometheus")
         ? Optional.empty()
         : Optional.of("Prometheus is not installed (package prometheus)");
@@ -117,13 +125,13 @@ final class Prometheus implements AutoCloseable {
     return config.toString();
   }
 
-  /** The names of all rules. */
-  Set<String> names() {
-    return names;
+  /** The names of all rules, by their group. */
+  public Map<String, Set<String>> names() {
+    return groups;
   }
 
   /** What is pending or firing now. */
-  List<Alert> alerts() {
+  public List<Alert> alerts() {
     List<Alert> alerts = new ArrayList<>();
     for (JsonNode alert : ask("alerts").path("alerts")) {
       alerts.add(
@@ -137,12 +145,12 @@ final class Prometheus implements AutoCloseable {
   }
 
   /** How often it has judged the rules. */
-  double evaluations() {
-    return value("prometheus_rule_group_iterations_total");
+  public double evaluations() {
+    return value("min(prometheus_rule_group_iterations_total)");
   }
 
   /** What a query of one value gives; 0 if there is none. */
-  double value(String query) {
+  public double value(String query) {
     return ask("query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
         .path("result")
         .path(0)
