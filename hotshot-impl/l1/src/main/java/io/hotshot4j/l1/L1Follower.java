@@ -40,7 +40,7 @@ public final class L1Follower implements L1Source {
   private static final Duration TICK = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Duration CHECK_LIMIT = Duration.ofSeconds(15);
+  private static final Duration CHECK_LIMIT = Duration.ofSeconds(10);
 
   /** Read by {@link FollowerAccess}. */
   static final FollowerAccess ACCESS =
@@ -106,7 +106,7 @@ public final class L1Follower implements L1Source {
   /**
    * Starts a thread that polls L1 for an engine. Call it after the application has reported its
    * position. Before the first batch, the first call waits for the provider's answers about the
-   * inbox, up to 15 seconds, and goes on without them.
+   * inbox, up to 10 seconds, and goes on without them.
    *
    * @return what stops the thread; close it before the engine
    * @throws IllegalStateException if no transport is wrapped, the network has a DA committee, or
@@ -192,7 +192,7 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * Asks the provider for the bridge, if the inbox is one, and waits up to 15 seconds. The follower
+   * Asks the provider for the bridge, if the inbox is one, and waits up to 10 seconds. The follower
    * need not have started.
    */
   public Optional<L1Bridge> readBridge() throws IOException {

@@ -15,6 +15,8 @@ public class RpcException extends JsonException {
     TIMEOUT,
     /** The connection broke before the whole response had come. */
     LOST,
+    /** The server lacks a block that the caller has seen. */
+    BEHIND,
     TOO_LARGE,
     MALFORMED
   }

@@ -63,6 +63,7 @@ enum Failure {
               case UNREACHABLE -> UNREACHABLE;
               case TIMEOUT -> TIMEOUT;
               case LOST -> BROKEN;
+              case BEHIND -> LAGGING;
               default -> UNUSABLE;
             });
   }

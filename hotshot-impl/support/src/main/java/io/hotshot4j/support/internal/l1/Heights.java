@@ -96,6 +96,11 @@ final class Heights {
     long seen = head.get();
     long reported = provider.call(retryTime, HEAD).counter();
     if (reported < seen && !has(provider, retryTime, seen)) {
+      if (retryTime.equals(L1Client.BRIEF_RETRIES)) { // Another provider may have the block.
+        throw new RpcException(
+            "%s is at block %d, but L1 has reached %d".formatted(provider.server(), reported, seen),
+            RpcException.Kind.BEHIND);
+      }
       head.compareAndSet(seen, reported);
     }
     return head.accumulateAndGet(reported, Math::max);

@@ -118,9 +118,9 @@ public final class L1Client implements Rpc, AutoCloseable {
         .toList();
   }
 
-  /** Moves on to the next provider, because the current one answers but is of no use. */
-  public void useNext(String reason) {
-    providers.useNext(reason);
+  /** Sends the calling thread's requests to one of the {@link #providers} until it fails. */
+  public void prefer(int index) {
+    providers.prefer(index);
   }
 
   /** Returns the number of the latest block. Reads that must agree use it as their block. */
@@ -132,7 +132,7 @@ public final class L1Client implements Rpc, AutoCloseable {
   public long finalized() throws IOException {
     Finality known = finality;
     return known != null
-            && known.source().equals(inUse())
+            && (pinned.get() == null || known.source().equals(inUse()))
             && scheduler.nanoTime() - known.readNanos() < known.pace().toNanos()
         ? known.number()
         : readFinalized();
@@ -255,6 +255,7 @@ public final class L1Client implements Rpc, AutoCloseable {
             throw e;
           }
           failures.put(provider, e);
+          providers.failed();
         } finally {
           pinned.remove();
         }
@@ -284,7 +285,7 @@ public final class L1Client implements Rpc, AutoCloseable {
 
   private Endpoint inUse() {
     Pinned one = pinned.get();
-    return one == null ? providers.current() : one.provider();
+    return one == null ? providers.first() : one.provider();
   }
 
   @Override

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +32,7 @@ final class ProviderChoice {
   private final Scheduler time;
   private final Map<Endpoint, Long> chains = new ConcurrentHashMap<>();
   private final AtomicLong nextCheck;
+  private final ThreadLocal<@Nullable Endpoint> preferred = new ThreadLocal<>();
   private volatile Endpoint current;
   private volatile long checkedHead = -1;
 
@@ -47,11 +50,12 @@ final class ProviderChoice {
     return all;
   }
 
-  Endpoint current() {
-    return current;
+  Endpoint first() {
+    Endpoint own = preferred.get();
+    return own == null ? current : own;
   }
 
-  /** Returns all providers, starting with the current one. */
+  /** Returns all providers, starting with the preferred and the current one. */
   List<Endpoint> inOrder() {
     long due = nextCheck.get();
     long now = time.nanoTime();
@@ -60,7 +64,7 @@ final class ProviderChoice {
         && nextCheck.compareAndSet(due, now + CHECK_INTERVAL.toNanos())) {
       leaveIfBehind();
     }
-    return fromCurrent();
+    return Stream.concat(Stream.of(first()), fromCurrent().stream()).distinct().toList();
   }
 
   private List<Endpoint> fromCurrent() {
@@ -76,8 +80,13 @@ final class ProviderChoice {
     }
   }
 
-  void useNext(String reason) {
-    use(fromCurrent().get(1 % all.size()), reason);
+  void prefer(int index) {
+    preferred.set(all.get(index));
+  }
+
+  /** Ends the calling thread's preference. */
+  void failed() {
+    preferred.remove();
   }
 
   /** Records that a provider has a contract that was asked for, which fixes the chain. */
