@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.evmnode.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -10,6 +11,8 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.engine.scripted.Answer;
+import io.hotshot4j.engine.scripted.Call;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Setup;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
@@ -21,6 +24,7 @@ import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
@@ -33,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +117,13 @@ public final class LocalChain implements AutoCloseable {
     nodes.forEach(node -> node.client.close());
   }
 
+  /** Gives block 0 the root of the empty state, by which members count the coins for a bridge. */
+  private static Answer withoutAccounts(Call call, Supplier<Answer> client) {
+    Answer answer = client.get();
+    ((ObjectNode) answer.result()).put("stateRoot", Keccak.hash(Bytes.ofHex("80")).toString());
+    return answer;
+  }
+
   /** A node with its key, state directory and client. */
   public final class Node {
     public final ScriptedClient client = ScriptedClient.start(Setup.prague().subsecond());
@@ -124,6 +136,9 @@ public final class LocalChain implements AutoCloseable {
 
     private Node(int index) throws IOException, KeyFileException {
       this.index = index;
+      client.always(
+          call -> call.is("eth_getBlockByNumber") && call.params().path(0).asText().equals("0x0"),
+          LocalChain::withoutAccounts);
       KeyFiles.write(keyFile(), key, Optional.empty());
       Files.writeString(
           entry(),
