@@ -16,10 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A JSON-RPC provider of a {@link FakeL1}. It answers {@code eth_getBlockByNumber} and {@code
- * eth_call} of the inbox's {@code genesis}, {@code step}, {@code count}, {@code next}, {@code
- * window}, {@code exit}, {@code lightClient} and {@code read}, and of the stake table. It shares no
- * code with the follower, so that it checks the follower's encoding. Thread-safe.
+ * A JSON-RPC provider of a {@link FakeL1}. It answers the chain ID, blocks and their number, and
+ * {@code eth_call} of the inbox's {@code genesis}, {@code step}, {@code count}, {@code next},
+ * {@code window}, {@code exit}, {@code lightClient} and {@code read}, and of the stake table. It
+ * shares no code with the follower, so that it checks the follower's encoding. Thread-safe.
  */
 public final class FakeL1Provider {
   /** The API key in every provider's URL, which must never be printed. */
@@ -118,6 +118,8 @@ public final class FakeL1Provider {
     long behind = lag;
     long head = Math.max(0, at.blocks().size() - 1 - behind);
     return switch (find(request, "\"method\"\\s*:\\s*\"(\\w+)\"")) {
+      case "eth_chainId" -> result("7a69");
+      case "eth_blockNumber" -> result(Long.toHexString(head));
       case "eth_getBlockByNumber" -> {
         String tag = find(request, "\"params\"\\s*:\\s*\\[\\s*\"(\\w+)\"");
         long number =
