@@ -2,12 +2,15 @@ package io.hotshot4j.rollup;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -15,13 +18,13 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.ConfirmCalls;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,7 +42,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
 
   private final StateBridgeContract bridge;
   private final BridgeAccess node;
-  private final Supplier<SignatureExchange> run;
+
   private final StateUpdates updates;
 
   /** This round's proofs, or why there are none. */
@@ -51,11 +54,67 @@ final class BridgeWriter implements Destination, ConfirmCalls {
   /** Why a proof has failed in this round. */
   private Optional<String> unproved = Optional.empty();
 
+  /** What the bridge had recorded at the start of the last round. */
+  private Optional<Confirmed> recorded = Optional.empty();
+
+  /** The oldest state that the rounds have found to need a confirm, and that still does. */
+  private Optional<BridgeAccess.Account> unconfirmed = Optional.empty();
+
+  /** The last settled height that this node could prove from its history. */
+  private long retained = -1;
+
+  /** The last such height that has left the history. */
+  private long dropped = -1;
+
   BridgeWriter(StateBridgeContract bridge, BridgeAccess node, Supplier<SignatureExchange> run) {
+    this(bridge, node, new StateUpdates(run, Optional.empty()));
+  }
+
+  BridgeWriter(StateBridgeContract bridge, BridgeAccess node, StateUpdates updates) {
     this.bridge = bridge;
     this.node = node;
-    this.run = run;
-    updates = new StateUpdates(run, Optional.empty());
+    this.updates = updates.idleIf(BridgeWriter::isIdle);
+  }
+
+  /** Returns whether a state machine's block has neither a request nor a message from L1. */
+  static boolean isIdle(Payload payload) throws DecodeException {
+    return EntryForm.requests(payload.transactions()).isEmpty()
+        && EntryForm.entry(payload.transactions()).stream()
+            .allMatch(it -> it.batch().messages().isEmpty());
+  }
+
+  /** A machine may withdraw in a block without requests, so the blocks alone are not enough. */
+  @Override
+  public boolean isIdle() throws IOException, InterruptedException {
+    if (!updates.isIdle() || recorded.isEmpty()) {
+      return false;
+    }
+    Optional<BridgeAccess.Account> proved = ifProved(node.proveLatest());
+    return proved.isPresent()
+        && !recorded.get().lacks(proved.get())
+        && !hasLeftHistory(updates.settled(), proved.get());
+  }
+
+  /** {@link Rollup#proveSettled} then needs a new state. A node without history never has it. */
+  private boolean hasLeftHistory(long settled, BridgeAccess.Account top)
+      throws IOException, InterruptedException {
+    if (settled >= heightOf(top)) {
+      return false;
+    }
+    boolean isRetained = ifProved(node.proveAt(new BlockHeight(settled))).isPresent();
+    retained = isRetained ? settled : retained;
+    dropped = !isRetained && retained == settled ? settled : dropped;
+    return dropped == settled;
+  }
+
+  @Override
+  public boolean isUnconfirmed(long height) {
+    return unconfirmed.filter(it -> heightOf(it) <= height).isPresent();
+  }
+
+  @Override
+  public long heightOf(Batch batch) throws IOException {
+    return updates.heightOf(batch);
   }
 
   @Override
@@ -69,8 +128,12 @@ final class BridgeWriter implements Destination, ConfirmCalls {
     latest = node.proveLatest();
     // Without proofs, as during a migration, the light client still gets states and ends of epochs.
     Optional<BridgeAccess.Account> proved = ifProved(latest);
-    OptionalLong height = proved.stream().mapToLong(BridgeWriter::heightOf).findFirst();
-    Optional<Batch> call = updates.next(lightClient, height);
+    OptionalLong height = proved.stream().mapToLong(it -> heightOf(it)).findFirst();
+    Confirmed confirmed = Confirmed.read(bridge);
+    recorded = Optional.of(confirmed);
+    unconfirmed = unconfirmed.filter(confirmed::lacks).or(() -> proved.filter(confirmed::lacks));
+    Optional<Batch> call =
+        updates.next(lightClient, height, newest -> unconfirmed.isPresent() || newest == dropped);
     if (call.isPresent() && proved.isPresent()) {
       offered = proved;
     }
@@ -120,7 +183,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
         Stream.concat(offered.stream(), proved.stream())
             .filter(it -> heightOf(it) == height)
             .findFirst();
-    if (atNewest.isEmpty() && height <= run.get().chain().decidedHeight().getAsLong()) {
+    if (atNewest.isEmpty() && height <= updates.chain().decidedHeight().getAsLong()) {
       atNewest = ifProved(node.proveAt(new BlockHeight(height)));
     }
     Optional<BridgeAccess.Account> proofs =
@@ -129,8 +192,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
       return Optional.empty();
     }
     FinalizedState state =
-        run.get()
-            .requireRunning()
+        updates
             .chain()
             .stateAt(proofs.get().block())
             .orElseThrow(() -> new IOException("this node does not know the members' addresses"));
@@ -152,7 +214,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
   private Optional<BridgeAccess.Account> ifProved(CompletableFuture<BridgeAccess.Account> proving)
       throws IOException, InterruptedException {
     try {
-      return Optional.of(proving.get(PROOF_SECONDS, TimeUnit.SECONDS));
+      return Optional.of(updates.scheduler().await(proving, Duration.ofSeconds(PROOF_SECONDS)));
     } catch (TimeoutException e) {
       unproved =
           Optional.of(
@@ -168,7 +230,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
         }
         return Optional.empty();
       }
-      throw new IOException("cannot prove the bridge's account: " + e.getCause(), e);
+      throw new IOException("cannot prove the bridge's account: " + Problems.text(e), e);
     }
   }
 

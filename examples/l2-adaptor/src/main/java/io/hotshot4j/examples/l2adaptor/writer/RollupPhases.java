@@ -72,6 +72,11 @@ public final class RollupPhases implements Destination {
   }
 
   @Override
+  public long heightOf(Batch batch) throws IOException {
+    return operator.isPresent() ? 0 : batch.stateHeight();
+  }
+
+  @Override
   public Optional<Batch> next(Contract rollup) throws IOException, InterruptedException {
     EthereumAddress account = payer.key(rollup.provider()).address();
     if (operator.isPresent() && !operator.get().equals(account)) {

@@ -1,59 +1,164 @@
 package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.settlement.internal.signing.Certificates;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
-/** A light client without a rollup contract, which gets a state whenever the chain has grown. */
+/**
+ * A light client without a rollup contract. It gets the ends of all epochs, and then a state
+ * whenever the chain has grown, or only on {@link Demand}. Not thread-safe.
+ */
 public final class StateUpdates implements Destination {
   /** The other members decide and store a block slightly later, and only then sign it. */
-  private static final long HEAD_START_MILLIS = 250;
+  private static final Duration HEAD_START = Duration.ofMillis(250);
 
-  private final Supplier<SignatureExchange> node;
-  private final Optional<HttpCertificates> sequencers;
+  /** How often an idle writer looks for confirms that are due, and for reorganizations. */
+  private static final int READS_PER_HEARTBEAT = 4;
+
+  private final Scheduler scheduler;
+  private final SettledHeights.Source node;
+  private final Supplier<Certificates> certificates;
+  private final Optional<EthereumAddress> onDemand;
+  private Demand demand = new Demand(Demand::isIdleEvm);
+
+  // As read in the last round. Without a heartbeat, each round posts.
+  private Optional<Duration> heartbeat = Optional.empty();
+  private long settled;
+  private long readMillis;
+
+  /** Creates a destination that posts in each round. */
+  public StateUpdates(Supplier<SignatureExchange> node, Optional<HttpCertificates> sequencers) {
+    this(Scheduler.SYSTEM, node, sequencers, Optional.empty());
+  }
 
   /**
-   * Creates a destination that gets the ends of all epochs, and then the decided height.
+   * Creates the destination of a node.
    *
    * @param node gives the node's latest run
    * @param sequencers the source of the signatures that the node's peers do not send
+   * @param onDemand states are posted on demand if this is a bridge that uses the light client
    */
-  public StateUpdates(Supplier<SignatureExchange> node, Optional<HttpCertificates> sequencers) {
+  public StateUpdates(
+      Scheduler scheduler,
+      Supplier<SignatureExchange> node,
+      Optional<HttpCertificates> sequencers,
+      Optional<EthereumAddress> onDemand) {
+    this(
+        scheduler,
+        () -> node.get().requireRunning().chain(),
+        () -> {
+          Certificates peers = node.get().certificates();
+          return sequencers.map(http -> http.after(peers)).orElse(peers);
+        },
+        onDemand);
+  }
+
+  /** Creates a destination from a chain and a source of signatures. */
+  public StateUpdates(
+      Scheduler scheduler,
+      SettledHeights.Source node,
+      Supplier<Certificates> certificates,
+      Optional<EthereumAddress> onDemand) {
+    this.scheduler = scheduler;
     this.node = node;
-    this.sequencers = sequencers;
+    this.certificates = certificates;
+    this.onDemand = onDemand;
+  }
+
+  /** Sets which blocks are idle, in place of those of an EVM chain, and returns this. */
+  public StateUpdates idleIf(Demand.Idle idle) {
+    demand = new Demand(idle);
+    return this;
+  }
+
+  /** Returns the node's chain, or throws if the node is not running. */
+  public OwnChain chain() throws IOException {
+    return node.chain();
+  }
+
+  /** Returns the time in which the writer runs. */
+  public Scheduler scheduler() {
+    return scheduler;
+  }
+
+  /** Returns the light client's height at the start of the last round. */
+  public long settled() {
+    return settled;
   }
 
   @Override
   public long writtenUntil(Contract contract) throws IOException {
     LightClientContract lightClient = new LightClientContract(contract);
-    lightClient.requireGenesis(node.get().chain().genesis());
+    lightClient.requireGenesis(chain().genesis());
     return lightClient.newest().height();
   }
 
   @Override
-  public Optional<Batch> next(Contract contract) throws IOException, InterruptedException {
-    return next(contract, OptionalLong.empty());
+  public long heightOf(Batch batch) throws IOException {
+    return batch.stateHeight();
   }
 
-  /** Like {@link #next(Contract)}, for a chosen height instead of the decided one. */
-  public Optional<Batch> next(Contract contract, OptionalLong chosen)
+  @Override
+  public boolean isIdle() throws IOException {
+    if (heartbeat.isEmpty() || demand.isDue(chain(), settled, heartbeat.get())) {
+      return false;
+    }
+    // By the wall clock, so that a writer that stands by does not see work long before the others.
+    long period = Math.max(1, heartbeat.get().toMillis() / READS_PER_HEARTBEAT);
+    return scheduler.currentTimeMillis() / period == readMillis / period;
+  }
+
+  @Override
+  public Optional<Batch> next(Contract contract) throws IOException, InterruptedException {
+    return next(contract, OptionalLong.empty(), newest -> false);
+  }
+
+  /**
+   * Like {@link #next(Contract)}, for a chosen height instead of the decided one.
+   *
+   * @param isWanted given the light client's height, whether to post even if the blocks show no
+   *     demand
+   */
+  public Optional<Batch> next(Contract contract, OptionalLong chosen, LongPredicate isWanted)
       throws IOException, InterruptedException {
-    LightClientContract lightClient = new LightClientContract(contract);
-    SignatureExchange run = node.get().requireRunning();
-    Certificates peers = run.certificates();
-    EpochEnds ends =
-        new EpochEnds(run.chain()::epochs, sequencers.map(http -> http.after(peers)).orElse(peers));
-    return ends.next(
-        lightClient,
-        newest -> {
-          long height = chosen.orElseGet(run.chain().decidedHeight());
-          Thread.sleep(height > newest ? HEAD_START_MILLIS : 0);
-          return height;
-        });
+    OwnChain chain = chain();
+    readMillis = scheduler.currentTimeMillis();
+    heartbeat = onDemand.isPresent() ? readHeartbeat(contract, onDemand.get()) : Optional.empty();
+    return new EpochEnds(chain::epochs, certificates.get())
+        .next(
+            new LightClientContract(contract),
+            newest -> {
+              settled = newest;
+              boolean isDue = heartbeat.map(it -> demand.isDue(chain, newest, it)).orElse(true);
+              long height =
+                  isDue || isWanted.test(newest) ? chosen.orElseGet(chain.decidedHeight()) : 0;
+              scheduler.sleep(height > newest ? HEAD_START : Duration.ZERO);
+              return height;
+            });
+  }
+
+  /** Escape hatches may rely on the pace of a light client that no bridge uses. */
+  private static Optional<Duration> readHeartbeat(Contract lightClient, EthereumAddress inbox)
+      throws IOException {
+    MessageQueue queue = new MessageQueue(lightClient.provider(), inbox);
+    try {
+      return queue.exit().isPresent()
+              && queue.lightClient().equals(Optional.of(lightClient.address()))
+          ? Optional.of(Demand.heartbeat(queue.window()))
+          : Optional.empty();
+    } catch (Contract.Refused e) {
+      return Optional.empty(); // The confirms report a wrong address.
+    }
   }
 }

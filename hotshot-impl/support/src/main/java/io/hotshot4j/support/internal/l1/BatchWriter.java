@@ -3,14 +3,19 @@ package io.hotshot4j.support.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,18 +23,49 @@ import org.slf4j.LoggerFactory;
  * Writes batches to a rollup contract, or states to a light client, periodically. Each round reads
  * the contract's state, builds the next batch, simulates the call and sends it. Rounds rotate
  * through the providers, so a stale or dishonest provider costs one round or the gas of a reverted
- * transaction.
+ * transaction. Of several writers, all but one {@linkplain Standby stand by}.
  */
 public final class BatchWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+
+  /** After a transaction, so many more rounds read L1, which may yet reorganize it away. */
+  private static final int WATCHED_ROUNDS = 2;
+
+  private static final int INTERVALS_PER_BALANCE = 5;
+
+  /** About a day of heartbeats. */
+  private static final long MIN_DAILY_GAS = 2_500_000;
+
+  /** Why a writer cannot write. */
+  public enum Kind {
+    /** No provider answers. */
+    PROVIDER,
+    /** The payer cannot pay. */
+    FUNDS,
+    /** The gas price is above the limit. */
+    GAS_PRICE,
+    /** The daily gas is used up. */
+    GAS_LIMIT,
+    /** A transaction has reverted, and no other writer has done its work. */
+    REVERTED,
+    /** A state or batch fails for another reason, such as missing signatures. */
+    POST,
+    /** A confirm fails for another reason. */
+    CONFIRM
+  }
+
+  /** A current problem. */
+  public record Failure(Kind kind, String message) {}
 
   private final L1Client l1;
   private final Contract contract;
   private final Duration interval;
   private final Sender sender;
   private final Destination destination;
+  private final Standby standby;
   private final Worker worker;
+  private final AtomicLong reverts = new AtomicLong();
   private final AtomicLong batches = new AtomicLong();
   private final AtomicLong stateUpdates = new AtomicLong();
   private volatile long writtenUntil;
@@ -39,6 +75,15 @@ public final class BatchWriter implements AutoCloseable {
   private boolean simulationFailed;
   private boolean hasLoggedAccount;
   private Duration retry = FIRST_RETRY;
+  private int turn = -1;
+
+  /** How many rounds in a row have found nothing to do. */
+  private long quietRounds;
+
+  private volatile BigInteger gasPrice = BigInteger.ZERO;
+
+  /** When the balance was read; empty if it has changed since. */
+  private Optional<Long> balanceNanos = Optional.empty();
 
   /** Creates a writer, which must be closed before its client. */
   public BatchWriter(
@@ -52,6 +97,7 @@ public final class BatchWriter implements AutoCloseable {
     this.interval = interval;
     this.sender = sender;
     this.destination = destination;
+    standby = new Standby(l1, interval);
     worker = new Worker(l1.scheduler(), "hotshot-l1-writer", this::round, this::failed);
   }
 
@@ -84,7 +130,33 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Returns why the writer cannot write, or an empty string if it can. */
   public String problem() {
-    return posting.problem.isEmpty() ? confirming.problem : posting.problem;
+    return failure().map(Failure::message).orElse("");
+  }
+
+  /** Returns why the writer cannot write, for as long as that is so. */
+  public Optional<Failure> failure() {
+    return posting.failure.or(() -> confirming.failure);
+  }
+
+  /** Returns whether this writer leaves the work to another, which has written last. */
+  public boolean isStandby() {
+    return standby.isStandby();
+  }
+
+  /** Returns the number of this writer's transactions that have reverted. */
+  public long reverts() {
+    return reverts.get();
+  }
+
+  /** Returns the payer's balance in wei, as last read. */
+  public Optional<BigInteger> balance() {
+    return sender.balance();
+  }
+
+  /** Returns whether the balance would not pay for another day at the current gas price. */
+  public boolean isLow() {
+    BigInteger gas = BigInteger.valueOf(Math.max(gasUsedToday(), MIN_DAILY_GAS));
+    return balance().filter(wei -> wei.compareTo(gasPrice.multiply(gas)) < 0).isPresent();
   }
 
   /** Returns the number of batches that this writer has seen mined since it started. */
@@ -109,46 +181,131 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Runs one round and returns the delay before the next. */
   public Duration round() throws InterruptedException {
+    Duration delay = write();
+    readBalance();
+    return delay;
+  }
+
+  private Duration write() throws InterruptedException {
+    int providers = l1.providers().size();
     try {
       if (!hasLoggedAccount) {
         LOG.info("writing batches to {} from account {}", contract.address(), sender.address());
         hasLoggedAccount = true;
       }
-      Duration delay = post();
+      if (!destination.isIdle()) {
+        quietRounds = Math.min(quietRounds, 0);
+      } else if (quietRounds >= providers) {
+        return interval;
+      }
+      quietRounds++;
+      turn = (turn + 1) % providers;
+      l1.prefer(turn);
+      Optional<Duration> sooner = post();
       retry = FIRST_RETRY;
       confirm();
-      return delay;
+      return sooner.orElseGet(standby::delay);
     } catch (IOException | IllegalArgumentException e) {
-      boolean isPaused =
-          e instanceof SendException own && own.kind() == SendException.Kind.OVER_BUDGET;
-      posting.raise((isPaused ? "batches paused: " : "no batch was written: ") + Problems.text(e));
+      Kind kind = kindOf(e, Kind.POST);
+      boolean isPaused = kind == Kind.GAS_LIMIT;
+      posting.raise(
+          kind, (isPaused ? "batches paused: " : "no batch was written: ") + Problems.text(e));
       if (!(e instanceof RpcException)) {
         confirm(); // An earlier state may be enough, if members have stopped signing.
       }
       Duration delay = isPaused ? interval : retry;
-      if (retry.multipliedBy(2).compareTo(interval) <= 0) {
-        retry = retry.multipliedBy(2);
+      if (turn == providers - 1 && retry.multipliedBy(2).compareTo(interval) <= 0) {
+        retry = retry.multipliedBy(2); // Every provider has had its turn.
       }
       return delay;
+    }
+  }
+
+  private static Kind kindOf(Exception failure, Kind otherwise) {
+    if (failure instanceof SendException refusal) {
+      return switch (refusal.kind()) {
+        case NO_FUNDS, INVALID_PAYER -> Kind.FUNDS;
+        case PRICE_ABOVE_LIMIT -> Kind.GAS_PRICE;
+        case OVER_BUDGET -> Kind.GAS_LIMIT;
+        default -> otherwise;
+      };
+    }
+    return failure instanceof RpcException ? Kind.PROVIDER : otherwise;
+  }
+
+  private void readBalance() {
+    long now = l1.scheduler().nanoTime();
+    Duration period = interval.multipliedBy(isLow() ? 1 : INTERVALS_PER_BALANCE);
+    if (balanceNanos
+        .filter(then -> Duration.ofNanos(now - then).compareTo(period) < 0)
+        .isPresent()) {
+      return;
+    }
+    balanceNanos = Optional.of(now);
+    try {
+      sender.readBalance();
+      gasPrice = l1.call("eth_gasPrice").quantity();
+    } catch (IOException e) {
+      LOG.debug("cannot read the payer's balance: {}", Problems.text(e));
     }
   }
 
   /** Handles an unexpected exception: a bug, or a response that nothing has anticipated. */
   private Duration failed(RuntimeException defect) {
     LOG.error("writing a batch failed", defect);
-    posting.raise("no batch was written: " + Problems.text(defect));
+    posting.raise(Kind.POST, "no batch was written: " + Problems.text(defect));
     return Duration.ofSeconds(10);
   }
 
-  private Duration post() throws IOException, InterruptedException {
+  private void readHeight() throws IOException {
     writtenUntil = destination.writtenUntil(contract);
+    standby.onRead(turn, writtenUntil);
+  }
+
+  /** Returns a delay if the next round should come early. */
+  private Optional<Duration> post() throws IOException, InterruptedException {
+    readHeight();
     Optional<Batches.Batch> next = destination.next(contract);
     if (next.isEmpty()) {
-      simulationFailed = false;
-      posting.end();
-      return interval;
+      standby.stopWaiting(Standby.Duty.POST);
+      if (posting.failure.filter(it -> it.kind() == Kind.REVERTED).isPresent()) {
+        standby.claim(writtenUntil - 1); // Another writer has done the work.
+      }
+    } else {
+      quietRounds = -WATCHED_ROUNDS;
+      if (!isLeftToAnother(destination.heightOf(next.get()))) {
+        return send(next.get());
+      }
     }
-    Batches.Batch batch = next.get();
+    simulationFailed = false;
+    posting.end();
+    return Optional.empty();
+  }
+
+  private boolean isLeftToAnother(long height) throws IOException {
+    // Mere progress is not enough: anyone could hold this writer back with old states.
+    if (standby
+        .awaited()
+        .filter(it -> it <= writtenUntil && !destination.isUnconfirmed(it))
+        .isPresent()) {
+      standby.stopWaiting(Standby.Duty.POST);
+    }
+    return height > 0 && standby.leaves(Standby.Duty.POST, height, isAnotherPending());
+  }
+
+  private boolean isAnotherPending() {
+    try {
+      Rpc provider = new PendingBlock(l1.providers().get(turn));
+      long height = destination.writtenUntil(new Contract(provider, contract.address()));
+      return height > writtenUntil && standby.isOfAnother(height);
+    } catch (IOException e) {
+      return false; // Not every provider has a pending block.
+    }
+  }
+
+  private Optional<Duration> send(Batches.Batch batch) throws IOException, InterruptedException {
+    long height = destination.heightOf(batch);
+    standby.claim(height > 0 ? height : Long.MAX_VALUE);
     boolean isState = batch.lightClient().isPresent();
     // Routine calls leave gas for confirms and the ends of epochs, which count as full.
     boolean canWait = confirms.isPresent() && !batch.isFull();
@@ -160,22 +317,29 @@ public final class BatchWriter implements AutoCloseable {
       if (e.kind() != SendException.Kind.REVERTED) {
         throw e;
       }
+      standby.claim(writtenUntil);
       if (simulationFailed) {
         throw new IOException(l1.server() + " cannot simulate the call: " + e.getMessage(), e);
       }
       // Another writer may have been faster, which the contract will show in the next round.
       simulationFailed = true;
-      return Duration.ZERO;
+      return Optional.of(Duration.ZERO);
+    }
+    if (receipt.isEmpty()) {
+      return Optional.of(FIRST_RETRY);
     }
     boolean succeeded =
-        receipt.isPresent()
-            && succeeded(isState ? "light client updated" : "batch written", receipt.get());
+        succeeded(isState ? "light client updated" : "batch written", receipt.get(), posting);
     if (succeeded) {
       (isState ? stateUpdates : batches).incrementAndGet();
+    } else {
+      standby.claim(writtenUntil);
+    }
+    readHeight();
+    if (standby.isStandby()) {
       posting.end();
     }
-    writtenUntil = destination.writtenUntil(contract);
-    return receipt.isEmpty() ? FIRST_RETRY : succeeded && batch.isFull() ? Duration.ZERO : interval;
+    return Optional.of(Duration.ZERO).filter(any -> succeeded && batch.isFull());
   }
 
   /** Its failures delay no batch or state. */
@@ -187,48 +351,74 @@ public final class BatchWriter implements AutoCloseable {
     try {
       Optional<Bytes> call = confirms.get().next(l1);
       if (call.isPresent()) {
+        quietRounds = -WATCHED_ROUNDS;
+        if (standby.leaves(Standby.Duty.CONFIRM, 0, false)) {
+          confirming.end();
+          return;
+        }
         Optional<Json> receipt = sender.post(inbox, call.get(), false);
-        if (receipt.isPresent() && !succeeded("inbox confirmed", receipt.get())) {
-          throw new IOException("the L1 transaction reverted");
+        if (receipt.isEmpty() || !succeeded("inbox confirmed", receipt.get(), confirming)) {
+          return;
         }
       }
+      standby.stopWaiting(Standby.Duty.CONFIRM);
       confirming.end();
     } catch (IOException | IllegalArgumentException e) {
-      confirming.raise("cannot confirm the inbox " + inbox + ": " + Problems.text(e));
+      confirming.raise(
+          kindOf(e, Kind.CONFIRM), "cannot confirm the inbox " + inbox + ": " + Problems.text(e));
     }
   }
 
-  /** Logs a mined call. */
-  private boolean succeeded(String effect, Json receipt) throws IOException {
+  /** Logs a mined call, and raises or ends its alarm. */
+  private boolean succeeded(String effect, Json receipt, Alarm alarm) throws IOException {
+    balanceNanos = Optional.empty();
     long used = receipt.field("gasUsed").counter();
     Hash hash = receipt.field("transactionHash").hash();
     if (receipt.field("status").quantity().signum() == 0) {
       LOG.warn("L1 transaction {} reverted and used {} gas", hash, used);
+      reverts.incrementAndGet();
+      alarm.failure =
+          Optional.of(new Failure(Kind.REVERTED, "L1 transaction " + hash + " reverted"));
       return false;
     }
     LOG.info("{} in L1 transaction {} for {} gas", effect, hash, used);
+    alarm.end();
     return true;
   }
 
   /** Logs each new problem once, and its end. */
   private final class Alarm {
-    private volatile String problem = "";
+    private volatile Optional<Failure> failure = Optional.empty();
 
-    void raise(String now) {
+    void raise(Kind kind, String now) {
+      quietRounds = Math.min(quietRounds, 0);
       if (worker.isClosed()) {
         return;
       }
-      if (!Problems.isSame(now, problem)) {
+      if (failure.filter(old -> Problems.isSame(now, old.message())).isEmpty()) {
         LOG.warn("{}", now);
       }
-      problem = now;
+      failure = Optional.of(new Failure(kind, now));
     }
 
     void end() {
-      if (!problem.isEmpty()) {
-        LOG.info("writing batches has resumed");
-      }
-      problem = "";
+      failure.ifPresent(any -> LOG.info("writing batches has resumed"));
+      failure = Optional.empty();
+    }
+  }
+
+  /** Reads the pending block in place of the latest one. */
+  private record PendingBlock(Rpc provider) implements Rpc {
+    @Override
+    public Json call(String method, @Nullable Object... parameters) throws RpcException {
+      return provider.call(
+          method,
+          Arrays.stream(parameters).map(it -> "latest".equals(it) ? "pending" : it).toArray());
+    }
+
+    @Override
+    public URI server() {
+      return provider.server();
     }
   }
 

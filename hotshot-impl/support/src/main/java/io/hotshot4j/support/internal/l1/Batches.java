@@ -20,6 +20,11 @@ public interface Batches {
     public Batch(Bytes call, boolean isFull) {
       this(call, isFull, Optional.empty());
     }
+
+    /** Returns the height of the finalized state that is the call's first argument. */
+    public long stateHeight() throws IOException {
+      return Contract.number(call.slice(4, call.length() - 4), 1);
+    }
   }
 
   /** Returns the next call for the contract's current state, or empty if it is up to date. */

@@ -9,4 +9,19 @@ public interface Destination extends Batches {
    * {@link #next}, and again after its transaction.
    */
   long writtenUntil(Contract contract) throws IOException;
+
+  /** Returns whether nothing has happened since the last round that needs L1. Sends no request. */
+  default boolean isIdle() throws IOException, InterruptedException {
+    return false;
+  }
+
+  /** Returns the height of the state in a call, or 0 if no other writer could send the call. */
+  default long heightOf(Batch batch) throws IOException {
+    return 0;
+  }
+
+  /** Returns whether this writer needs a state of its own to confirm what was due at a height. */
+  default boolean isUnconfirmed(long height) {
+    return false;
+  }
 }
