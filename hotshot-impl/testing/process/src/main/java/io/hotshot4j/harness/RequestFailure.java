@@ -6,6 +6,7 @@ import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,14 +95,16 @@ public final class RequestFailure implements ProxyProvider.Fault {
         if (now == null) {
           return server.call(name, parameters);
         }
+        String at = name + " at " + server();
+        if (now == Kind.REFUSED) {
+          throw new RpcException(at + ": HTTP status 429").withStatus(429, Optional.empty());
+        }
         try {
-          if (now == Kind.LOST) {
-            server.call(name, parameters);
-          }
+          server.call(name, parameters);
         } catch (RpcException e) {
           // An error is lost like any other answer.
         }
-        throw new RpcException(name + " at " + server() + ": the connection was closed");
+        throw new RpcException(at + ": the connection was closed", RpcException.Kind.LOST);
       }
 
       @Override
