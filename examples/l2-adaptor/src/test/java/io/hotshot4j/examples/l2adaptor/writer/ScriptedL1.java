@@ -121,16 +121,17 @@ final class ScriptedL1 implements AutoCloseable {
       throw new IllegalStateException(errors.get(method));
     }
     String first = parameters.path(0).asText();
-    String block = parameters.path(1).asText("pending");
+    String block = parameters.path(1).asText("pending").replaceFirst("^0x1$", "latest");
     SignedTransaction waiting = pooled;
     return switch (method) {
-      case "eth_chainId" -> hex(1);
+      case "eth_chainId", "eth_blockNumber" -> hex(1);
       case "eth_getTransactionCount" ->
           hex(mined.size() + (block.equals("pending") ? returned : 0));
       case "eth_getBalance" -> hex(balance);
       case "eth_maxPriorityFeePerGas" -> hex(tip);
       case "eth_gasPrice" -> hex(baseFee + tip);
-      case "eth_getBlockByNumber" -> Map.of("baseFeePerGas", hex(baseFee));
+      case "eth_getBlockByNumber" ->
+          Map.of("number", hex(1), "transactions", List.of(), "baseFeePerGas", hex(baseFee));
       case "eth_call" -> views.getOrDefault(block + parameters.at("/0/data").asText(), "0x");
       case "eth_estimateGas" -> {
         if (waiting != null && block.equals("pending")) {

@@ -3,6 +3,7 @@ package io.hotshot4j.support.internal.ethereum;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The 20-byte address of an account or contract. */
 public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress> {
@@ -42,6 +43,15 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
           "'" + text + "' has an invalid EIP-55 checksum; check it for typos");
     }
     return address;
+  }
+
+  /** Like {@link #parse(String)} for an argument, which may be an unset environment variable. */
+  public static EthereumAddress parse(String what, @Nullable String text) {
+    if (text == null) {
+      throw new IllegalArgumentException(
+          what + " is null; give its address as 0x and 40 hex digits");
+    }
+    return parse(text);
   }
 
   /** Returns the address of the contract that this account deploys with a nonce. */

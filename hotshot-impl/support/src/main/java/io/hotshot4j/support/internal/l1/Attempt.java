@@ -1,8 +1,6 @@
 package io.hotshot4j.support.internal.l1;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
@@ -11,7 +9,6 @@ import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -23,15 +20,12 @@ import java.util.stream.Collectors;
  * The transactions that make one call with one nonce, and differ only in their fees. L1 mines at
  * most one of them.
  *
- * <p>Ethereum clients agree neither on error messages nor on error codes, so no decision depends on
- * them. After an error, the account's nonce and the provider's pool show what happened.
+ * <p>Ethereum clients do not agree on how they refuse a transaction, so the account's nonce and the
+ * provider's pool show what happened.
  */
 final class Attempt {
   private static final String SEND = "eth_sendRawTransaction";
   private static final int SEARCHED_BLOCKS = 16;
-
-  /** What a transaction does. Without a recipient, it creates a contract. */
-  record Call(Optional<EthereumAddress> to, Bytes data, BigInteger wei) {}
 
   final Call call;
   final long nonce;
@@ -103,10 +97,11 @@ final class Attempt {
     try {
       l1.call(SEND, "0x" + transaction.encoded().toHex());
     } catch (RpcException e) {
-      if (!(e instanceof RpcErrorException error)) {
-        mayBeMined = true;
+      if (!(e instanceof RpcErrorException error) || !L1Client.isAnswer(SEND, e)) {
+        mayBeMined = true; // A gateway may fail after it has forwarded the transaction.
         throw e;
       }
+      mayBeMined |= e.mayHaveArrived();
       if (lookUp("eth_getTransactionByHash", hash).isEmpty()) {
         refusal = refusal.isEmpty() ? Json.excerpt(error.reason()) : refusal;
         return false;

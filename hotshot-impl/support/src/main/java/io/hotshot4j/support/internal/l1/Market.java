@@ -1,5 +1,8 @@
 package io.hotshot4j.support.internal.l1;
 
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import java.io.IOException;
 import java.math.BigInteger;
 
 /**
@@ -11,6 +14,14 @@ import java.math.BigInteger;
  */
 record Market(BigInteger baseFee, BigInteger suggested, BigInteger limit, BigInteger affordable) {
   private static final BigInteger LIMIT_PER_TIP = BigInteger.valueOf(50);
+
+  static BigInteger suggestedTip(Rpc l1, BigInteger baseFee) throws IOException {
+    try {
+      return l1.call("eth_maxPriorityFeePerGas").quantity();
+    } catch (RpcErrorException e) {
+      return l1.call("eth_gasPrice").quantity().subtract(baseFee);
+    }
+  }
 
   /** Returns the fees of a new transaction, which stays valid until the base fee has doubled. */
   Fees first() {

@@ -60,16 +60,9 @@ public final class Payer {
     return parse(text, text);
   }
 
-  /** Reads the text of a file like {@link #of(String)}, and returns the private key in hex. */
-  public static String secretInFile(String text, Rpc l1) throws IOException {
-    Payer payer = parse(text, text.lines().findFirst().orElse(""));
-    EthereumAddress address = payer.key(l1).address();
-    return payer
-        .checked
-        .filter(secret -> EthereumKey.of(secret).address().equals(address))
-        .or(() -> payer.unchecked)
-        .orElseThrow()
-        .toHex();
+  /** Like {@link #of(String)}, for the text of a file. */
+  public static Payer ofFile(String text) {
+    return parse(text, text.lines().findFirst().orElse(""));
   }
 
   private static Payer parse(String text, String readEarlier) {
@@ -109,16 +102,16 @@ public final class Payer {
   }
 
   /**
-   * Returns the address for a caller that has no provider.
+   * Returns the key for a caller that has no provider.
    *
    * @throws IllegalArgumentException if it depends on L1
    */
-  public EthereumAddress requireAddress() {
+  public EthereumKey requireKey() {
     String ambiguous =
         "earlier releases derived another account from this spelling of the mnemonic; write it in"
             + " lower case, with only spaces between the words";
-    return address()
-        .orElseThrow(() -> new IllegalArgumentException(problem.isEmpty() ? ambiguous : problem));
+    return chosen.orElseThrow(
+        () -> new IllegalArgumentException(problem.isEmpty() ? ambiguous : problem));
   }
 
   /**
@@ -133,6 +126,15 @@ public final class Payer {
       choose(isInUse, earlier);
     }
     return chosen.orElseThrow(() -> new SendException(SendException.Kind.INVALID_PAYER, problem));
+  }
+
+  /** Returns the 32 bytes of the {@link #key}, for a payer that was parsed from text. */
+  public Bytes secret(Rpc l1) throws IOException {
+    EthereumAddress address = key(l1).address();
+    return checked
+        .filter(secret -> EthereumKey.of(secret).address().equals(address))
+        .or(() -> unchecked)
+        .orElseThrow();
   }
 
   private synchronized void choose(boolean isInUse, String earlier) {

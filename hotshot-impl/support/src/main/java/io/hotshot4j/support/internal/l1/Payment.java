@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class Payment {
   private final Sender sender;
   private final L1Client l1;
-  private final List<Hash> mined = new ArrayList<>();
+  private final List<String> mined = new ArrayList<>();
 
   Payment(Sender sender, L1Client l1) {
     this.sender = sender;
@@ -47,7 +47,7 @@ public final class Payment {
   /** Deploys a contract from its code and arguments, funds it, and returns its address. */
   public EthereumAddress create(Bytes creation, BigInteger wei)
       throws IOException, InterruptedException {
-    Json receipt = send(new Attempt.Call(Optional.empty(), creation, wei));
+    Json receipt = send(new Call(Optional.empty(), creation, wei));
     return new EthereumAddress(receipt.field("contractAddress").bytes(EthereumAddress.LENGTH));
   }
 
@@ -59,28 +59,26 @@ public final class Payment {
   /** Sends a transaction with a value and returns its receipt, if it succeeds. */
   public Json send(EthereumAddress to, Bytes data, BigInteger wei)
       throws IOException, InterruptedException {
-    return send(new Attempt.Call(Optional.of(to), data, wei));
+    return send(new Call(Optional.of(to), data, wei));
   }
 
-  private Json send(Attempt.Call call) throws IOException, InterruptedException {
+  private Json send(Call call) throws IOException, InterruptedException {
 
     Json receipt = sender.sendOnce(call);
     Hash hash = receipt.field("transactionHash").hash();
     boolean hasSucceeded = receipt.field("status").counter() == 1;
     sender.forget(call);
+    mined.add(
+        ". The transaction " + hash + (hasSucceeded ? " has been mined" : " has cost only gas"));
     if (!hasSucceeded) {
-      throw new IOException("L1 transaction " + hash + " reverted" + sender.whyReverted(call));
+      throw new IOException("the transaction reverted" + sender.whyReverted(call));
     }
-    mined.add(hash);
     return receipt;
   }
 
   /** Returns the sentences to append to a failure; empty if nothing has been sent. */
   String hashes() {
-    StringBuilder text = new StringBuilder();
-    for (Hash hash : mined) {
-      text.append(". The transaction %s has been mined".formatted(hash));
-    }
+    StringBuilder text = new StringBuilder(String.join("", mined));
     for (Attempt attempt : sender.unresolved()) {
       text.append(
           (". The %s may be mined nevertheless. Look it up before paying again from another process or"

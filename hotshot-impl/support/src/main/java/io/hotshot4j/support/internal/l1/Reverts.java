@@ -34,7 +34,7 @@ public final class Reverts {
   /** Returns the reason in words, or empty if the error is not a revert. */
   public static Optional<String> explain(RpcErrorException error) {
     Optional<String> known = find(error).map(Reverts::text);
-    return known.isEmpty() && (error.code() == 3 || output(error).contains("revert"))
+    return known.isEmpty() && error.isRevert()
         ? Optional.of("the contract reverted without a reason that this release knows")
         : known;
   }

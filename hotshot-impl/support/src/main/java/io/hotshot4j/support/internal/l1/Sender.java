@@ -3,18 +3,15 @@ package io.hotshot4j.support.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.l1.Attempt.Call;
 import io.hotshot4j.support.internal.l1.SendException.Kind;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +31,8 @@ import org.slf4j.LoggerFactory;
 public final class Sender {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
 
-  /** More gas than the estimate, for what changes until the transaction is mined. */
-  private static final double MARGIN = 1.2;
-
-  private static final int MAX_ROUNDS = 9;
+  private static final int MAX_RAISES = 8;
+  private static final int POLLS_PER_FEE_CHECK = 5;
   private static final int MAX_BIDS = 16;
   private static final int MAX_STALE_NONCES = 3;
   private static final long MAX_RESERVED_GAS = 5_000_000;
@@ -196,11 +191,7 @@ public final class Sender {
   /** Sends or resumes a wallet's call, which stays unresolved until {@link #forget}. */
   Json sendOnce(Call call) throws IOException, InterruptedException {
     for (int stale = 0; ; stale++) {
-      Attempt last = unresolved.get(call);
-      if (last != null && !last.mayBeMined() && !last.isKnown()) {
-        forget(call);
-      }
-      unresolved.values().removeIf(it -> !it.mayBeMined() && !it.call.equals(call));
+      forgetFinished();
       Attempt attempt = unresolved.get(call);
       boolean isResumed = attempt != null;
       if (attempt == null) {
@@ -219,6 +210,19 @@ public final class Sender {
         throw new IOException(
             "the %s was replaced by %s; check what that has done before paying again"
                 .formatted(attempt, outcome.other()));
+      }
+    }
+  }
+
+  /**
+   * Forgets the calls that were refused. A call without ether may be wanted a second time, so it is
+   * kept only until its nonce is used.
+   */
+  private void forgetFinished() throws IOException {
+    for (Attempt it : List.copyOf(unresolved.values())) {
+      if ((!it.mayBeMined() && !it.isKnown())
+          || (it.call.wei().signum() == 0 && count(head()) > it.nonce)) {
+        forget(it.call);
       }
     }
   }
@@ -287,12 +291,15 @@ public final class Sender {
 
   /** Offers the transaction once in each round, until its nonce is used. */
   private Outcome send(Attempt attempt) throws IOException, InterruptedException {
-    for (int round = 1; ; round++) {
+    int turn = 0;
+    long lastRound = time.nanoTime() + MAX_RAISES * patience.toNanos();
+    while (true) {
       IOException problem =
           new SendException(
               Kind.PENDING, "the L1 transaction with nonce " + attempt.nonce + " is still pending");
       Duration wait = patience;
-      boolean isLast = round == MAX_ROUNDS;
+      long began = time.nanoTime();
+      boolean isLast = began - lastRound >= 0;
       try {
         offer(attempt);
       } catch (IOException e) {
@@ -302,7 +309,8 @@ public final class Sender {
         problem = e;
         // A writer reports the cause at once, and goes on in its next call.
         isLast |= e instanceof SendException && (ownsAccount || !attempt.mayBeMined());
-        wait = attempt.wasAccepted() && !isLast ? patience : POLL;
+        boolean isBlocked = e instanceof SendException known && known.kind() == Kind.PENDING;
+        wait = isBlocked || (attempt.wasAccepted() && !isLast) ? patience : POLL;
       } finally {
         if (attempt.mayBeMined()) {
           budget.sent(attempt.nonce, attempt.gas);
@@ -319,6 +327,10 @@ public final class Sender {
       }
       if (isLast) {
         throw problem;
+      }
+      if (time.nanoTime() - began >= patience.toNanos()) {
+        // A provider may accept a transaction and not pass it on.
+        l1.prefer(++turn % l1.providers().size());
       }
     }
   }
@@ -339,8 +351,10 @@ public final class Sender {
       }
       Fees higher = market.afterRefusal(fees);
       if (!ownsAccount || higher.equals(fees) || bid == MAX_BIDS) {
-        throw new SendException(
-            Kind.REJECTED, l1.server() + " rejected the transaction: " + attempt.refusal());
+        throw count("pending") > attempt.nonce
+            ? otherIsPending(attempt.nonce)
+            : new SendException(
+                Kind.REJECTED, l1.server() + " rejected the transaction: " + attempt.refusal());
       }
       fees = higher;
     }
@@ -351,6 +365,7 @@ public final class Sender {
       throws IOException, InterruptedException {
     long end = time.nanoTime() + limit.toNanos();
     int misses = 0;
+    int polls = 0;
     for (long pause = FIRST_POLL_MILLIS; ; pause = Math.min(4 * pause, POLL.toMillis())) {
       boolean isOver = time.nanoTime() - end >= 0;
       try {
@@ -362,6 +377,8 @@ public final class Sender {
           }
         } else if (next < attempt.nonce) {
           requireNoGap(attempt.nonce, isOver);
+        } else if (++polls % POLLS_PER_FEE_CHECK == 0 && isPricedOut(attempt)) {
+          return Optional.empty();
         }
       } catch (JsonException e) {
         if (isOver) {
@@ -411,30 +428,23 @@ public final class Sender {
     }
   }
 
-  /** Needs a mined block: in the pending one, a stuck transaction makes its replacement revert. */
   private long estimate(Call call, String block) throws IOException {
-    Map<String, String> request = new HashMap<>();
-    request.put("from", address().toString());
-    request.put("data", "0x" + call.data().toHex());
-    call.to().ifPresent(address -> request.put("to", address.toString()));
     if (call.wei().signum() > 0) {
       requireFunds(readBalance(), call.wei()); // Clients report this in different words.
-      request.put("value", "0x" + call.wei().toString(16));
     }
-    try {
-      long gas = l1.call("eth_estimateGas", request, block).counter();
-      if (gas == 0 || gas > Integer.MAX_VALUE) {
-        throw new RpcException(l1.server() + " estimates an impossible " + gas + " gas");
-      }
-      return (long) (gas * MARGIN);
-    } catch (RpcErrorException e) {
-      throw new SendException(Kind.REVERTED, Reverts.explain(e).orElseThrow(() -> e), e);
-    }
+    return call.estimate(l1, address(), block);
+  }
+
+  private boolean isPricedOut(Attempt attempt) throws IOException {
+    return attempt.pooled().isPresent() && attempt.pooled().get().cap().compareTo(baseFee()) < 0;
+  }
+
+  private BigInteger baseFee() throws IOException {
+    return l1.call("eth_getBlockByNumber", "latest", false).field("baseFeePerGas").quantity();
   }
 
   private Market market(Attempt attempt) throws IOException {
-    BigInteger baseFee =
-        l1.call("eth_getBlockByNumber", "latest", false).field("baseFeePerGas").quantity();
+    BigInteger baseFee = baseFee();
     if (baseFee.compareTo(maxGasPrice) >= 0) {
       throw new SendException(
           Kind.PRICE_ABOVE_LIMIT,
@@ -446,17 +456,13 @@ public final class Sender {
     BigInteger gas = BigInteger.valueOf(attempt.gas);
     BigInteger wei = attempt.call.wei();
     Market market =
-        new Market(baseFee, suggestedTip(baseFee), maxGasPrice, funds.subtract(wei).divide(gas));
+        new Market(
+            baseFee,
+            Market.suggestedTip(l1, baseFee),
+            maxGasPrice,
+            funds.subtract(wei).divide(gas));
     requireFunds(funds, market.first().cap().multiply(gas).add(wei));
     return market;
-  }
-
-  private BigInteger suggestedTip(BigInteger baseFee) throws IOException {
-    try {
-      return l1.call("eth_maxPriorityFeePerGas").quantity();
-    } catch (RpcErrorException e) {
-      return l1.call("eth_gasPrice").quantity().subtract(baseFee);
-    }
   }
 
   /** Some pools accept a transaction that its sender cannot pay for, and never mine it. */
@@ -470,7 +476,7 @@ public final class Sender {
   }
 
   private String head() throws IOException {
-    return Json.quantity(l1.call("eth_blockNumber").counter());
+    return Json.quantity(l1.head());
   }
 
   private long count(String block) throws IOException {
