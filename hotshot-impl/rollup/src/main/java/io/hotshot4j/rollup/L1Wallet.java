@@ -5,61 +5,79 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.l1.Account;
-import io.hotshot4j.support.internal.l1.Deployer;
-import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Payment;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.URI;
-import java.util.Optional;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * An account on Ethereum (L1) that deposits into a {@link Rollup}'s bridge and claims withdrawals.
- * Nothing else may send from the account meanwhile. It pays at most 500 gwei for gas. Messages
- * contain neither the secret nor more of the URL than its host and port. Thread-safe; transactions
- * are sent one at a time.
+ * It waits up to 2 minutes for the account's other pending transactions, and never replaces them.
+ * It logs each transaction's hash before sending, and names it in any later exception. It pays at
+ * most 500 gwei for gas. Messages contain neither the secret nor more of the URL than its host and
+ * port. Thread-safe; transactions are sent one at a time.
  */
 public final class L1Wallet implements AutoCloseable {
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
-  private static final int MAX_DATA_BYTES = 4096;
 
-  private final Http http = new Http("hotshot-l1-wallet-http", JsonRpc.MAX_RESPONSE_BYTES);
-  private final EthereumAddress address;
+  private final L1Client l1;
   private final StateBridgeContract bridge;
-  private final Deployer sender;
+  private final Sender sender;
 
-  private L1Wallet(URI provider, EthereumAddress contract, EthereumKey key) {
-    address = key.address();
-    bridge =
-        new StateBridgeContract(new JsonRpc(http, provider, WriterSettings.PATIENCE), contract);
-    sender = new Deployer(bridge.provider(), key);
+  private L1Wallet(EthereumAddress contract, Payer payer, L1Client l1) {
+    this.l1 = l1;
+    bridge = new StateBridgeContract(l1, contract);
+    sender = Sender.wallet(l1, payer);
   }
 
   /**
    * Returns a wallet, without a request to the provider.
    *
    * @param secret a private key in hex, or a mnemonic, whose first account is used
-   * @throws IllegalArgumentException if the bridge's address or the secret is malformed
+   * @throws IllegalArgumentException if an argument is null or malformed. A mnemonic's words and
+   *     checksum are checked at its first use, because an account that an earlier release derived
+   *     from them stays valid if it is in use on L1
    */
   public static L1Wallet connect(URI provider, String bridge, String secret) {
-    return new L1Wallet(provider, EthereumAddress.parse(bridge), Account.key(secret));
+    return connect(Collections.singletonList(provider), bridge, secret);
   }
 
-  /** Returns the account's address, as {@code 0x} and 40 hexadecimal digits. */
+  /** Like {@link #connect(URI, String, String)}, with providers that stand in for each other. */
+  public static L1Wallet connect(List<URI> providers, String bridge, String secret) {
+    return new L1Wallet(
+        EthereumAddress.parse("the bridge", bridge),
+        Payer.of(secret),
+        SharedClient.open(providers));
+  }
+
+  /**
+   * Returns the account's address, as {@code 0x} and 40 hexadecimal digits.
+   *
+   * @throws UncheckedIOException if the mnemonic is invalid, or if earlier releases read it
+   *     differently and L1 cannot be asked which account is in use
+   */
   public String address() {
-    return address.toString();
+    try {
+      return sender.address().toString();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
   }
 
   /** Returns the account's balance on L1, rounded down, and at most {@link Long#MAX_VALUE}. */
   public long balanceGwei() throws IOException {
-    return gweiOf(address);
+    return gweiOf(sender.address());
   }
 
   /** Returns the bridge's balance, like {@link #balanceGwei}. */
@@ -68,8 +86,7 @@ public final class L1Wallet implements AutoCloseable {
   }
 
   private long gweiOf(EthereumAddress owner) throws IOException {
-    BigInteger wei =
-        bridge.provider().call("eth_getBalance", owner.toString(), "latest").quantity();
+    BigInteger wei = l1.call("eth_getBalance", owner.toString(), "latest").quantity();
     return wei.divide(GWEI).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
   }
 
@@ -136,12 +153,13 @@ public final class L1Wallet implements AutoCloseable {
     if (gwei < 1) {
       throw new IllegalArgumentException("a deposit must be at least 1 gwei, not " + gwei);
     }
-    if (data.isEmpty() || data.length() > MAX_DATA_BYTES) {
+    if (data.isEmpty() || data.length() > L1Message.MAX_DATA_BYTES) {
       throw new IllegalArgumentException(
           "a deposit's data must have 1 to 4,096 bytes, not " + data.length());
     }
     BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
-    return bridge.queue().indexIn(send(StateBridgeContract.deposit(data), wei));
+    return sender.pay(
+        payment -> bridge.queue().indexIn(send(payment, StateBridgeContract.deposit(data), wei)));
   }
 
   /** Returns whether the bridge has paid the withdrawal with the claim's index. */
@@ -157,11 +175,15 @@ public final class L1Wallet implements AutoCloseable {
    * @throws IOException if the bridge refuses the claim, or the provider fails
    */
   public synchronized boolean claim(Claim claim) throws IOException, InterruptedException {
+    return sender.pay(payment -> claim(payment, claim));
+  }
+
+  private boolean claim(Payment payment, Claim claim) throws IOException, InterruptedException {
     if (isPaid(claim)) {
       return false;
     }
     try {
-      send(StateBridgeContract.claim(claim), BigInteger.ZERO);
+      send(payment, StateBridgeContract.claim(claim), BigInteger.ZERO);
       return true;
     } catch (IOException e) {
       if (isPaid(claim)) {
@@ -171,21 +193,16 @@ public final class L1Wallet implements AutoCloseable {
     }
   }
 
-  private Json send(Bytes call, BigInteger wei) throws IOException, InterruptedException {
+  private Json send(Payment payment, Bytes call, BigInteger wei)
+      throws IOException, InterruptedException {
     bridge.terms();
     bridge.requireCode(); // A reorganization may have removed it, and the ether would be lost.
-    try {
-      Optional<EthereumAddress> to = Optional.of(bridge.address());
-      // Only a call with ether does harm if it is mined twice.
-      return wei.signum() > 0 ? sender.transactOnce(to, call, wei) : sender.transact(to, call);
-    } catch (RpcErrorException e) {
-      throw Reverts.explained(e);
-    }
+    return payment.send(bridge.address(), call, wei);
   }
 
   /** Closes the connections. A transaction that has been sent may still be mined. */
   @Override
   public void close() {
-    http.close();
+    l1.close();
   }
 }

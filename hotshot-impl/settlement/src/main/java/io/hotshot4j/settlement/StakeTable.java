@@ -1,5 +1,8 @@
 package io.hotshot4j.settlement;
 
+import static io.hotshot4j.settlement.StakeChecks.ether;
+import static io.hotshot4j.settlement.StakeChecks.require;
+
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -13,21 +16,22 @@ import io.hotshot4j.settlement.internal.l1.KnownCommittees;
 import io.hotshot4j.settlement.internal.l1.LightClientCheck;
 import io.hotshot4j.settlement.internal.l1.Registration;
 import io.hotshot4j.settlement.internal.l1.Seal;
+import io.hotshot4j.settlement.internal.l1.SealedUrls;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.l1.Account;
-import io.hotshot4j.support.internal.l1.Deployer;
-import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,18 +41,21 @@ import java.util.Optional;
  *
  * <p>A stake belongs to the account that paid it, and is named by the {@linkplain #addressOf
  * member's address}. Methods that send a transaction wait until it is mined. If the contract would
- * refuse it, they send nothing and throw an {@link IOException} that says what to do. Messages
- * contain neither the payer's secret nor more of a URL than its host and port. Not thread-safe.
+ * refuse it, they send nothing and throw an {@link IOException} that says what to do. They wait for
+ * the account's other pending transactions, log each hash before sending, and name it in any later
+ * exception. Messages contain neither the payer's secret nor more of a URL than its host and port.
+ * Not thread-safe.
  */
 public final class StakeTable implements AutoCloseable {
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
 
   private final Http http;
-  private final Rpc provider;
+  private final L1Client provider;
   private final StakeTableContract contract;
   private final StakeTableContract.Terms terms;
-  private final Optional<EthereumKey> payer;
+  private final Optional<Sender> sender;
   private final KnownCommittees known;
+  private final SealedUrls urls;
 
   /**
    * A seat in the table.
@@ -78,13 +85,14 @@ public final class StakeTable implements AutoCloseable {
    */
   public record Sealed(long number, long l1Block, Instant time, List<Member> members) {}
 
-  private StakeTable(Builder builder, Http http) throws IOException {
+  private StakeTable(Builder builder, L1Client provider, Http http) throws IOException {
     this.http = http;
-    provider = new JsonRpc(http, builder.provider, WriterSettings.PATIENCE);
+    this.provider = provider;
     contract = new StakeTableContract(provider, builder.address);
     terms = contract.genuineTerms();
-    payer = builder.payer;
+    sender = builder.payer.map(payer -> Sender.wallet(provider, payer));
     known = new KnownCommittees(builder.genesis, builder.members, builder.nodes, http);
+    urls = new SealedUrls(provider, builder.address, terms.genesis());
     Hash expected = builder.genesis.map(Genesis::hash).orElse(terms.genesis());
     require(
         expected.equals(terms.genesis()),
@@ -103,24 +111,36 @@ public final class StakeTable implements AutoCloseable {
    */
   public static String deploy(URI provider, String payer, String lightClient, StakeTerms terms)
       throws IOException, InterruptedException {
-    try (Http http = http()) {
-      Rpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
-      Deployer deployer = new Deployer(l1, Account.key(payer));
+    return deploy(Collections.singletonList(provider), payer, lightClient, terms);
+  }
+
+  /** Like the other {@code deploy}, with providers that stand in for each other. */
+  public static String deploy(
+      List<URI> providers, String payer, String lightClient, StakeTerms terms)
+      throws IOException, InterruptedException {
+    EthereumAddress named = EthereumAddress.parse("the light client", lightClient);
+    try (L1Client l1 = SharedClient.open(providers)) {
+      Sender sender = Sender.wallet(l1, Payer.of(payer));
       Bytes code =
           StakeTableContract.creation(
-              StakeTableContract.lightClientOf(l1, EthereumAddress.parse(lightClient)),
+              StakeTableContract.lightClientOf(l1, named),
               terms.period(),
               terms.minimumGwei(),
               terms.floorGwei(),
               terms.admitter().map(EthereumAddress::parse).orElse(EthereumAddress.ZERO),
               terms.claimDelay());
-      return StakeTableContract.create(deployer, code).toString();
+      return sender.pay(payment -> StakeTableContract.create(payment, code)).toString();
     }
   }
 
   /** Returns a builder for the table at an address. */
   public static Builder builder(String address, URI provider) {
-    return new Builder(EthereumAddress.parse(address), provider);
+    return builder(address, Collections.singletonList(provider));
+  }
+
+  /** Returns a builder with providers that stand in for each other. */
+  public static Builder builder(String address, List<URI> providers) {
+    return new Builder(EthereumAddress.parse("the stake table", address), providers);
   }
 
   /** Returns the address with which the member with this key signs for contracts. */
@@ -128,9 +148,14 @@ public final class StakeTable implements AutoCloseable {
     return EthereumKey.ofMember(key::deriveSecret).address().toString();
   }
 
-  /** Returns the address of the account with a secret, which is as for {@link Builder#payer}. */
+  /**
+   * Returns the address of the account with a secret, which is as for {@link Builder#payer}.
+   *
+   * @throws IllegalArgumentException also for a mnemonic with capitals or punctuation, if only L1
+   *     can show which account it stands for
+   */
   public static String accountOf(String secret) {
-    return Account.key(secret).address().toString();
+    return Payer.of(secret).requireKey().address().toString();
   }
 
   /** Returns the table's terms. */
@@ -187,7 +212,14 @@ public final class StakeTable implements AutoCloseable {
 
   /** Returns the latest seal, whether or not its L1 block is final. */
   public Optional<Sealed> lastSeal() throws IOException {
-    return contract.sealed(provider.call("eth_blockNumber").counter()).map(StakeTable::sealed);
+    return contract.lastSeal(genesis()).map(StakeTable::sealed);
+  }
+
+  /**
+   * Returns the API URLs in the recent seals, the latest first. Anyone who registers chooses one.
+   */
+  public List<String> urls() throws IOException {
+    return urls.read();
   }
 
   private static Sealed sealed(Seal seal) {
@@ -205,14 +237,7 @@ public final class StakeTable implements AutoCloseable {
    * @throws IllegalArgumentException if the limit is above {@link StakeTerms#toleratedGwei}
    */
   public void admit(String account, long limitGwei) throws IOException, InterruptedException {
-    long most = terms().toleratedGwei();
-    if (limitGwei > most && !terms.isOpen()) {
-      throw new IllegalArgumentException(
-          ("with a third of the floor of %s, this account alone could halt the network or take it"
-                  + " over; set a limit of at most %s, or accept the takeover risk explicitly")
-              .formatted(ether(terms.floor()), ether(most)));
-    }
-    admitAcceptingTakeover(account, limitGwei);
+    sendAsAdmitter(admitCall(account, limitGwei, false));
   }
 
   /**
@@ -221,17 +246,45 @@ public final class StakeTable implements AutoCloseable {
    */
   public void admitAcceptingTakeover(String account, long limitGwei)
       throws IOException, InterruptedException {
-    EthereumAddress owner = EthereumAddress.parse(account);
+    sendAsAdmitter(admitCall(account, limitGwei, true));
+  }
+
+  /**
+   * Returns the data of the call that {@link #admit} or {@link #admitAcceptingTakeover} would send,
+   * for an admitter that is a multi-signature wallet. Send it to the table without ether. This
+   * needs no payer.
+   */
+  public Bytes admitCall(String account, long limitGwei, boolean acceptsTakeover)
+      throws IOException {
+    EthereumAddress owner = EthereumAddress.parse("the account", account);
     if (limitGwei < 0) {
       throw new IllegalArgumentException("the limit must be 0 or more gwei, not " + limitGwei);
     }
     require(!terms.isOpen(), "the table is open, so anyone may register without being admitted");
+    long most = terms().toleratedGwei();
+    if (limitGwei > most && !acceptsTakeover) {
+      throw new IllegalArgumentException(
+          ("with a third of the floor of %s, this account alone could halt the network or take it"
+                  + " over; set a limit of at most %s, or accept the takeover risk explicitly")
+              .formatted(ether(terms.floor()), ether(most)));
+    }
+    return new AbiWriter().address(owner).number(limitGwei).call("admit(address,uint64)");
+  }
+
+  private void sendAsAdmitter(Bytes call) throws IOException, InterruptedException {
     require(
         account().equals(terms.admitter()),
         "only the admitter %s sets limits, and this account is %s; use the admitter's secret",
         terms.admitter(),
         account());
-    send(new AbiWriter().address(owner).number(limitGwei).call("admit(address,uint64)"), 0);
+    send(call, 0);
+  }
+
+  /** Like {@link #register(KeyPair, long, String)}, but a key that has a seat keeps its URL. */
+  public void register(KeyPair key, long gwei) throws IOException, InterruptedException {
+    String member = addressOf(key);
+    Optional<Entry> seat = list().stream().filter(it -> it.member().equals(member)).findAny();
+    register(key, gwei, seat.map(Entry::url).orElse(""));
   }
 
   /**
@@ -256,15 +309,15 @@ public final class StakeTable implements AutoCloseable {
     EthereumKey address = EthereumKey.ofMember(key::deriveSecret);
     StakeTableContract.Stake before = contract.stakeOf(address.address());
     if (before.gwei() > 0) {
-      requireOwner(address.address(), before);
+      checks().requireOwner(address.address(), before);
     }
     require(
         gwei >= before.gwei(),
         "the stake is %s and cannot be lowered; leave, claim it and register again",
         ether(before.gwei()));
-    requireAdmitted(gwei - before.gwei());
+    checks().requireAdmitted(gwei - before.gwei());
     if (before.gwei() == 0 || before.hasLeft()) {
-      requireSeat(gwei);
+      checks().requireSeat(gwei);
     }
     long chainId = provider.call("eth_chainId").quantity().longValue();
     var scope =
@@ -274,28 +327,6 @@ public final class StakeTable implements AutoCloseable {
     send(signed.call(address), gwei - before.gwei());
   }
 
-  private void requireAdmitted(long added) throws IOException {
-    long total = contract.stakedBy(account()) + added;
-    long limit = contract.limitOf(account());
-    require(
-        terms.isOpen() || total <= limit,
-        "the account %s may stake %s, and its unclaimed stakes would be %s; ask the admitter %s to"
-            + " admit it with that limit",
-        account(),
-        ether(limit),
-        ether(total),
-        terms.admitter());
-  }
-
-  private void requireSeat(long gwei) throws IOException {
-    List<Registration> seats = contract.registrations();
-    long lowest = seats.stream().mapToLong(Registration::gwei).min().orElse(0);
-    require(
-        seats.size() < StakeTableContract.MAX_SEATS || gwei > lowest,
-        "the table is full; stake more than its lowest seat, which has %s",
-        ether(lowest));
-  }
-
   /**
    * Gives up the seat of the payer's stake, unless it has none. The delay starts with the next
    * seal. Keep the node and its key until the network has removed it and the light client has the
@@ -303,16 +334,20 @@ public final class StakeTable implements AutoCloseable {
    */
   public void leave(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);
-    if (!requireOwner(address, contract.stakeOf(address)).hasLeft()) {
+    if (!checks().requireOwner(address, contract.stakeOf(address)).hasLeft()) {
       send(new AbiWriter().address(address).call("resign(address)"), 0);
     }
   }
 
   /** Stores the list of seats for the members. Anyone may do this, once per period. */
   public Sealed seal() throws IOException, InterruptedException {
-    requireReached(contract.nextSeal(), "the table can be sealed again");
-    send(AbiWriter.selector("seal()"), 0);
-    return lastSeal().orElseThrow(() -> new IOException("the provider has no seal yet"));
+    checks().requireReached(contract.nextSeal(), "the table can be sealed again");
+    return sender()
+        .pay(
+            payment -> {
+              payment.send(contract.address(), AbiWriter.selector("seal()"));
+              return lastSeal().orElseThrow(() -> new IOException("the provider has no seal yet"));
+            });
   }
 
   /**
@@ -321,19 +356,19 @@ public final class StakeTable implements AutoCloseable {
    */
   public long claim(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);
-    StakeTableContract.Stake stake = requireOwner(address, contract.stakeOf(address));
+    StakeTableContract.Stake stake = checks().requireOwner(address, contract.stakeOf(address));
     require(stake.hasLeft(), "the stake of %s still has its seat; leave first", address);
     Optional<Instant> due = contract.claimableAt(address);
     if (due.isEmpty()) {
       Instant next = contract.nextSeal();
       throw new IOException(
           "the stake's delay starts with the next seal; seal the table, which anyone can do "
-              + (next.isAfter(now()) ? "from " + next : "now"));
+              + (next.isAfter(contract.now()) ? "from " + next : "now"));
     }
-    requireReached(due.get(), "the stake can be claimed");
+    checks().requireReached(due.get(), "the stake can be claimed");
     Instant release = due.get().plus(StakeTableContract.MAX_HOLD);
     Bytes committee = Bytes.EMPTY;
-    if (now().isBefore(release)) {
+    if (contract.now().isBefore(release)) {
       committee = new CommitteeSearch(provider, terms.lightClient(), contract, known).find();
       require(
           !CommitteeSearch.contains(committee, address),
@@ -348,82 +383,43 @@ public final class StakeTable implements AutoCloseable {
     return stake.gwei();
   }
 
-  private StakeTableContract.Stake requireOwner(
-      EthereumAddress member, StakeTableContract.Stake stake) throws IOException {
-    require(
-        stake.gwei() > 0,
-        "the member %s has no stake in this table: it never registered, or has been paid back",
-        member);
-    require(
-        stake.owner().equals(account()),
-        "the stake of the member %s belongs to the account %s, not %s; use that account's secret",
-        member,
-        stake.owner(),
-        account());
-    return stake;
+  private StakeChecks checks() throws IOException {
+    return new StakeChecks(contract, terms, account());
   }
 
-  private void requireReached(Instant time, String what) throws IOException {
-    Instant now = now();
-    require(
-        !now.isBefore(time),
-        "%s from %s, and L1's latest block is from %s; try again then",
-        what,
-        time,
-        now);
-  }
-
-  private Instant now() throws IOException {
-    return contract.now();
-  }
-
-  private EthereumKey key() {
-    return payer.orElseThrow(
+  private Sender sender() {
+    return sender.orElseThrow(
         () -> new IllegalStateException("a transaction needs a payer; give the builder one"));
   }
 
-  private EthereumAddress account() {
-    return key().address();
+  private EthereumAddress account() throws IOException {
+    return sender().address();
   }
 
   private void send(Bytes data, long gwei) throws IOException, InterruptedException {
-    new Deployer(provider, key())
-        .transact(Optional.of(contract.address()), data, BigInteger.valueOf(gwei).multiply(GWEI));
-  }
-
-  private static void require(boolean condition, String format, Object... values)
-      throws IOException {
-    if (!condition) {
-      throw new IOException(format.formatted(values));
-    }
-  }
-
-  private static String ether(long gwei) {
-    return BigDecimal.valueOf(gwei, 9).stripTrailingZeros().toPlainString() + " ether";
-  }
-
-  private static Http http() {
-    return new Http("hotshot-stake-http", JsonRpc.MAX_RESPONSE_BYTES);
+    BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
+    sender().pay(payment -> payment.send(contract.address(), data, wei));
   }
 
   /** Ends the connections. A transaction that has been sent may still be mined. */
   @Override
   public void close() {
+    provider.close();
     http.close();
   }
 
   /** Configures a client. Not thread-safe. */
   public static final class Builder {
     private final EthereumAddress address;
-    private final URI provider;
-    private Optional<EthereumKey> payer = Optional.empty();
+    private final List<URI> providers;
+    private Optional<Payer> payer = Optional.empty();
     private Optional<Genesis> genesis = Optional.empty();
     private Optional<Members> members = Optional.empty();
     private List<URI> nodes = List.of();
 
-    private Builder(EthereumAddress address, URI provider) {
+    private Builder(EthereumAddress address, List<URI> providers) {
       this.address = address;
-      this.provider = provider;
+      this.providers = providers;
     }
 
     /**
@@ -433,7 +429,7 @@ public final class StakeTable implements AutoCloseable {
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
     public Builder payer(String secret) {
-      payer = Optional.of(Account.key(secret));
+      payer = Optional.of(Payer.of(secret));
       return this;
     }
 
@@ -465,10 +461,12 @@ public final class StakeTable implements AutoCloseable {
      *     if it belongs to another genesis
      */
     public StakeTable connect() throws IOException {
-      Http http = http();
+      L1Client provider = SharedClient.open(providers);
+      Http http = new Http("hotshot-stake-http", JsonRpc.MAX_RESPONSE_BYTES);
       try {
-        return new StakeTable(this, http);
+        return new StakeTable(this, provider, http);
       } catch (IOException | RuntimeException e) {
+        provider.close();
         http.close();
         throw e;
       }

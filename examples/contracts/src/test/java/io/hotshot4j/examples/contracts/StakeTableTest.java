@@ -33,8 +33,10 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.l1.Account;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -102,7 +104,9 @@ class StakeTableTest {
     refused("ask the admitter", () -> table.register(key, 14, ""));
     table.admitAcceptingTakeover(ACCOUNT, 15);
     table.register(key, 10, "");
-    table.register(key, 15, "http://node.example");
+    table.register(key, 14, "http://node.example");
+    table.register(key, 15);
+    assertEquals("http://node.example", table.list().get(0).url());
     table.register(key, 15, "http://node.example");
     assertEquals(15, balanceGwei());
     assertEquals(
@@ -206,7 +210,12 @@ class StakeTableTest {
       Hash committee = committee(seats(0, 1)).hash();
       var bridge =
           new BridgeCreation(GENESIS.hash(), new Epoch(epoch), committee, 1, Duration.ofHours(1));
-      bridge.create(new Deployer(l1.rpc(), Account.key(PAYER)));
+      Sender.wallet(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM), Payer.of(PAYER))
+          .pay(
+              payment -> {
+                bridge.create(payment);
+                return bridge;
+              });
       lightClient = bridge.bridge().toString();
       assertEquals(bridge.lightClient().toString(), deploy(OPEN).lightClient());
       List<URI> nodes = epoch == 1 ? List.of() : List.of(node(seats(0, 1)));

@@ -1,8 +1,10 @@
 package io.hotshot4j.examples.common.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -31,22 +33,41 @@ public final class Passwords {
   public static Optional<char[]> find(
       String what, @Nullable Path file, String variable, Map<String, String> environment) {
     if (file != null) {
-      return Optional.of(read("the " + what + " file " + file, file));
+      return Optional.of(firstLine(what, file));
     }
     String value = environment.get(variable);
     return value == null || value.isEmpty() ? Optional.empty() : Optional.of(value.toCharArray());
   }
 
-  /** The first line of a file. */
-  private static char[] read(String name, Path file) {
-    try {
-      String line = UserText.read(file, MAX_BYTES).lines().findFirst().orElse("");
-      if (line.isEmpty()) {
-        throw new ProgramException(name + " has an empty first line");
-      }
-      return line.toCharArray();
-    } catch (IOException e) {
-      throw new ProgramException("cannot read " + name + ": " + e, e);
+  private static char[] firstLine(String what, Path file) {
+    String line = text(what, file).lines().findFirst().orElse("");
+    if (line.isEmpty()) {
+      throw new ProgramException("the %s file %s has an empty first line".formatted(what, file));
     }
+    return line.toCharArray();
+  }
+
+  /** Returns the whole text of a file that holds a secret. */
+  public static String text(String what, Path file) {
+    try {
+      return UserText.read(existing(what, file), MAX_BYTES);
+    } catch (IOException e) {
+      throw new ProgramException(
+          "cannot read the %s file %s: %s".formatted(what, file, Problems.text(e)), e);
+    }
+  }
+
+  /**
+   * Returns the path of a file that holds a secret, if it exists. Otherwise the error does not show
+   * it, because the user may have given the secret instead.
+   */
+  private static Path existing(String what, Path file) {
+    if (!Files.exists(file)) {
+      throw new ProgramException(
+          ("cannot read the %s file: it does not exist, or its directory is not accessible. Give"
+                  + " the file's path, not the secret itself")
+              .formatted(what));
+    }
+    return file;
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.cli.StakeProgram;
@@ -65,8 +66,24 @@ class StakeCommandsTest {
       run(1, "add --trust-light-client", "register --stake 1.5", home);
       run(0, "registered " + member, "register --stake 1.5 --trust-light-client", home);
       run(0, "1.5 ether new", "list");
+      run(
+          0,
+          "registered",
+          "register --stake 1.5 --trust-light-client --url http://a.example",
+          home);
+      environment.remove("ESPRESSO_STAKE_PAYER");
+      String[] call =
+          run(
+                  0,
+                  "Nothing has been sent",
+                  "admit --print-call --accept-takeover --limit 2 --account " + ACCOUNT)
+              .split("\\s+", -1);
+      l1.transact(call[1], Bytes.ofHex(call[5]));
+      environment.put("ESPRESSO_STAKE_PAYER", PAYER);
+      run(0, "registered", "register --stake 2 --trust-light-client", home);
+      run(0, "2 ether new http://a.example", "list");
       run(0, "at least 4 seats and 4 ether", "seal");
-      run(0, "1.5 ether sealed", "list");
+      run(0, "2 ether sealed", "list");
       run(0, "can be claimed 48h after the next seal", "leave", home);
       run(0, "keep its key", "leave", home);
       pass(l1);
@@ -74,7 +91,7 @@ class StakeCommandsTest {
       run(0, "can be claimed from", "list --member " + member);
       run(1, "try again then", "claim", home);
       pass(l1);
-      run(0, "paid 1.5 ether to " + ACCOUNT, "claim", home);
+      run(0, "paid 2 ether to " + ACCOUNT, "claim", home);
     }
   }
 

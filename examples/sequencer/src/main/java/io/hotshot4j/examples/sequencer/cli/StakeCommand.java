@@ -9,13 +9,19 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,20 +35,25 @@ abstract class StakeCommand extends Program {
   static final String PAYER_VARIABLE = "ESPRESSO_STAKE_PAYER";
 
   Map<String, String> environment = Map.of();
+  private Function<List<URI>, L1Client> connector = L1Client::open;
+  private @Nullable L1Client l1;
 
   @Option(
       names = "--l1-provider",
       required = true,
       paramLabel = "URL",
-      converter = Provider.class,
-      description = "JSON-RPC URL of L1. Required.")
-  private @Nullable URI provider;
+      converter = Converters.Provider.class,
+      description =
+          "Comma-separated JSON-RPC URLs of L1 providers. If one fails, the next is used. Required.")
+  private List<URI> providers = new ArrayList<>();
 
   /** Does the job. */
   abstract void run() throws IOException, InterruptedException;
 
   /** Options that a node also has take the node's environment variables. */
-  final CommandLine commandLine(Map<String, String> given) {
+  final CommandLine commandLine(
+      Map<String, String> given, Function<List<URI>, L1Client> connector) {
+    this.connector = connector;
     environment = given;
     Map<String, String> variables = new HashMap<>(MemberKey.VARIABLES);
     variables.put("--l1-provider", "ESPRESSO_SEQUENCER_L1_PROVIDER");
@@ -53,7 +64,8 @@ abstract class StakeCommand extends Program {
 
   @Override
   public final Integer call() throws InterruptedException {
-    try {
+    try (L1Client opened = connector.apply(providers)) {
+      l1 = opened;
       run();
       return 0;
     } catch (RpcException e) {
@@ -64,8 +76,8 @@ abstract class StakeCommand extends Program {
     }
   }
 
-  final URI provider() {
-    return Objects.requireNonNull(provider);
+  final List<URI> providers() {
+    return new SharedClient(Objects.requireNonNull(l1));
   }
 
   static String ether(long gwei) {
@@ -80,15 +92,15 @@ abstract class StakeCommand extends Program {
         paramLabel = "ADDRESS",
         converter = Address.class,
         description = "Address of the table. Required.")
-    private String address = "";
+    String address = "";
 
     StakeTable.Builder builder(StakeCommand command) {
-      return StakeTable.builder(address, command.provider());
+      return StakeTable.builder(address, command.providers());
     }
   }
 
   /** The option that names the account that sends. */
-  static final class Payer {
+  static final class PayerFile {
     @Option(
         names = "--payer-file",
         paramLabel = "FILE",
@@ -99,23 +111,15 @@ abstract class StakeCommand extends Program {
                 + " to the secret.")
     private @Nullable Path file;
 
-    String secret(StakeCommand command) {
-      return Passwords.find("payer", file, PAYER_VARIABLE, command.environment)
-          .map(String::new)
-          .orElseThrow(
-              () ->
-                  new ProgramException(
-                      "give the secret of the L1 account that pays, with --payer-file or "
-                          + PAYER_VARIABLE));
-    }
-  }
-
-  /** Does not quote the value, which may hold an API key. */
-  static final class Provider implements ITypeConverter<URI> {
-    @Override
-    public URI convert(String value) {
-      return Converters.httpUrl(value)
-          .orElseThrow(() -> new TypeConversionException("not an http:// or https:// URL"));
+    /** Returns the private key in hex. */
+    String secret(StakeCommand command) throws IOException {
+      String variable = command.environment.getOrDefault(PAYER_VARIABLE, "");
+      if (file == null && variable.isEmpty()) {
+        throw new ProgramException(
+            "give the secret of the L1 account that pays, with --payer-file or " + PAYER_VARIABLE);
+      }
+      Payer payer = file == null ? Payer.of(variable) : Payer.ofFile(Passwords.text("payer", file));
+      return payer.secret(Objects.requireNonNull(command.l1)).toHex();
     }
   }
 

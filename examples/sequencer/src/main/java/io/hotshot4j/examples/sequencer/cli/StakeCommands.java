@@ -1,11 +1,13 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.settlement.StakeTerms;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -83,7 +85,7 @@ final class StakeCommands {
               + " payer must be the admitter. A lower limit removes no seat.")
   static final class Admit extends StakeCommand {
     @Mixin private Table table = new Table();
-    @Mixin private Payer payer = new Payer();
+    @Mixin private PayerFile payer = new PayerFile();
 
     @Option(
         names = "--account",
@@ -110,20 +112,34 @@ final class StakeCommands {
                 + " take it over, together with a bridge's funds.")
     private boolean accepting;
 
+    @Option(
+        names = "--print-call",
+        description =
+            "Print the transaction for a multi-signature wallet instead of sending it. Needs no payer.")
+    private boolean printing;
+
     @Override
     void run() throws IOException, InterruptedException {
-      try (StakeTable client = table.builder(this).payer(payer.secret(this)).connect()) {
-        tell("Setting the limit...");
-        if (accepting) {
-          client.admitAcceptingTakeover(account, limit);
-        } else {
-          try {
-            client.admit(account, limit);
-          } catch (IllegalArgumentException e) {
-            throw new ProgramException(e.getMessage() + " with --accept-takeover", e);
-          }
+      StakeTable.Builder builder = table.builder(this);
+      try (StakeTable client = (printing ? builder : builder.payer(payer.secret(this))).connect()) {
+        Bytes call;
+        try {
+          call = client.admitCall(account, limit, accepting);
+        } catch (IllegalArgumentException e) {
+          throw new ProgramException(e.getMessage() + " with --accept-takeover", e);
         }
-        say("%s may stake %s".formatted(account, ether(limit)));
+        if (printing) {
+          say("to " + table.address);
+          say("value 0");
+          say("data 0x" + call.toHex());
+          tell(
+              "Nothing has been sent. Send this from the admitter %s."
+                  .formatted(client.terms().admitter().orElseThrow()));
+        } else {
+          tell("Setting the limit...");
+          client.admitAcceptingTakeover(account, limit);
+          say("%s may stake %s".formatted(account, ether(limit)));
+        }
       }
     }
   }
@@ -132,10 +148,10 @@ final class StakeCommands {
       name = "stake register",
       description =
           "Verifies the table and takes a seat for a key. If the payer already has a stake for the"
-              + " key, it pays only the difference, and the URL is replaced.")
+              + " key, it pays only the difference.")
   static final class Register extends StakeCommand {
     @Mixin private Table table = new Table();
-    @Mixin private Payer payer = new Payer();
+    @Mixin private PayerFile payer = new PayerFile();
     @Mixin private StakerFiles files = new StakerFiles();
 
     @Option(
@@ -149,8 +165,10 @@ final class StakeCommands {
     @Option(
         names = "--url",
         paramLabel = "URL",
-        description = "Public API of the node, which writers ask for signatures. [default: none]")
-    private String url = "";
+        description =
+            "Public API of the node, which writers ask for signatures. An empty value removes"
+                + " it. [default: the seat's current URL, or none]")
+    private @Nullable String url;
 
     @Option(
         names = "--trust-light-client",
@@ -171,9 +189,14 @@ final class StakeCommands {
         }
         doubt.ifPresent(text -> tell("Warning: this command " + text + "."));
         tell("Registering %s with %s...".formatted(key.publicKey(), ether(stake)));
-        client.register(key, stake, url);
+        String nextSeal = nextSeal(client); // No read may fail the command once it has paid.
+        if (url == null) {
+          client.register(key, stake);
+        } else {
+          client.register(key, stake, url);
+        }
         say("registered " + member);
-        tell("The seat counts once it is sealed and its node has caught up. " + nextSeal(client));
+        tell("The seat counts once it is sealed and its node has caught up. " + nextSeal);
       }
     }
   }
@@ -182,7 +205,7 @@ final class StakeCommands {
       name = "stake leave",
       description = "Gives up a seat. The payer must be the account that paid its stake.")
   static final class Leave extends OfMember {
-    @Mixin private Payer payer = new Payer();
+    @Mixin private PayerFile payer = new PayerFile();
 
     @Override
     void run() throws IOException, InterruptedException {
@@ -192,7 +215,13 @@ final class StakeCommands {
         tell("Giving up the seat of %s...".formatted(member));
         client.leave(member);
         say("left " + member);
-        tell(progress(client, member));
+        try {
+          tell(progress(client, member));
+        } catch (IOException e) {
+          tell(
+              "'stake list' shows when it can be claimed; this command cannot: "
+                  + Problems.text(e));
+        }
         tell(
             "Keep the node running, and keep its key, until 'sequencer members status' says 'may"
                 + " leave: yes' and the light client on L1 has the end of its last epoch."
@@ -208,7 +237,7 @@ final class StakeCommands {
               + " this, once per period.")
   static final class Seal extends StakeCommand {
     @Mixin private Table table = new Table();
-    @Mixin private Payer payer = new Payer();
+    @Mixin private PayerFile payer = new PayerFile();
 
     @Override
     void run() throws IOException, InterruptedException {
@@ -247,7 +276,7 @@ final class StakeCommands {
               + " light client's committee lacks it. That committee is taken from L1, the genesis"
               + " or --node. The payer must be the account that paid the stake.")
   static final class Claim extends OfMember {
-    @Mixin private Payer payer = new Payer();
+    @Mixin private PayerFile payer = new PayerFile();
 
     @Override
     void run() throws IOException, InterruptedException {

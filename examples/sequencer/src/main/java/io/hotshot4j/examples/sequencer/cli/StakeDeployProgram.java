@@ -24,7 +24,7 @@ final class StakeDeployProgram extends StakeCommand {
       "There is no slashing, so anyone can buy a quorum with borrowed ether, and nodes refuse such a"
           + " table together with a bridge.";
 
-  @Mixin private Payer payer = new Payer();
+  @Mixin private PayerFile payer = new PayerFile();
 
   @Option(
       names = "--light-client",
@@ -95,7 +95,7 @@ final class StakeDeployProgram extends StakeCommand {
     terms = Optional.ofNullable(claimDelay).map(terms::withClaimDelay).orElse(terms);
     String secret = payer.secret(this);
     tell(open ? "Creating an open table. " + OPEN : "Creating the table...");
-    String table = StakeTable.deploy(provider(), secret, lightClient, terms);
+    String table = StakeTable.deploy(providers(), secret, lightClient, terms);
     say("stake-table " + table);
     tell(
         ("The network is safe only while faulty stakers have at most %s together, which is just"

@@ -2,10 +2,13 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.support.internal.l1.L1Client;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,6 +60,12 @@ public final class StakeProgram extends Program {
   }
 
   static Optional<CommandLine> commandLine(String name, Map<String, String> environment) {
+    return commandLine(name, environment, L1Client::open);
+  }
+
+  /** Returns the command with a name, which gets its client of L1 from a function. */
+  public static Optional<CommandLine> commandLine(
+      String name, Map<String, String> environment, Function<List<URI>, L1Client> connector) {
     return Optional.<StakeCommand>ofNullable(
             switch (name) {
               case "deploy" -> new StakeDeployProgram();
@@ -68,7 +77,7 @@ public final class StakeProgram extends Program {
               case "list" -> new StakeCommands.Show();
               default -> null;
             })
-        .map(command -> command.commandLine(environment));
+        .map(command -> command.commandLine(environment, connector));
   }
 
   @Override

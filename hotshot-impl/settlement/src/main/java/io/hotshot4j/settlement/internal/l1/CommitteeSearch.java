@@ -48,8 +48,11 @@ public record CommitteeSearch(
   public Bytes find() throws IOException {
     LightClientContract contract = new LightClientContract(provider, lightClient);
     long head = provider.call("eth_blockNumber").counter();
-    LightClientContract.Newest newest = contract.newest();
-    Hash hash = contract.committee("latest");
+    LightClientContract.Newest newest =
+        contract
+            .newest(Json.quantity(head))
+            .orElseThrow(() -> new IOException(lightClient + " has no code"));
+    Hash hash = contract.committee(Json.quantity(head));
     List<String> problems = new ArrayList<>();
     Optional<Bytes> found =
         known
@@ -62,7 +65,7 @@ public record CommitteeSearch(
     } catch (IOException e) {
       problems.add(Problems.text(e));
     }
-    return (found.isPresent() ? found : sealed(head, hash))
+    return (found.isPresent() ? found : sealed(hash))
         .orElseThrow(
             () ->
                 new IOException(
@@ -112,8 +115,8 @@ public record CommitteeSearch(
   }
 
   /** An epoch in which no state has been posted often has exactly the seats of a recent seal. */
-  private Optional<Bytes> sealed(long head, Hash hash) throws IOException {
-    Optional<Seal> seal = table.sealed(head);
+  private Optional<Bytes> sealed(Hash hash) throws IOException {
+    Optional<Seal> seal = table.lastSeal(table.terms().genesis());
     for (int i = 0; i < MAX_SEALS && seal.isPresent(); i++) {
       Optional<EthereumCommittee> same =
           Optional.of(seal.get().seats().stream().map(StakedSeat::seat).toList())

@@ -8,7 +8,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +102,7 @@ public record LightClientCheck(
   }
 
   private Bytes creation(long epoch, Hash committee) throws IOException {
-    return Deployer.creation(
+    return Payment.creation(
         ContractCode.lightClientCode(),
         new AbiWriter().word(genesis).number(epoch).word(committee));
   }

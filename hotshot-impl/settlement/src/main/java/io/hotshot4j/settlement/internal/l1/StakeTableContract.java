@@ -8,15 +8,17 @@ import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.Contract;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.l1.Payment;
+import io.hotshot4j.support.internal.l1.Reverts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads a {@code StakeTable} contract in the latest L1 block, without logs. Thread-safe. */
@@ -87,7 +89,7 @@ public final class StakeTableContract {
       throws IOException {
     AbiWriter arguments = new AbiWriter().address(lightClient).number(period.toSeconds());
     arguments.number(minimum).number(floor).address(admitter).number(delay.toSeconds());
-    return Deployer.creation(ContractCode.code("StakeTable"), arguments);
+    return Payment.creation(ContractCode.code("StakeTable"), arguments);
   }
 
   /** Returns the light client at an address, or the one that the contract there uses. */
@@ -96,12 +98,12 @@ public final class StakeTableContract {
     EthereumAddress lightClient = named;
     try {
       lightClient = LightClientContract.usedBy(provider, named).address();
-    } catch (RpcErrorException e) {
+    } catch (Contract.Refused e) {
       // A light client has no such function.
     }
     try {
       new LightClientContract(provider, lightClient).committee("latest");
-    } catch (RpcErrorException e) {
+    } catch (Contract.Refused e) {
       throw new IOException(
           "%s is neither a light client nor a contract that uses one; check the address (%s)"
               .formatted(named, e.getMessage()),
@@ -111,10 +113,10 @@ public final class StakeTableContract {
   }
 
   /** Creates a table from its {@link #creation} unless it exists, and returns its address. */
-  public static EthereumAddress create(Deployer deployer, Bytes code)
+  public static EthereumAddress create(Payment payment, Bytes code)
       throws IOException, InterruptedException {
-    BridgeCreation.requireProxy(deployer.provider());
-    BridgeCreation.create(deployer, code);
+
+    BridgeCreation.create(payment, code);
     return BridgeCreation.addressOf(code);
   }
 
@@ -128,8 +130,9 @@ public final class StakeTableContract {
     Bytes words;
     try {
       words = contract.read("terms()", 7);
-    } catch (RpcErrorException e) {
-      throw new IOException(malformed().getMessage() + " (" + e.getMessage() + ")", e);
+    } catch (Contract.Refused e) {
+      throw new L1Fault(
+          L1Fault.Kind.CONTRACT, malformed().getMessage() + " (" + e.getMessage() + ")");
     }
     Hash genesis = Hash.of(words.slice(0, WORD).toByteArray());
     EthereumAddress lightClient = Contract.addressAt(words, 1);
@@ -148,7 +151,8 @@ public final class StakeTableContract {
   public Terms genuineTerms() throws IOException {
     Terms terms = terms();
     if (!terms.isGenuine()) {
-      throw new IOException(
+      throw new L1Fault(
+          L1Fault.Kind.CONTRACT,
           ("%s is not a genuine stake table: its address does not follow from this release's code"
                   + " and the terms that it reports. Pay nothing to it, and check the address")
               .formatted(address()));
@@ -160,6 +164,12 @@ public final class StakeTableContract {
   public Instant now() throws IOException {
     Json block = contract.provider().call("eth_getBlockByNumber", "latest", false);
     return Instant.ofEpochSecond(Math.min(block.field("timestamp").counter(), MAX_SECONDS));
+  }
+
+  /** Returns the latest seal. It names the block, which "latest" lacks at a back end that lags. */
+  public Optional<Seal> lastSeal(Hash genesis) throws IOException {
+    long head = contract.provider().call("eth_blockNumber").counter();
+    return sealed(Json.quantity(head), head, genesis);
   }
 
   /** Like the other {@code sealed}, for a caller that has not read the terms. */
@@ -174,7 +184,11 @@ public final class StakeTableContract {
    * @throws IOException also if the provider does not have that block yet
    */
   public Optional<Seal> sealed(long untilL1Block, Hash genesis) throws IOException {
-    Bytes words = call(new AbiWriter().number(untilL1Block).call("sealAt(uint64)"), 5);
+    return sealed("latest", untilL1Block, genesis);
+  }
+
+  private Optional<Seal> sealed(String block, long untilL1Block, Hash genesis) throws IOException {
+    Bytes words = call(block, "sealAt(uint64)", new AbiWriter().number(untilL1Block), 5);
     long number = Contract.number(words, 0);
     long l1Block = Contract.number(words, 1);
     if (l1Block > untilL1Block) {
@@ -195,7 +209,7 @@ public final class StakeTableContract {
 
   /** Returns what a seal would store now, including invalid and repeated seats. */
   public List<Registration> registrations() throws IOException {
-    return list(call(AbiWriter.selector("seats()"), 2), 1);
+    return list(call("latest", "seats()", new AbiWriter(), 2), 1);
   }
 
   /** Returns the stake of a member's address. */
@@ -232,10 +246,15 @@ public final class StakeTableContract {
   }
 
   /** Calls a function whose result has at least so many words. */
-  private Bytes call(Bytes data, int words) throws IOException {
-    Map<String, String> call = Map.of("to", address().toString(), "data", "0x" + data.toHex());
-    Json answer = contract.provider().call("eth_call", call, "latest");
-    Bytes result = answer.bytes();
+  private Bytes call(String block, String function, AbiWriter arguments, int words)
+      throws IOException {
+    Bytes result;
+    try {
+      result = contract.call(block, function, arguments);
+    } catch (RpcErrorException e) {
+      throw new RpcException(
+          contract.provider().server() + ": " + Reverts.explain(e).orElseThrow(() -> e));
+    }
     if (result.length() < words * WORD) {
       throw malformed();
     }
@@ -276,7 +295,8 @@ public final class StakeTableContract {
   }
 
   private IOException malformed() {
-    return new IOException(
+    return new L1Fault(
+        L1Fault.Kind.CONTRACT,
         "%s: %s did not answer like a stake table; check the address and that this is the right L1"
             .formatted(contract.provider().server(), address()));
   }
