@@ -1,0 +1,95 @@
+package io.hotshot4j.examples.contracts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Anvil;
+import io.hotshot4j.harness.PaysOnce;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ProxyProvider;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.Withdrawal;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.rollup.L1Wallet;
+import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.SharedClient;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** The wallet with failing providers and bad arguments. */
+class L1WalletTest {
+  private static final String PAYER = "11".repeat(32);
+  private static final Bytes DATA = Bytes.ofUtf8("alice");
+  private static final int IS_OPEN_SLOT = 2;
+  private static final int ROOTS_SLOT = 3;
+
+  @Test
+  @Tag("slow")
+  void eachMethodPaysOnceOrNamesTheHash() throws Exception {
+    NodeJs.assumeNpm();
+    Genesis genesis = Settlement.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(1))));
+    try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()))) {
+      l1.fund(Payer.of(PAYER).requireKey().address().toString());
+      String bridge = Rollup.deploy(l1.url(), PAYER, genesis);
+      try (ProxyProvider down = new ProxyProvider(l1);
+          L1Wallet wallet = L1Wallet.connect(List.of(down.url(), l1.url()), bridge, PAYER)) {
+        down.set((request, next) -> ProxyProvider.error(-32005, "over quota"));
+        String refusal = assertThrows(IOException.class, () -> wallet.deposit(5, DATA)).toString();
+        assertTrue(refusal.contains("not open yet"), refusal);
+      }
+
+      Withdrawal withdrawal =
+          new Withdrawal(0, Bytes.ofHex("22".repeat(20)), 5, OptionalLong.empty());
+      Hash root = new CanonicalWriter(64).u8(0).hash(withdrawal.commitment()).sha256();
+      Hash slot = Keccak.hash(new AbiWriter().number(1).number(ROOTS_SLOT).toBytes());
+      l1.store(bridge, Bytes.wrap(slot.toByteArray()), Bytes.wrap(root.toByteArray()));
+      l1.store(
+          bridge,
+          new AbiWriter().number(IS_OPEN_SLOT).toBytes(),
+          new AbiWriter().number(1).toBytes());
+      l1.mine(1);
+
+      Function<L1Client, L1Wallet> wallet =
+          client -> L1Wallet.connect(new SharedClient(client), bridge, PAYER);
+      assertEquals(0, PaysOnce.<Long>check(l1, client -> wallet.apply(client).deposit(5, DATA)));
+      assertTrue(
+          PaysOnce.<Boolean>check(
+              l1, client -> wallet.apply(client).claim(new Claim(withdrawal, 1, List.of()))));
+    }
+  }
+
+  @Test
+  @SuppressWarnings("NullAway")
+  void aNullArgumentIsNamed() {
+    URI url = URI.create("http://127.0.0.1");
+    String bridge = EthereumAddress.ZERO.toString();
+    Map.<String, Executable>of(
+            "provider", () -> L1Wallet.connect((URI) null, bridge, PAYER),
+            "bridge", () -> L1Wallet.connect(url, null, PAYER),
+            "payer", () -> L1Wallet.connect(url, bridge, null))
+        .forEach(
+            (name, call) ->
+                assertTrue(
+                    assertThrows(IllegalArgumentException.class, call).toString().contains(name),
+                    name));
+  }
+}
