@@ -5,8 +5,10 @@ import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.common.text.Urls;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +136,11 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
       }
       program.options().forEach(option -> refuseEmpty(option, arguments));
     }
+    List<String> inOrder = new ArrayList<>(arguments);
+    Collections.reverse(inOrder);
+    program
+        .options()
+        .forEach(option -> SecretOptions.check(option, inOrder, written(option), paths));
     return false;
   }
 
@@ -295,7 +302,11 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
 
   /** Without what is nobody's business: providers of L1 have keys in the paths of URLs, too. */
   private static String shown(OptionSpec option, String value) {
-    return isMarked(option, Secret.class)
+    boolean mayBePassword =
+        SecretOptions.isPasswordFile(option)
+            && option.getValue() instanceof Path path
+            && !Files.exists(path);
+    return isMarked(option, Secret.class) || mayBePassword
         ? "(secret)"
         : Urls.origins(value.replaceAll("\\p{Cntrl}", " "));
   }

@@ -34,13 +34,20 @@ class StakeProgramTest {
       String at = " --l1-provider " + provider.url();
       run(
           2,
-          "not an http:// or https:// URL",
+          "must start with http:// or https://",
           "list --l1-provider ws://127.0.0.1/" + SECRET + TABLE);
       run(2, "is not an address", "list --stake-table 0x12" + at);
       run(1, "check the contract's address", "list" + TABLE + at);
       run(1, "name the stake with", "claim" + TABLE + at);
       run(1, "is not a directory", "list --home missing" + TABLE + at);
       run(1, "the payer must be", "seal" + TABLE + at);
+      run(1, "not the secret itself", "seal --payer-file " + SECRET + TABLE + at);
+      run(2, "not the secret itself", "seal --payer-file=\"" + SECRET + TABLE + at);
+      run(
+          2,
+          "not the secret itself",
+          "seal --payer-file " + "test ".repeat(11) + "junk" + TABLE + at);
+      run(2, "not the secret itself", "leave --key 0x" + "ab".repeat(32) + TABLE + at);
       String deploy = "deploy --open --floor 4 --light-client " + FakeL1.INBOX + at;
       run(1, "the minimum must be from 1", deploy + " --minimum 0");
       run(1, "the floor must be from 1", deploy.replace("floor 4", "floor 0") + " --minimum 1");
