@@ -1,0 +1,308 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.VirtualTime;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.L1Batch;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Committees;
+import io.hotshot4j.settlement.internal.l1.Confirmations;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.settlement.internal.signing.Certificates;
+import io.hotshot4j.settlement.internal.signing.Certificates.Signers;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.internal.wire.EntryForm;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.thread.Worker;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/** A chain with a bridge on a {@link ModelL1}, and its real writers, in virtual time. */
+final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
+  static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Genesis GENESIS =
+      Rollup.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(0))));
+
+  enum Kind {
+    STATE_MACHINE,
+    EVM
+  }
+
+  final VirtualTime time;
+  final ModelL1 l1;
+
+  /** How many heights a state machine can prove, and how many blocks a node keeps. */
+  long history = 1_000;
+
+  long retained = Long.MAX_VALUE;
+  long withdrawals;
+
+  private final Kind kind;
+
+  private final OwnChain chain;
+  private final List<BridgeAccess.Account> states = new ArrayList<>();
+  private final List<Payload> payloads = new ArrayList<>();
+  private final List<BatchWriter> writers = new ArrayList<>();
+  private final Worker idleBlocks;
+  private Membership epoch = Membership.of(GENESIS);
+
+  ModelChain(Kind kind, long seed, Duration window) throws IOException {
+    this.kind = kind;
+    time = new VirtualTime(seed);
+    BridgeCreation contracts =
+        new StateBridgeCode(FakeBridge.CHAIN_ID).startingWith(epoch, 1, window);
+    l1 = new ModelL1(time, contracts, height -> states.get((int) height));
+    var committee = Optional.of(Committees.of(Roster.of(GENESIS)));
+    Object epochs =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {EpochHistory.class},
+            (self, latest, none) -> epoch);
+    chain =
+        new OwnChain(
+            (EpochHistory) epochs,
+            this::height,
+            at -> Optional.of(block(at)).filter(any -> height() - at <= retained),
+            any -> committee,
+            block -> Optional.of(Hash.ZERO),
+            at -> Optional.of(payloads.get((int) at)));
+    states.add(
+        new BridgeAccess.Account(epoch.root(), Optional.empty(), 0, Bytes.EMPTY, Bytes.EMPTY));
+    payloads.add(Payload.of(List.of()));
+    deposit();
+    idleBlocks =
+        new Worker(
+            time,
+            "blocks",
+            this::idle,
+            defect -> {
+              throw defect;
+            });
+    idleBlocks.start();
+  }
+
+  /** Ethereum finalizes every 384 s, and each time the chain gets an entry without messages. */
+  private Duration idle() {
+    decide(height() % 13 == 0 ? List.of(entry(List.of())) : List.of(), false);
+    return Duration.ofSeconds(30);
+  }
+
+  long height() {
+    return states.size() - 1;
+  }
+
+  private Block block(long height) {
+    return states.get((int) height).block();
+  }
+
+  long transact() {
+    return decide(List.of(Transaction.of(new CanonicalWriter(16).i64(2).u8(1).toBytes())), false);
+  }
+
+  long deposit() {
+    Bytes sender = l1.bridge.bytes();
+    Transaction entry = entry(List.of(new L1Message(l1.messages.size(), sender, 0, 1, sender)));
+    l1.messages.add(time.currentTimeMillis());
+    return decide(List.of(entry), false);
+  }
+
+  long endEpoch() throws DecodeException {
+    epoch = epoch.next(block(decide(List.of(), true)));
+    return height();
+  }
+
+  private L1Batch batch(List<L1Message> messages) {
+    return new L1Batch(
+        l1.bridge.bytes(), new L1Block(1, Hash.ZERO, 1), l1.messages.size(), messages);
+  }
+
+  private Transaction entry(List<L1Message> messages) {
+    L1Entry entry = new L1Entry(batch(messages), new TreeMap<>());
+    return kind == Kind.EVM ? entry.toTransaction() : EntryForm.encode(entry);
+  }
+
+  private long decide(List<Transaction> content, boolean ends) {
+    List<Transaction> entries = new ArrayList<>(content);
+    if (kind == Kind.EVM) {
+      entries.add(0, Transaction.of(new CanonicalWriter(16).i64(1).u8(1).toBytes()));
+    }
+    var position = batch(List.of()).position();
+    BlockHeader header =
+        new BlockHeader(
+            Hash.ZERO,
+            0,
+            0,
+            Hash.ZERO,
+            time.currentTimeMillis(),
+            Hash.ZERO,
+            position.headerPrefix());
+    Block parent = block(height());
+    Block block =
+        Block.extending(
+            parent.leaf(),
+            parent.view().next(),
+            epoch.epoch(),
+            ends ? header.ending(NextEpoch.of(2, epoch.committee())) : header);
+    states.add(
+        new BridgeAccess.Account(
+            block, Optional.of(position), withdrawals, Bytes.EMPTY, Bytes.EMPTY));
+    payloads.add(Payload.of(entries));
+    return height();
+  }
+
+  /** Withdraws, and returns the seconds until the bridge would pay. */
+  long withdraw() throws InterruptedException {
+    withdrawals++;
+    long height = transact();
+    return secondsUntil(
+        () ->
+            kind == Kind.EVM
+                ? l1.latest().height() >= height
+                : l1.latest().withdrawals() == withdrawals);
+  }
+
+  long secondsUntilSettled(long height) throws InterruptedException {
+    return secondsUntil(() -> l1.latest().height() >= height);
+  }
+
+  /** Gives up after 1,000 s. */
+  long secondsUntil(BooleanSupplier condition) throws InterruptedException {
+    long seconds = 0;
+    for (; seconds < 1_000 && !condition.getAsBoolean(); seconds += 4) {
+      time.sleep(Duration.ofSeconds(4));
+    }
+    return seconds;
+  }
+
+  BatchWriter payer(int account, Optional<Duration> interval) {
+    return payer(account, interval, List.of(l1));
+  }
+
+  BatchWriter payer(int account, Optional<Duration> interval, List<Rpc> providers) {
+    L1Client client = new L1Client(providers, time);
+    StateUpdates updates =
+        new StateUpdates(
+            time,
+            () -> chain,
+            () -> this,
+            Optional.of(l1.bridge).filter(any -> interval.isEmpty()));
+    Destination destination =
+        kind == Kind.EVM
+            ? updates
+            : new BridgeWriter(new StateBridgeContract(client, l1.bridge), this, updates);
+    Sender sender =
+        Sender.writer(
+            client,
+            Payer.of("%064x".formatted(account)),
+            WriterSettings.PATIENCE,
+            WriterSettings.MAX_GAS_PRICE,
+            WriterSettings.GAS_PER_DAY);
+    BatchWriter writer =
+        new BatchWriter(client, l1.lightClient, interval.orElse(MINUTE), sender, destination);
+    writers.add(writer);
+    return writer
+        .confirming(
+            destination instanceof BridgeWriter own
+                ? own
+                : new Confirmations(l1.bridge, GENESIS.hash(), new Blocks(), time))
+        .start();
+  }
+
+  /** Posts a state as somebody who never confirms. */
+  void postAsStranger(long height) {
+    l1.execute(l1.latest(), certificate(height).call("update" + LightClientContract.ARGUMENTS))
+        .ifPresent(l1::replace);
+  }
+
+  private AbiWriter certificate(long height) {
+    AbiWriter arguments = new AbiWriter();
+    chain.stateAt(block(height)).orElseThrow().words().forEach(arguments::word);
+    return arguments;
+  }
+
+  @Override
+  public AbiWriter at(Signers signers, long height) {
+    return certificate(height);
+  }
+
+  @Override
+  public AbiWriter atEnd(Signers signers) {
+    return certificate(epoch.root().height().value());
+  }
+
+  @Override
+  public CompletableFuture<BridgeAccess.Account> proveLatest() {
+    return proveAt(new BlockHeight(height()));
+  }
+
+  @Override
+  public CompletableFuture<BridgeAccess.Account> proveAt(BlockHeight at) {
+    return height() - at.value() <= history
+        ? CompletableFuture.completedFuture(states.get((int) at.value()))
+        : CompletableFuture.failedFuture(
+            new RequestException(RequestException.Reason.NOT_RETAINED, false, "gone"));
+  }
+
+  @SuppressWarnings("MissingOverride")
+  public CompletableFuture<Long> withdrawals() {
+    return CompletableFuture.completedFuture(withdrawals);
+  }
+
+  @Override
+  public CompletableFuture<List<Claim>> claims(Bytes to, long fromIndex, long count, int limit) {
+    throw new AssertionError("a writer builds no claims");
+  }
+
+  @Override
+  public void close() {
+    writers.forEach(BatchWriter::close);
+    idleBlocks.close();
+  }
+
+  private final class Blocks implements Confirmations.Chain {
+    @Override
+    public Block block(long height) {
+      return ModelChain.this.block(height);
+    }
+
+    @Override
+    public List<Hash> path(long height, long until) {
+      throw new AssertionError("each header has a position");
+    }
+  }
+}
