@@ -109,7 +109,7 @@ public final class Adaptor implements AutoCloseable {
           settings
               .contract()
               .filter(where -> !where.providers().isEmpty())
-              .map(where -> parts.add(follow(where, phase1.get())));
+              .map(where -> parts.add(follow(l1.orElseThrow(), where, phase1.get())));
       if (contract.isPresent() && writer.isEmpty()) {
         LOG.info("following {} without writing batches: no --sequencer-mnemonic", contract.get());
       }
@@ -166,9 +166,10 @@ public final class Adaptor implements AutoCloseable {
         new KnownContract.Expected(genesis, namespace, settings.firstHeight()));
   }
 
-  private static FinalityPoller follow(ContractSettings where, TransactionBatches phase1) {
+  private static FinalityPoller follow(
+      L1Client l1, ContractSettings where, TransactionBatches phase1) {
     return new FinalityPoller(
-            where.providers(), where.interval(), new RollupReader(where.address(), phase1::parts))
+            l1, Optional.of(where.interval()), new RollupReader(where.address(), phase1::parts))
         .start();
   }
 

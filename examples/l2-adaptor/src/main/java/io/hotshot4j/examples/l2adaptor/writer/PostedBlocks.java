@@ -43,6 +43,9 @@ public final class PostedBlocks implements AutoCloseable {
   /** Enough to halve a page down to one block, and to repeat that a few times. */
   private static final int MAX_FAILURES = 20;
 
+  /** A back end that lags may leave out the last block's events without an error. */
+  private static final int MAX_REREADS = 6;
+
   private final FileChannel file;
   private final DataOutputStream out;
   private Hash sum = Hash.of(new byte[WORD]);
@@ -88,9 +91,12 @@ public final class PostedBlocks implements AutoCloseable {
 
   private void fill(Contract contract, Duration pause) throws IOException, InterruptedException {
     long from = Contract.number(contract.read("deployedAt()", 1), 0);
-    // In this order, the accumulator is that of a block at or below the last one.
-    Hash accumulator = Hash.of(contract.read("accumulator()", 1).toByteArray());
     long last = contract.provider().call("eth_blockNumber").counter();
+    Hash accumulator =
+        Hash.of(
+            contract.read(Json.quantity(last), "accumulator()", new AbiWriter(), 1).toByteArray());
+    int added = 0;
+    int rereads = 0;
     long page = MAX_PAGE;
     int failures = 0;
     int successes = 0;
@@ -109,9 +115,14 @@ public final class PostedBlocks implements AutoCloseable {
         Thread.sleep(pause.toMillis() * failures);
         continue;
       }
-      for (int i = 0; i < events.size() && !sum.equals(accumulator); i++) {
-        add(events.get(i));
+      for (; added < events.size() && !sum.equals(accumulator); added++) {
+        add(events.get(added));
       }
+      if (to == last && !sum.equals(accumulator) && ++rereads <= MAX_REREADS) {
+        Thread.sleep(pause.toMillis() * rereads);
+        continue;
+      }
+      added -= Math.min(added, events.size());
       from = to + 1;
       failures = 0;
       page = ++successes % PAGES_BEFORE_GROWING == 0 ? Math.min(MAX_PAGE, 2 * page) : page;

@@ -5,6 +5,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.FinalizedValue;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -20,6 +21,7 @@ public final class RollupReader implements FinalityPoller.Reader {
 
   private final EthereumAddress address;
   private final Parts parts;
+  private final FinalizedValue<Cursor> finalized = new FinalizedValue<>();
 
   /** Read again after a failure. */
   private Optional<Boolean> phase1 = Optional.empty();
@@ -37,7 +39,10 @@ public final class RollupReader implements FinalityPoller.Reader {
     boolean operated =
         phase1.isPresent() ? phase1.get() : ContractFacts.operator(rollup).isPresent();
     phase1 = Optional.empty();
-    Cursor cursor = Cursor.read(rollup, operated, "finalized");
+    Cursor cursor =
+        finalized
+            .read(provider, block -> Optional.of(Cursor.read(rollup, operated, block)))
+            .orElse(Cursor.NONE);
     found.accept(cursor.height());
     try {
       if (cursor.height() >= known

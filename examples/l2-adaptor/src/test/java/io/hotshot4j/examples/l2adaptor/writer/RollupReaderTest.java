@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +15,9 @@ class RollupReaderTest {
   /** Every block has two parts. */
   private static FinalityPoller of(ScriptedL1... providers) {
     return new FinalityPoller(
-        Stream.of(providers).map(ScriptedL1::url).toList(),
-        Duration.ZERO,
+        io.hotshot4j.support.internal.l1.L1Client.open(
+            Stream.of(providers).map(ScriptedL1::url).toList()),
+        Optional.empty(),
         new RollupReader(ScriptedL1.ROLLUP, height -> 2));
   }
 
