@@ -15,7 +15,9 @@ import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.SharedClient;
 import java.io.IOException;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
@@ -31,23 +33,44 @@ public final class LightClientCalls implements AutoCloseable {
   private final L1Client l1;
   private final HttpCertificates certificates;
   private final EpochEnds ends;
+  private final Confirmations.Chain chain;
+
+  /** Each may have an unfinished search. */
+  private final Map<EthereumAddress, Confirmations> inboxes = new HashMap<>();
 
   /**
-   * Creates an instance without sending a request.
+   * Creates an instance without sending a request. {@code HotShotClient} has methods for the three
+   * functions, whose exceptions are passed on.
    *
-   * @param epochs fetches the verified epochs, as {@code HotShotClient.epochs} does
+   * @param epochs fetches the verified epochs
+   * @param blocks gives the decided block at a height
+   * @param paths gives the audit path from a block to the root in a later one
    * @param sequencers gives API URLs, which must include a quorum of the current members
    * @param providers JSON-RPC URLs of L1, at least one
    */
   public LightClientCalls(
       Genesis genesis,
       Supplier<EpochHistory> epochs,
+      LongFunction<Block> blocks,
+      BiFunction<Block, Block, List<Hash>> paths,
       Supplier<List<URI>> sequencers,
       List<URI> providers) {
     this.genesis = genesis.hash();
     l1 = SharedClient.open(providers);
     certificates = new HttpCertificates(genesis, sequencers);
     ends = new EpochEnds(epochs, certificates);
+    chain =
+        new Confirmations.Chain() {
+          @Override
+          public Block block(long height) {
+            return blocks.apply(height);
+          }
+
+          @Override
+          public List<Hash> path(long height, long until) {
+            return paths.apply(block(height), block(until));
+          }
+        };
   }
 
   /**
@@ -68,27 +91,15 @@ public final class LightClientCalls implements AutoCloseable {
    * Returns the data of an inbox's {@code confirm} if that is due, as for {@link
    * LightClient.Builder#inbox}.
    *
-   * @param blocks gives the decided block at a height
-   * @param paths gives the audit path from a block to the root in a later one
    * @throws IOException if L1 cannot be read, a block or path is false, or the inbox is overdue and
    *     nothing can be confirmed
    */
-  public Optional<Bytes> confirm(
-      String inbox, LongFunction<Block> blocks, BiFunction<Block, Block, List<Hash>> paths)
-      throws IOException {
-    Confirmations.Chain chain =
-        new Confirmations.Chain() {
-          @Override
-          public Block block(long height) {
-            return blocks.apply(height);
-          }
-
-          @Override
-          public List<Hash> path(long height, long until) {
-            return paths.apply(block(height), block(until));
-          }
-        };
-    return new Confirmations(EthereumAddress.parse(inbox), genesis, chain, l1.scheduler()).next(l1);
+  public Optional<Bytes> confirm(String inbox) throws IOException {
+    return inboxes
+        .computeIfAbsent(
+            EthereumAddress.parse(inbox),
+            at -> new Confirmations(at, genesis, chain, l1.scheduler()))
+        .next(l1);
   }
 
   @Override

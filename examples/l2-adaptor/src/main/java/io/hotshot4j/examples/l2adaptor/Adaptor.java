@@ -206,7 +206,13 @@ public final class Adaptor implements AutoCloseable {
     Supplier<List<URI>> nodes = () -> KnownNetwork.all(settings.sequencers(), seats);
     LightClientCalls calls =
         parts.add(
-            new LightClientCalls(hotshot.genesis(), hotshot::epochs, nodes, new SharedClient(l1)));
+            new LightClientCalls(
+                hotshot.genesis(),
+                hotshot::epochs,
+                hotshot::block,
+                hotshot::auditPath,
+                nodes,
+                new SharedClient(l1)));
     return RollupPhases.startWriter(l1, how, Payer.of(key), hotshot, id, progress, phase1, calls);
   }
 

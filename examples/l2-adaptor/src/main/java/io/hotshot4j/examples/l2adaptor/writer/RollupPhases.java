@@ -49,16 +49,15 @@ public final class RollupPhases implements Destination {
     Batches phase2 =
         new StateBatches(hotshot::height, backlog, calls::update, settings.maxStateAge());
     BatchWriter writer = settings.writer(l1, payer, new RollupPhases(payer, phase1, phase2));
-    settings.inbox().ifPresent(inbox -> writer.confirming(new Confirms(inbox, calls, hotshot)));
+    settings.inbox().ifPresent(inbox -> writer.confirming(new Confirms(inbox, calls)));
     return writer.start();
   }
 
-  private record Confirms(EthereumAddress inbox, LightClientCalls calls, HotShotClient hotshot)
-      implements ConfirmCalls {
+  private record Confirms(EthereumAddress inbox, LightClientCalls calls) implements ConfirmCalls {
     @Override
     public Optional<Bytes> next(Rpc provider) throws IOException {
       try {
-        return calls.confirm(inbox.toString(), hotshot::block, hotshot::auditPath);
+        return calls.confirm(inbox.toString());
       } catch (ClientException e) {
         throw new IOException(e.getMessage(), e);
       }

@@ -122,6 +122,8 @@ class BatchWriterTest {
             new LightClientCalls(
                 hotshot.genesis(),
                 client::epochs,
+                client::block,
+                client::auditPath,
                 () -> hotshot.addresses(0),
                 new SharedClient(l1))));
   }

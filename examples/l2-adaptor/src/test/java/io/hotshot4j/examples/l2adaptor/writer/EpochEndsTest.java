@@ -250,7 +250,13 @@ class EpochEndsTest {
     return new StateBatches(
         () -> height,
         new Backlog(source, id, new Rules(Wallet.CHAIN), () -> Optional.of(Stage.USED)),
-        new LightClientCalls(genesis, this::fetchEpochs, () -> urls(names), List.of(l1.url()))
+        new LightClientCalls(
+                genesis,
+                this::fetchEpochs,
+                any -> epochs.get(0).root(),
+                (older, newer) -> List.of(),
+                () -> urls(names),
+                List.of(l1.url()))
             ::update,
         Duration.ZERO);
   }
