@@ -43,6 +43,14 @@ final class AdaptorMeters implements AutoCloseable {
         "HotShot height below which everything is written to L1.",
         writer::writtenUntil);
     gauge("writer.gas.day", "L1 gas used in the last 24 hours.", writer::gasUsedToday);
+    gauge(
+        "writer.balance.ether",
+        "Balance of the writer's account on L1; NaN until it has been read.",
+        () -> writer.balance().map(wei -> wei.doubleValue() / 1e18).orElse(Double.NaN));
+    gauge(
+        "writer.low",
+        "1 while that balance does not cover a day at the current gas price.",
+        () -> writer.isLow() ? 1 : 0);
     count("writer.batches", "Batches written to L1.", writer, BatchWriter::batches);
     count(
         "writer.state.updates",
