@@ -268,7 +268,7 @@ class ForcedRejoinTest {
       NodeBuilder joining = network.builder(0).forceRejoin(true);
       joining.application(new Ledger()).storage(MemoryStorage.create());
       assertEquals(
-          "A forced rejoin needs the start mode REJOINING",
+          "A forced rejoin needs the start mode REJOINING (--rejoin)",
           assertThrows(HotShotException.class, joining::start).getMessage());
     }
   }

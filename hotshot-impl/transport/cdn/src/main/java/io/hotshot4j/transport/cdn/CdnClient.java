@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.cdn.internal.client.RelayClient;
+import io.hotshot4j.transport.cdn.internal.client.RelayClient.Notice;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import java.net.InetAddress;
 import java.util.OptionalInt;
@@ -141,8 +142,12 @@ public final class CdnClient implements AutoCloseable {
     }
 
     @Override
-    public void onNotice(String text) {
-      listener.onNotice(text);
+    public void onNotice(Notice cause, String text) {
+      if (listener instanceof CdnConnection connection) {
+        connection.onNotice(cause, text);
+      } else {
+        listener.onNotice(CdnConnection.describe(cause, text));
+      }
     }
 
     @Override

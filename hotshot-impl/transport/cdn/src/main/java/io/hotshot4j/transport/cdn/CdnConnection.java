@@ -5,6 +5,7 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.cdn.internal.client.RelayClient.Notice;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,20 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 final class CdnConnection implements CdnClientListener {
   private static final Logger LOG = LoggerFactory.getLogger(CdnConnection.class);
-
-  /** How the client begins its notice that it has given up for good. */
-  private static final String REFUSED = "refused: ";
-
-  /** How a server refuses a second process. The wire code is the same as for a full server. */
-  private static final String KEY_IN_USE = "this key is in use by another process";
-
-  /** How a server of the first release drops the first process in favour of a second. */
-  private static final String REPLACED = "another connection with the same key has taken over";
-
-  /** How the client begins its notices that it cannot reach the server. */
-  private static final String NO_CONNECTION = "no connection";
-
-  private static final String NO_ADDRESS = "cannot resolve";
 
   /** Longer than the client's timeouts for one attempt, which do not cover a name lookup. */
   private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(8);
@@ -146,9 +133,13 @@ final class CdnConnection implements CdnClientListener {
     startup.onProgress(connected, expected);
   }
 
-  @Override
-  public synchronized void onNotice(String text) {
-    boolean isDown = text.startsWith(NO_CONNECTION) || text.startsWith(NO_ADDRESS);
+  static String describe(Notice cause, String reason) {
+    return cause == Notice.REFUSED ? "refused: " + reason : reason;
+  }
+
+  synchronized void onNotice(Notice cause, String reason) {
+    String text = describe(cause, reason);
+    boolean isDown = cause == Notice.UNREACHABLE;
     if (isDown && nanoClock.getAsLong() - beganNanos < WaitLog.AT_START.toNanos()) {
       // The server may start after the node. The client repeats the notice if it does not.
       LOG.info("waiting for the CDN server at {}: {}", options.address(), text);
@@ -156,14 +147,14 @@ final class CdnConnection implements CdnClientListener {
       LOG.warn("CDN server at {}: {}", options.address(), text);
     }
     startup.onNotice(text);
-    if (text.startsWith(REFUSED)) {
-      refuse(text.substring(REFUSED.length()));
+    if (cause == Notice.REFUSED) {
+      refuse(reason);
       return;
     }
-    keyInUse |= text.startsWith(KEY_IN_USE) || text.startsWith(REPLACED);
-    if (usesMesh && text.startsWith(KEY_IN_USE)) {
+    keyInUse |= cause == Notice.KEY_IN_USE || cause == Notice.REPLACED;
+    if (usesMesh && cause == Notice.KEY_IN_USE) {
       node.displace("waiting for the CDN server at " + options.address() + ": " + text);
-    } else if (usesMesh && text.startsWith(REPLACED)) {
+    } else if (usesMesh && cause == Notice.REPLACED) {
       // Reconnecting would push the other process out, and both would sign in turn.
       refuse(text);
     } else if (!keyInUse) {

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.cdn.internal.client.RelayClient.Notice;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +103,7 @@ class CdnConnectionTest {
     try {
       for (int seconds : List.of(0, 59, 60)) {
         nanos.set(TimeUnit.SECONDS.toNanos(seconds));
-        connection.onNotice(DOWN + " after " + seconds);
+        connection.onNotice(Notice.UNREACHABLE, DOWN + " after " + seconds);
       }
     } finally {
       System.setErr(before);
@@ -120,19 +121,19 @@ class CdnConnectionTest {
   void anUnreachableServerDoesNotHoldTheNodeBack() {
     CdnConnection connection = connection(false);
     assertFalse(connection.cleared.isDone());
-    connection.onNotice(DOWN);
+    connection.onNotice(Notice.UNREACHABLE, DOWN);
     assertTrue(connection.cleared.isDone());
     assertTrue(connection.tryMesh());
-    connection.onNotice("observer limit of 1 reached");
+    connection.onNotice(Notice.OTHER, "observer limit of 1 reached");
     assertEquals(List.of(), consequences);
   }
 
   @Test
   void aKeyInUseHoldsTheNodeBackUntilItIsAdmitted() {
     CdnConnection refused = connection(false);
-    refused.onNotice(IN_USE);
+    refused.onNotice(Notice.KEY_IN_USE, IN_USE);
     for (CdnConnection connection : List.of(refused, connection(true))) {
-      connection.onNotice(DOWN);
+      connection.onNotice(Notice.UNREACHABLE, DOWN);
       assertFalse(connection.tryMesh());
       assertFalse(connection.cleared.isDone());
       connection.onConnected(SERVER);
@@ -145,13 +146,13 @@ class CdnConnectionTest {
   @Test
   void aRefusalJustBeforeTheMeshOpensCounts() {
     CdnConnection connection = connection(false);
-    connection.onNotice(DOWN);
-    connection.onNotice(IN_USE);
+    connection.onNotice(Notice.UNREACHABLE, DOWN);
+    connection.onNotice(Notice.KEY_IN_USE, IN_USE);
     assertFalse(connection.tryMesh());
     connection.onConnected(SERVER);
     assertTrue(connection.tryMesh());
     assertEquals(List.of(), consequences);
-    connection.onNotice(IN_USE);
+    connection.onNotice(Notice.KEY_IN_USE, IN_USE);
     assertEquals(List.of("displaced"), consequences);
   }
 
@@ -159,11 +160,11 @@ class CdnConnectionTest {
   void aNodeOnTheMeshStopsIfAServerOfTheFirstReleaseReplacesIt() {
     CdnConnection connection = connection(false);
     String replaced = "another connection with the same key has taken over";
-    connection.onNotice(replaced);
+    connection.onNotice(Notice.REPLACED, replaced);
     assertEquals(List.of(), consequences, "without the mesh, it reaches nobody");
     connection.onConnected(SERVER);
     assertTrue(connection.tryMesh());
-    connection.onNotice(replaced);
+    connection.onNotice(Notice.REPLACED, replaced);
     assertEquals(List.of("refused"), consequences);
   }
 }

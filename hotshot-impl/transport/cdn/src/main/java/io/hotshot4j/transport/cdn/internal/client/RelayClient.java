@@ -45,6 +45,17 @@ public final class RelayClient implements AutoCloseable {
   // Frames are handed to the engine, so each is a heap array of its own.
   private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
 
+  /** The cause of a notice. */
+  public enum Notice {
+    UNREACHABLE,
+    /** The client has given up for good. */
+    REFUSED,
+    KEY_IN_USE,
+    /** A server of the first release has dropped this process in favour of a second. */
+    REPLACED,
+    OTHER
+  }
+
   /** Receives the client's events, on its event loop except for {@link #onClosed}. */
   public interface Listener {
     void onConnected();
@@ -53,7 +64,7 @@ public final class RelayClient implements AutoCloseable {
 
     void onProgress(int connected, int expected);
 
-    void onNotice(String text);
+    void onNotice(Notice cause, String text);
 
     void onStart(Messages.Start start);
 
@@ -178,6 +189,7 @@ public final class RelayClient implements AutoCloseable {
     } else if (latest.isPresent() && !warnedOfServer) {
       warnedOfServer = true;
       listener.onNotice(
+          Notice.OTHER,
           "an epoch has ended, but this server knows only the members of the genesis and treats later ones as observers: upgrade the CDN server");
     }
   }
@@ -185,7 +197,8 @@ public final class RelayClient implements AutoCloseable {
   private void connect() {
     if (!closed) {
       dialer.dial(
-          channel -> handlers(channel, Lane.CONTROL, 0), failure -> retry(failure, backoff));
+          channel -> handlers(channel, Lane.CONTROL, 0),
+          failure -> retry(Notice.UNREACHABLE, failure, backoff));
     }
   }
 
@@ -209,11 +222,11 @@ public final class RelayClient implements AutoCloseable {
         new ClientLink(owner, options, lane, forSession, channel, decoder));
   }
 
-  private void retry(String why, Backoff wait) {
+  private void retry(Notice cause, String why, Backoff wait) {
     if (!closed && !why.equals(lastNotice)) {
       lastNotice = why;
       transport.problem(Optional.of(why));
-      listener.onNotice(why);
+      listener.onNotice(cause, why);
     }
     later(wait, this::connect);
   }
@@ -389,10 +402,14 @@ public final class RelayClient implements AutoCloseable {
     }
     // A node that runs on another transport outlives a misconfigured server, like any that runs.
     if (!started && !transport.wantsFrames() && reason.reason().retryUseless()) {
-      listener.onNotice("refused: " + reason.text());
+      listener.onNotice(Notice.REFUSED, reason.text());
       listener.onRefused(reason.text());
+    } else if (reason.reason() == CloseReason.REPLACED) {
+      retry(Notice.REPLACED, reason.text(), replacedBackoff);
     } else {
-      retry(reason.text(), reason.reason() == CloseReason.REPLACED ? replacedBackoff : backoff);
+      // On the wire, only this text tells a second process from a full server.
+      boolean isInUse = reason.text().startsWith("this key is in use by another process");
+      retry(isInUse ? Notice.KEY_IN_USE : Notice.OTHER, reason.text(), backoff);
     }
   }
 }

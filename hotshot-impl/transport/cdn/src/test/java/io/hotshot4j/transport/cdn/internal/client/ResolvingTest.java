@@ -24,7 +24,7 @@ class ResolvingTest {
     public void onProgress(int connected, int expected) {}
 
     @Override
-    public void onNotice(String text) {}
+    public void onNotice(RelayClient.Notice cause, String text) {}
 
     @Override
     public void onStart(Messages.Start start) {}
