@@ -39,6 +39,11 @@ final class Followers {
   private final Random order;
 
   Followers(Committee committee, int honest, long seed) {
+    this(committee, honest, seed, List.of());
+  }
+
+  /** The members read from these sources, if there are any. */
+  Followers(Committee committee, int honest, long seed, List<Provider> sources) {
     this.committee = committee;
     this.order = new Random(seed);
     for (int i = 0; i < honest; i++) {
@@ -51,7 +56,7 @@ final class Followers {
       members.add(
           new Signing(
               new BatchReader(
-                  providers.get(i),
+                  sources.isEmpty() ? providers.get(i) : sources.get(i),
                   Samples.INBOX,
                   Samples.GENESIS.hash(),
                   Optional.of(any -> Optional.empty()),

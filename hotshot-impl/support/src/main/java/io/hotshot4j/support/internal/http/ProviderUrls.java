@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Parses the URLs of providers. Messages quote no part of them, because they hold API keys. */
 public final class ProviderUrls {
   /** A comma before a plain word belongs to a URL, as in {@code ?hints=hash,logs}. */
-  private static final Pattern SEPARATOR = Pattern.compile(",(?![\\w=&-]+(,|$))");
+  private static final Pattern SEPARATOR = Pattern.compile(",(?![\\w=&-]+\\s*(,|$))");
 
   private static final Pattern SECOND_URL = Pattern.compile("(?i)[^=/](https?|wss?)://");
 

@@ -57,7 +57,7 @@ public final class RpcErrorException extends RpcException {
   public boolean isMissingState() {
     return !isRevert()
         && mentions(
-            "missing trie node|historical state|no state available|archive"
+            "missing trie|historical state|no state available|archive"
                 + "|state.* (not available|unavailable|pruned)|due to pruning");
   }
 }

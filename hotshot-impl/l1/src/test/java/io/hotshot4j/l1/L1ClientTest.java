@@ -1,0 +1,239 @@
+package io.hotshot4j.l1;
+
+import static io.hotshot4j.l1.TimedProvider.error;
+import static io.hotshot4j.l1.TimedProvider.failing;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.harness.VirtualTime;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.FinalizedValue;
+import io.hotshot4j.support.internal.l1.L1Client;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** It is in this module because virtual time depends on the client's. */
+class L1ClientTest {
+  private static final String SEND = "eth_sendRawTransaction";
+
+  private final VirtualTime time = new VirtualTime(TimedProvider.SEED);
+  private final TimedProvider first = new TimedProvider(time);
+  private final TimedProvider second = new TimedProvider(time);
+  private final L1Client one = new L1Client(List.of(first.rpc), time);
+  private final L1Client both = new L1Client(List.of(first.rpc, second.rpc), time);
+
+  @BeforeAll
+  static void printSeed() {
+    System.out.println("-Dl1.seed=" + TimedProvider.SEED);
+  }
+
+  private long seconds() {
+    return time.nanoTime() / 1_000_000_000;
+  }
+
+  private static long read(Rpc l1) throws IOException {
+    return new Contract(l1, EthereumAddress.ZERO).number("block()");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          429 | 0      | slow down                           | true
+          429 | 0      | {"error":"slow down"}               | true
+          502 | 0      | <html>                              | true
+          200 | -32005 | request rate exceeded               | true
+          200 | 429    | over capacity                       | true
+          200 | -32007 | 15/second request limit reached     | true
+          200 | -32603 | oops                                | true
+          200 | -32000 | header not found                    | true
+          402 | 402    | daily quota used up                 | false
+          401 | 0      | no                                  | false
+          200 | 0      | <html>                              | false
+          200 | -32000 | historical state 0x1 is unavailable | false
+          """)
+  void aProvidersFailureIsOutlastedAndNeverBlamesTheContract(
+      int status, int code, String text, boolean isRepeated) throws IOException {
+    read(both);
+    first.otherwise = error(status, code, text, "");
+    first.requests = 0;
+    assertThrows(RpcException.class, () -> read(one));
+    assertEquals(isRepeated, first.requests > 1);
+    assertTrue(first.requests < 40 && seconds() <= 30);
+    both.call(SEND, "0x01");
+    first.requests = 0;
+    assertEquals(second.head(), read(both));
+    assertEquals(0, first.requests);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"7|7", "Tue, 14 Nov 2023 22:13:29 GMT|9", "-5|0", "soon|0"})
+  void allThreadsObserveRetryAfter(String header, long expected) throws Exception {
+    first.next.add(error(429, 0, "", header));
+    FutureTask<Long> other = new FutureTask<>(one::head);
+    time.start("other", other);
+    time.sleep(Duration.ofMillis(1));
+    one.head();
+    assertEquals(expected, seconds());
+    time.await(other, Duration.ofSeconds(1));
+  }
+
+  @Test
+  void anEndlessRetryAfterNeitherBlocksNorLasts() throws Exception {
+    first.next.add(error(429, 0, "", "9".repeat(400)));
+    assertThrows(RpcException.class, one::head);
+    assertThrows(RpcException.class, one::head);
+    assertEquals(List.of(1, 0L), List.of(first.requests, seconds()));
+    time.sleep(Duration.ofMinutes(2));
+    one.head();
+  }
+
+  @Test
+  void longRoundsFinishAtSixRequestsASecond() throws Exception {
+    Map<Long, Integer> used = new TreeMap<>();
+    first.otherwise =
+        body ->
+            used.merge(seconds(), 1, Integer::sum) > 6
+                ? error(429, 0, "", "1").post(body)
+                : first.answer(body);
+    List<FutureTask<Long>> rounds =
+        Stream.generate(
+                () ->
+                    new FutureTask<>(
+                        () ->
+                            one.fromOne(
+                                provider -> {
+                                  for (int i = 1; i < 40; i++) {
+                                    read(provider);
+                                  }
+                                  return read(provider);
+                                })))
+            .limit(3)
+            .toList();
+    rounds.forEach(round -> time.start("round", round));
+    time.sleep(Duration.ofSeconds(22));
+    for (FutureTask<Long> round : rounds) {
+      time.await(round, Duration.ZERO);
+    }
+  }
+
+  @Test
+  void aVerdictIsNotRepeatedAndRemembersALostAttempt() throws IOException {
+    both.head();
+    first.otherwise = error(200, -32000, "nonce too low", "");
+    first.next.add(error(429, 0, "", ""));
+    assertFalse(
+        assertThrows(RpcErrorException.class, () -> both.call(SEND, "0x")).mayHaveArrived());
+    first.next.add(failing(RpcException.Kind.LOST));
+    assertTrue(assertThrows(RpcErrorException.class, () -> both.call(SEND, "0x")).mayHaveArrived());
+    assertEquals(0, second.requests);
+    first.otherwise = error(200, 3, "execution reverted: rate limit", "");
+    assertFalse(assertThrows(Contract.Refused.class, () -> read(one)).hasNoCode());
+    assertEquals(0, seconds());
+  }
+
+  @Test
+  void deadProvidersAndLimitedChecksEndQuickly() {
+    first.otherwise = failing(RpcException.Kind.UNREACHABLE);
+    second.otherwise = error(402, 402, "quota", "");
+    assertTrue(
+        assertThrows(RpcException.class, both::head).toString().matches(".*UNREACHABLE.*quota"));
+    assertEquals(0, seconds());
+    first.otherwise = error(429, 0, "", "20");
+    assertTrue(
+        assertThrows(
+                RpcException.class, () -> one.within(Duration.ofSeconds(5), L1ClientTest::read))
+            .isTimeout());
+    assertEquals(5, seconds());
+  }
+
+  @Test
+  void readsIncludeAReceiptUntilItsBlockIsGone() throws Exception {
+    first.lag = () -> time.random().nextInt(10) < 3 ? 1 : 0;
+    for (int i = 0; i < 50; i++) {
+      time.sleep(Duration.ofSeconds(12));
+      long mined = one.call("eth_getTransactionReceipt", "0x").field("blockNumber").counter();
+      assertTrue(read(one) >= mined && one.head() >= mined);
+    }
+    first.lag = () -> 20;
+    long read = read(one);
+    assertTrue(read <= first.head() - 20);
+  }
+
+  @Test
+  void aProviderThatStandsStillIsLeft() throws Exception {
+    first.lag = () -> first.head() - TimedProvider.FIRST;
+    read(both);
+    time.sleep(Duration.ofSeconds(61));
+    assertEquals(second.head(), read(both));
+    both.head();
+    both.prefer(0);
+    assertEquals(second.head(), both.head());
+  }
+
+  @Test
+  void theChainThatHasTheContractCounts() throws IOException {
+    first.chain = 5;
+    assertTrue(assertThrows(Contract.Refused.class, () -> read(one)).hasNoCode());
+    read(both);
+    second.otherwise = failing(RpcException.Kind.TIMEOUT);
+    assertTrue(
+        assertThrows(RpcException.class, () -> read(both)).toString().contains("ID 5, not 1"));
+  }
+
+  @Test
+  void aReadNeverMixesProviders() throws IOException {
+    second.lag = () -> 2;
+    assertEquals(
+        0,
+        both.<Long>fromOne(
+            provider -> {
+              long before = read(provider);
+              first.otherwise = error(402, 0, "", "");
+              return read(both) - before;
+            }));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aFinalizedValueNeedsNoOldState(int fork) throws Exception {
+    FinalizedValue<Long> value = new FinalizedValue<>();
+    FinalizedValue.At<Long> at =
+        block ->
+            Optional.of(
+                Contract.number(
+                    new Contract(one, EthereumAddress.ZERO)
+                        .read(block, "block()", new AbiWriter(), 1),
+                    0));
+    assertEquals(Optional.of(TimedProvider.FIRST - 64), value.read(one, at));
+    first.finalityDelay = 640;
+    for (int i = 0; i < 80; i++) {
+      assertEquals(Optional.empty(), value.read(one, at));
+      time.sleep(Duration.ofSeconds(8 * 12));
+    }
+    first.fork = fork;
+    assertEquals(
+        fork == 0 ? Optional.of(TimedProvider.FIRST) : Optional.empty(), value.read(one, at));
+  }
+}
