@@ -46,6 +46,7 @@ public final class FinalityPoller implements AutoCloseable {
   private volatile Optional<L1Fault> fault = Optional.empty();
   private long finalizedBlock = -1;
   private long dueNanos;
+  private int turn;
 
   /** Creates a poller with a client of its own. */
   public FinalityPoller(List<URI> providers, Duration interval, Reader reader) {
@@ -114,13 +115,17 @@ public final class FinalityPoller implements AutoCloseable {
     return true;
   }
 
-  /** Asks providers until one answers. */
+  /** Asks providers until one answers. Each poll starts with another, since one may lag. */
   public void poll() {
+    l1.prefer(turn);
+    turn = (turn + 1) % l1.providers().size();
     try {
       l1.fromOne(this::read);
       fault = Optional.empty();
     } catch (IOException e) {
       fail(e);
+    } finally {
+      l1.endPreference();
     }
   }
 

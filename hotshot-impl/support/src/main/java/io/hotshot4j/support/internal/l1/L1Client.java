@@ -123,6 +123,10 @@ public final class L1Client implements Rpc, AutoCloseable {
     providers.prefer(index);
   }
 
+  void endPreference() {
+    providers.endPreference();
+  }
+
   /** Returns the number of the latest block. Reads that must agree use it as their block. */
   public long head() throws IOException {
     return call("eth_blockNumber").counter();
@@ -255,7 +259,7 @@ public final class L1Client implements Rpc, AutoCloseable {
             throw e;
           }
           failures.put(provider, e);
-          providers.failed();
+          endPreference();
         } finally {
           pinned.remove();
         }

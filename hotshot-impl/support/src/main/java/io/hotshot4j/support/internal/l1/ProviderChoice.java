@@ -84,8 +84,7 @@ final class ProviderChoice {
     preferred.set(all.get(index));
   }
 
-  /** Ends the calling thread's preference. */
-  void failed() {
+  void endPreference() {
     preferred.remove();
   }
 
