@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Fails each request of an operation that sends one transaction, on anvil and in virtual time. */
+/** Fails each request of an operation that sends transactions, on anvil and in virtual time. */
 public final class PaysOnce implements Rpc {
   /** An operation that pays. */
   public interface Operation<T> {
@@ -38,22 +38,29 @@ public final class PaysOnce implements Rpc {
    */
   public static <T> T check(Anvil anvil, Operation<T> operation)
       throws IOException, InterruptedException {
+    return check(anvil, 1, operation);
+  }
+
+  /** The same for so many transactions, and these kinds of failure, or all if none is given. */
+  public static <T> T check(
+      Anvil anvil, int transactions, Operation<T> operation, RequestFailure.Kind... kinds)
+      throws IOException, InterruptedException {
     PaysOnce provider = new PaysOnce(anvil);
     anvil.call("evm_setAutomine", false);
-    RequestFailure.eachInTurn(failure -> provider.run(operation, failure));
+    RequestFailure.eachInTurn(failure -> provider.run(operation, transactions, failure), kinds);
     return operation.run(new L1Client(List.of(provider), new VirtualTime(1)));
   }
 
-  private void run(Operation<?> operation, RequestFailure failure)
+  private void run(Operation<?> operation, int transactions, RequestFailure failure)
       throws IOException, InterruptedException {
     try {
       operation.run(new L1Client(List.of(failure.before(this)), new VirtualTime(1)));
-      if (mined.size() != 1) {
+      if (mined.size() != transactions) {
         throw new AssertionError("it succeeded with the transactions " + mined);
       }
     } catch (IOException e) {
       if (!failure.kind().lasts()
-          || mined.size() > 1
+          || mined.size() > transactions
           || !mined.stream().allMatch(e.toString()::contains)) {
         throw new AssertionError("it failed after " + mined + ": " + e, e);
       }

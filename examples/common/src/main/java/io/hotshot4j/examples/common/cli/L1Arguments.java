@@ -1,15 +1,19 @@
 package io.hotshot4j.examples.common.cli;
 
+import com.google.common.base.Suppliers;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.ethereum.Mnemonic;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.ProviderUrls;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -31,10 +35,9 @@ public final class L1Arguments {
 
   @Option(
       names = "--l1-provider",
-      split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
-      description = "Comma-separated JSON-RPC URLs of L1 providers, used in rotation.")
+      converter = Converters.Provider.class,
+      description = "Comma-separated JSON-RPC URLs of L1 providers, used for failover.")
   private List<URI> providers = new ArrayList<>();
 
   @Secret
@@ -46,40 +49,46 @@ public final class L1Arguments {
               + "variable: other users of this machine can read options.")
   private @Nullable String mnemonic;
 
+  private final Supplier<Optional<Payer>> parsed =
+      Suppliers.memoize(() -> Optional.ofNullable(mnemonic).map(Payer::of));
+
   /** Returns the providers' URLs, which may hold API keys. */
   public List<URI> providers() {
-    return providers;
+    return providers.isEmpty() ? providers : ProviderUrls.of(providers);
   }
 
-  /** Returns a client for each provider, of which there must be at least one. */
-  public List<JsonRpc> clients() {
-    return clients(providers);
+  /** Returns the mnemonic, which must be given. */
+  public String requiredMnemonic() {
+    return mnemonic().orElseThrow(() -> new ProgramException("--sequencer-mnemonic is required"));
   }
 
-  /** Returns a client for each of the providers. */
-  public static List<JsonRpc> clients(List<URI> providers) {
-    if (providers.isEmpty()) {
-      throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
-    }
-    return providers.stream().map(provider -> new JsonRpc(provider, TIMEOUT)).toList();
-  }
-
-  /** Returns the key that pays, which must be given. */
-  public EthereumKey requiredKey() {
-    return key().orElseThrow(() -> new ProgramException("--sequencer-mnemonic is required"));
-  }
-
-  /** Returns the mnemonic, if one is given, after checking it. */
+  /** Returns the mnemonic, if one is given, after checking its form. */
   public Optional<String> mnemonic() {
-    return key().map(valid -> mnemonic);
+    return payer().map(valid -> mnemonic);
   }
 
-  /** Returns the key that pays, if one is given. */
+  /** Returns the key that pays, if one is given. See {@link Payer#key} for when this asks L1. */
   public Optional<EthereumKey> key() {
-    try {
-      return Optional.ofNullable(mnemonic).map(words -> Mnemonic.account(words, 0));
-    } catch (IllegalArgumentException e) {
-      throw new ProgramException("--sequencer-mnemonic: " + e.getMessage(), e);
+    return payer().map(this::key);
+  }
+
+  private EthereumKey key(Payer payer) {
+    try (L1Client l1 = providers.isEmpty() ? null : L1Client.open(providers)) {
+      return l1 == null ? payer.requireKey() : payer.key(l1);
+    } catch (IOException | IllegalArgumentException e) {
+      throw refusal(e);
     }
+  }
+
+  private Optional<Payer> payer() {
+    try {
+      return parsed.get();
+    } catch (IllegalArgumentException e) {
+      throw refusal(e);
+    }
+  }
+
+  private static ProgramException refusal(Exception cause) {
+    return new ProgramException("--sequencer-mnemonic: " + cause.getMessage(), cause);
   }
 }

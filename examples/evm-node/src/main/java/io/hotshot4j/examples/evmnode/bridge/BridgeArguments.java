@@ -1,20 +1,25 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
-import io.hotshot4j.examples.l2adaptor.writer.BridgeContract;
-import io.hotshot4j.examples.l2adaptor.writer.BridgeDeployment;
-import io.hotshot4j.examples.l2adaptor.writer.Deployment;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -24,15 +29,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** The options of {@code deploy --bridge}, and its checks. */
 public final class BridgeArguments {
-  /** More than the three contracts need together. */
-  private static final BigInteger GAS = BigInteger.valueOf(8_000_000);
 
   private static final Duration CLIENT_LAG = Duration.ofSeconds(3);
 
@@ -59,7 +63,7 @@ public final class BridgeArguments {
   @Option(
       names = "--step",
       paramLabel = "BLOCKS",
-      converter = Step.class,
+      converter = Converters.Step.class,
       description =
           "Members read up to L1 blocks whose numbers are multiples of this, 1 to 1024."
               + " [default: 1, or 4 on anvil]")
@@ -104,17 +108,10 @@ public final class BridgeArguments {
     }
   }
 
-  private static final class Step implements ITypeConverter<Long> {
-    @Override
-    public Long convert(String value) {
-      return Converters.number(value, 1, 1024);
-    }
-  }
-
   private static final class Window implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
-      return Converters.duration(value, Duration.ofMinutes(1), Duration.ofDays(30));
+      return Converters.duration(value, Duration.ofMinutes(1), MessageQueue.MAX_WINDOW);
     }
   }
 
@@ -134,28 +131,16 @@ public final class BridgeArguments {
     return dryRun;
   }
 
-  /**
-   * The contracts to create, and the wei that the bridge still lacks.
-   *
-   * @param contracts the bridge and its light client, which may exist already
-   * @param balance the wei that the bridge has
-   * @param funding the wei to pay into the bridge
-   */
-  public record Plan(BridgeDeployment contracts, BigInteger balance, BigInteger funding) {}
+  /** The bridge, the members with which its light client starts, and the wei that it must hold. */
+  public record Plan(L1Bridge bridge, Membership first, BigInteger funding) {}
 
   /**
    * Checks, before anything is sent, that the bridge would be safe and that the payer can fund it.
    *
-   * @param chain is asked only after the cheaper checks
    * @param out receives what will be spent
    */
   public Plan check(
-      Rpc l1,
-      EthereumAddress payer,
-      Genesis genesis,
-      List<URI> nodes,
-      Supplier<BridgeDeployment.Chain> chain,
-      Consumer<String> out)
+      L1Contracts l1, Genesis genesis, List<URI> nodes, Scheduler time, Consumer<String> out)
       throws IOException, InterruptedException {
     Rpc client = client();
     Supply supply =
@@ -163,15 +148,13 @@ public final class BridgeArguments {
             Allocation.read(Objects.requireNonNull(evmGenesis)),
             client,
             genesis.initialState(),
-            Json.quantity(decided(client, genesis, nodes)));
-    long blocks = step == null ? Deployment.defaultStep(l1) : step;
-    BridgeDeployment contracts =
-        new BridgeDeployment(l1, chain.get(), Optional.ofNullable(epoch), blocks, window);
-    EthereumAddress bridge = contracts.bridge();
-    Checks.requireNoCode(client, new BridgeContract(l1, bridge).comingExit());
-    BigInteger funded = Checks.balance(l1, bridge);
-    BigInteger missing = supply.funding().subtract(funded).max(BigInteger.ZERO);
-    BigInteger fees = l1.call("eth_gasPrice").quantity().multiply(GAS).shiftLeft(1);
+            Json.quantity(decided(client, genesis, nodes, time)));
+    Plan plan = plan(l1, genesis, nodes, supply.funding());
+    String bridge = new EthereumAddress(plan.bridge().address()).toString();
+    Checks.requireNoCode(client, new EthereumAddress(plan.bridge().exit()));
+    BigInteger missing = supply.funding().subtract(l1.balance(bridge)).max(BigInteger.ZERO);
+    BigInteger fees = l1.estimateFees();
+    String payer = l1.payer();
     out.accept(
         ("The bridge %s will lock %s: the %s of block 0, less %s at address zero, plus 1 gwei for"
                 + " its first message. It lacks %s, which %s pays. Allow up to %s for fees.")
@@ -185,14 +168,34 @@ public final class BridgeArguments {
                 Ether.format(fees)));
     out.accept(
         "Keep at least one node without --retain: a withdrawal that no node can prove is lost.");
-    BigInteger balance = Checks.balance(l1, payer);
+    BigInteger balance = l1.balance(payer);
     if (balance.compareTo(missing.add(fees)) < 0) {
       throw new IOException(
           ("%s has only %s on L1, so the bridge would not cover the chain's coins. Fund the account,"
                   + " or send coins to address zero on the EVM chain, which destroys them")
               .formatted(payer, Ether.format(balance)));
     }
-    return new Plan(contracts, funded, missing);
+    return plan;
+  }
+
+  private Plan plan(L1Contracts l1, Genesis genesis, List<URI> nodes, BigInteger funding)
+      throws IOException {
+    try (HotShotClient hotshot = nodes.isEmpty() ? null : HotShotClient.of(genesis, nodes)) {
+      List<Membership> epochs =
+          hotshot == null ? List.of(Membership.of(genesis)) : all(hotshot.epochs());
+      LongSupplier height = hotshot == null ? () -> 0 : hotshot::height;
+      long blocks = step == null ? l1.defaultStep() : step;
+      L1Bridge bridge =
+          l1.planBridge(epochs, height, nodes, Optional.ofNullable(epoch), blocks, window);
+      int first = epoch == null ? epochs.size() : (int) epoch.value();
+      return new Plan(bridge, epochs.get(first - 1), funding);
+    }
+  }
+
+  private static List<Membership> all(EpochHistory history) {
+    return LongStream.rangeClosed(1, history.latest().epoch().value())
+        .mapToObj(each -> history.membership(new Epoch(each)).orElseThrow())
+        .toList();
   }
 
   private Rpc client() {
@@ -200,7 +203,7 @@ public final class BridgeArguments {
   }
 
   /** Returns the number of a decided block of a chain that can still activate a bridge. */
-  private long decided(Rpc client, Genesis genesis, List<URI> urls)
+  private long decided(Rpc client, Genesis genesis, List<URI> urls, Scheduler time)
       throws IOException, InterruptedException {
     if (urls.isEmpty()) {
       // A client that was wiped or is syncing also has only block 0.
@@ -226,12 +229,9 @@ public final class BridgeArguments {
           "the chain follows %s for good, so the funds of a new bridge would be lost"
               .formatted(new EthereumAddress(tip.position().get().inbox())));
     }
-    try {
-      return Checks.require(client, tip).number();
-    } catch (IOException e) {
-      // A client learns of a decided block just after its node.
-      Thread.sleep(CLIENT_LAG.toMillis());
-      return Checks.require(client, tip).number();
-    }
+    // A client learns of a decided block just after its node.
+    return new Progress(line -> {}, CLIENT_LAG, time)
+        .await("the client", "Nothing has been sent", () -> Checks.require(client, tip))
+        .number();
   }
 }

@@ -1,13 +1,20 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
+import com.google.common.base.Suppliers;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.common.cli.Values;
+import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -15,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +44,9 @@ abstract class BridgeCommand extends Subcommand {
       paramLabel = "URL",
       converter = Values.Http.class,
       description = "Comma-separated API URLs of nodes, used for failover. Required.")
-  private List<URI> nodes = new ArrayList<>();
+  private List<URI> urls = new ArrayList<>();
+
+  private final Supplier<Nodes> nodes = Suppliers.memoize(() -> new Nodes(urls));
 
   @Mixin private L1Arguments l1 = new L1Arguments();
 
@@ -56,20 +66,79 @@ abstract class BridgeCommand extends Subcommand {
       description = "How long to wait for both chains. Giving up loses nothing. [default: 1h]")
   private Duration timeout = Duration.ZERO;
 
-  final EthereumKey key() {
+  final String secret() {
     return Optional.ofNullable(keyFile)
-        .map(KeyFile::read)
-        .or(l1::key)
+        .map(KeyFile::secret)
+        .or(l1::mnemonic)
         .orElseThrow(
             () -> new ProgramException("--account-key or --sequencer-mnemonic is required"));
   }
 
-  final Progress progress() {
-    return new Progress(this::tell, timeout, System::nanoTime, Thread::sleep);
+  final L1Contracts connect(boolean pays) {
+    return pays
+        ? L1Contracts.connect(share(l1.providers()), secret(), this::tell)
+        : L1Contracts.connect(share(l1.providers()));
   }
 
-  /** Returns the bridge, if it belongs to the chain of the nodes. */
-  final Link link() throws IOException {
-    return Link.of(l1.clients().get(0), address, new Nodes(nodes));
+  final Progress progress() {
+    return new Progress(this::tell, timeout, time());
+  }
+
+  final String bridge() {
+    return address.toString();
+  }
+
+  final Nodes nodes() {
+    return nodes.get();
+  }
+
+  /** Checks that the address has a bridge for the nodes' genesis, and returns its exit address. */
+  final EthereumAddress requireBridge(L1Contracts contracts) throws IOException {
+    String noBridge = address + " is not a bridge; check --bridge";
+    String exit;
+    try {
+      exit = contracts.exit(bridge()).orElseThrow(() -> new IOException(noBridge));
+    } catch (Contract.Refused e) {
+      throw new IOException(noBridge + " (" + Problems.text(e) + ")", e);
+    }
+    Hash ofBridge = contracts.genesis(bridge());
+    Hash ofNodes = nodes().ask(NodeApi::genesis);
+    if (!ofBridge.equals(ofNodes)) {
+      throw new IOException(
+          ("the bridge belongs to the chain with genesis %s, but the nodes run %s; check --bridge"
+                  + " and --sequencer-url")
+              .formatted(ofBridge, ofNodes));
+    }
+    return EthereumAddress.parse(exit);
+  }
+
+  /**
+   * Returns how far the chain has followed the bridge, which is open on this L1.
+   *
+   * @throws IOException if it is not that far yet
+   * @throws ProgramException if the chain follows another one
+   */
+  final L1Position requireOpen(L1Contracts contracts, boolean finalized) throws IOException {
+    Optional<L1Position> reached = nodes().ask(NodeApi::tip).position();
+    if (reached.isEmpty()) {
+      throw new IOException(
+          "the chain does not follow the bridge yet. It starts when the deployment is final on L1"
+              + " and its members run with --l1-inbox "
+              + address);
+    }
+    L1Position position = reached.get();
+    if (!position.inbox().equals(address.bytes())) {
+      throw new ProgramException(
+          "the chain follows %s, and will never follow %s; check --bridge"
+              .formatted(new EthereumAddress(position.inbox()), address));
+    }
+    if (contracts.isOpen(position, finalized)) {
+      return position;
+    }
+    throw new IOException(
+        finalized && contracts.isOpen(position, false)
+            ? "the confirmation of its first message is not final on L1 yet"
+            : "its first message is not confirmed yet. A node with --light-client, --l1-inbox"
+                + " and --sequencer-mnemonic does that");
   }
 }

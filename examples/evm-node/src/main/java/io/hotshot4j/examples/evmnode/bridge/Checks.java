@@ -6,15 +6,10 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
-import java.math.BigInteger;
 
 /** Reads and checks that work on any execution client. */
 final class Checks {
   private Checks() {}
-
-  static BigInteger balance(Rpc client, EthereumAddress account) throws IOException {
-    return client.call("eth_getBalance", account.toString(), "latest").quantity();
-  }
 
   /**
    * Returns a node's latest block, if the client has it too.

@@ -5,20 +5,22 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
-import io.hotshot4j.examples.l2adaptor.writer.SettledState;
+import io.hotshot4j.examples.evmnode.settlement.Nodes;
+import io.hotshot4j.settlement.L1Contracts;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Builds the call that has the bridge pay a transfer to its exit address. */
 final class Claim {
-  private final Link link;
+  private final L1Contracts contracts;
+  private final String bridge;
+  private final EthereumAddress exit;
+  private final Nodes nodes;
   private final Rpc client;
   private final Hash hash;
   private final Consumer<Place> onPlace;
@@ -28,9 +30,19 @@ final class Claim {
   record Place(long number, long index) {}
 
   /** Creates a claim that reports each new place that the transfer's receipt names. */
-  Claim(Link link, Rpc client, Hash hash, Consumer<Place> onPlace) {
+  Claim(
+      L1Contracts contracts,
+      String bridge,
+      EthereumAddress exit,
+      Nodes nodes,
+      Rpc client,
+      Hash hash,
+      Consumer<Place> onPlace) {
     this.onPlace = onPlace;
-    this.link = link;
+    this.contracts = contracts;
+    this.bridge = bridge;
+    this.exit = exit;
+    this.nodes = nodes;
     this.client = client;
     this.hash = hash;
   }
@@ -52,11 +64,11 @@ final class Claim {
    * @throws ProgramException if waiting would not help
    */
   Optional<Bytes> call(Optional<Place> given) throws IOException {
-    if (link.bridge().isPaid(hash)) {
+    if (contracts.isPaid(bridge, hash)) {
       return Optional.empty();
     }
     Place place = given.isPresent() ? given.get() : find();
-    return Optional.of(link.nodes().ask(node -> call(node, place.number(), place.index())));
+    return Optional.of(nodes.ask(node -> call(node, place.number(), place.index())));
   }
 
   private Place find() throws IOException {
@@ -65,10 +77,10 @@ final class Claim {
       throw new IOException("the transfer is not in a block yet");
     }
     Json to = receipt.field("to");
-    if (to.isNull() || !to.bytes().equals(link.exit().bytes())) {
+    if (to.isNull() || !to.bytes().equals(exit.bytes())) {
       throw new ProgramException(
           "the transaction is not a transfer to the exit address %s, so the bridge cannot pay it"
-              .formatted(link.exit()));
+              .formatted(exit));
     }
     Place place =
         new Place(
@@ -82,13 +94,8 @@ final class Claim {
 
   private Bytes call(NodeApi node, long number, long index) throws IOException, DecodeException {
     // All reads name one block, because the light client may get a new state between them.
-    String l1Block = Json.quantity(link.l1().call("eth_blockNumber").counter());
-    Optional<SettledState> newest =
-        SettledState.read(
-            link.l1(),
-            SettledState.lightClientOf(link.l1(), link.bridge().address()),
-            node.genesis(),
-            l1Block);
+    long l1Block = contracts.blockNumber();
+    long newest = contracts.settledHeight(contracts.lightClient(bridge), node.genesis(), l1Block);
     NodeApi.Transfer transfer = node.transfer(number, index, newest);
     Bytes bytes = transfer.entry().bytes();
     if (bytes.length() < Long.BYTES
@@ -97,17 +104,18 @@ final class Claim {
           "the node's block %d lacks the transfer at index %d; check --eth-url, or --block and --index"
               .formatted(number, index));
     }
-    Bytes call = transfer.settled().withdraw(transfer.entry(), transfer.proof());
+    NodeApi.Settled settled = transfer.settled();
     try {
-      String to = link.bridge().address().toString();
-      link.l1().call("eth_call", Map.of("to", to, "data", "0x" + call.toHex()), l1Block);
-      return call;
-    } catch (RpcErrorException e) {
-      Optional<String> reason = Reverts.explain(e);
-      if (reason.isPresent() && !link.bridge().isPaid(hash)) {
-        throw new ProgramException(reason.get(), e);
-      }
-      throw new IOException("the bridge did not accept the proof (" + Problems.text(e) + ")", e);
+      return contracts.proveTransfer(
+          bridge,
+          l1Block,
+          settled.top(),
+          settled.block(),
+          settled.path(),
+          transfer.entry(),
+          transfer.proof());
+    } catch (IllegalStateException e) {
+      throw new ProgramException(String.valueOf(e.getMessage()), e);
     }
   }
 }

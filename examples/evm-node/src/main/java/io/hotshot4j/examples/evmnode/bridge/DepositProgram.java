@@ -1,13 +1,11 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.common.cli.Values;
-import io.hotshot4j.examples.l2adaptor.writer.BridgeContract;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Objects;
@@ -42,40 +40,47 @@ public final class DepositProgram extends BridgeCommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    Progress progress = progress();
-    if (what.hash().isPresent()) {
-      if (to != null) {
-        throw new ParameterException(program(), "an earlier deposit has its recipient; omit --to");
-      }
-      follow(link(), what.hash().get(), progress);
-      return;
+    if (what.hash().isPresent() && to != null) {
+      throw new ParameterException(program(), "an earlier deposit has its recipient; omit --to");
     }
     BigInteger[] gwei = what.wei().divideAndRemainder(Ether.GWEI);
     if (gwei[1].signum() > 0 || gwei[0].bitLength() >= Long.SIZE) {
       throw new ParameterException(
           program(), "a deposit must be a whole number of gwei, from 1 to 2^63 - 1");
     }
-    EthereumKey payer = key();
-    EthereumAddress recipient = Objects.requireNonNullElse(to, payer.address());
-    Link link = link();
-    link.awaitOpen(progress, "latest");
-    tell(
-        "Depositing %s from %s for %s."
-            .formatted(Ether.format(what.wei()), payer.address(), recipient));
-    Json receipt = link.transact(payer, BridgeContract.deposit(recipient), what.wei());
-    Hash hash = receipt.field("transactionHash").hash();
-    say("deposit " + hash);
-    follow(link, hash, progress);
+    Progress progress = progress();
+    try (L1Contracts contracts = connect(what.hash().isEmpty())) {
+      requireBridge(contracts);
+      follow(
+          contracts,
+          what.hash().isPresent() ? what.hash().get() : send(contracts, progress),
+          progress);
+    }
   }
 
-  private void follow(Link link, Hash hash, Progress progress) throws InterruptedException {
+  private Hash send(L1Contracts contracts, Progress progress)
+      throws IOException, InterruptedException {
+    String payer = contracts.payer();
+    String recipient = Objects.toString(to, payer);
+    progress.await(
+        "the bridge to open", "Nothing has been sent", () -> requireOpen(contracts, false));
+    tell("Depositing %s from %s for %s.".formatted(Ether.format(what.wei()), payer, recipient));
+    Hash hash = contracts.deposit(bridge(), recipient, what.wei());
+    say("deposit " + hash);
+    return hash;
+  }
+
+  private void follow(L1Contracts contracts, Hash hash, Progress progress)
+      throws InterruptedException {
     String next = "To go on waiting, run: evm-node deposit " + hash;
-    long index = progress.await("L1 finality", next, () -> finalIndex(link, hash));
+    long index =
+        progress.await(
+            "L1 finality", next, () -> contracts.positionAfter(bridge(), hash, true).next() - 1);
     progress.await(
         "delivery",
         next,
         () -> {
-          L1Position position = link.position();
+          L1Position position = requireOpen(contracts, false);
           if (position.next() <= index) {
             throw new IOException(
                 "the deposit is message %d, and the chain expects message %d"
@@ -84,33 +89,5 @@ public final class DepositProgram extends BridgeCommand {
           return position;
         });
     say("delivered as message " + index);
-  }
-
-  /** Returns the message's index, which a reorganization can change until its block is final. */
-  private static long finalIndex(Link link, Hash hash) throws IOException {
-    // Read first, so that a receipt at or below it is final.
-    Json finalized = link.l1().call("eth_getBlockByNumber", "finalized", false);
-    Json receipt = link.l1().call("eth_getTransactionReceipt", hash.toString());
-    if (receipt.isNull() || receipt.field("blockNumber").isNull()) {
-      throw new IOException(
-          link.l1().call("eth_getTransactionByHash", hash.toString()).isNull()
-              ? "the provider does not know the transaction. Check the hash; if a reorganization"
-                  + " has removed it, the ether is still in the payer's account"
-              : "the transaction is pending");
-    }
-    long index;
-    try {
-      index = link.bridge().indexIn(receipt);
-    } catch (IOException e) {
-      throw new ProgramException(
-          "the transaction has deposited nothing into this bridge; check the hash and --bridge", e);
-    }
-    long block = receipt.field("blockNumber").counter();
-    long reached = finalized.isNull() ? 0 : finalized.field("number").counter();
-    if (reached < block) {
-      throw new IOException(
-          "the deposit is in block %d, and L1 has finalized block %d".formatted(block, reached));
-    }
-    return index;
   }
 }

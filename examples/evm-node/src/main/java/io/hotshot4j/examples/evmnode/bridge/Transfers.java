@@ -11,7 +11,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** Signs and sends plain transfers on the EVM chain. */
+/** Signs plain transfers on the EVM chain. */
 public final class Transfers {
   private static final long GAS = 21_000;
 
@@ -53,10 +53,5 @@ public final class Transfers {
                   Ether.format(transfer.upfrontCost().subtract(wei))));
     }
     return transfer.sign(key);
-  }
-
-  /** Gives a transfer to the client. */
-  public static void send(JsonRpc client, SignedTransaction transfer) throws IOException {
-    client.call("eth_sendRawTransaction", "0x" + transfer.encoded().toHex());
   }
 }

@@ -4,17 +4,19 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.ethereum.SignedTransaction;
-import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.settlement.L1Contracts;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -87,18 +89,28 @@ public final class WithdrawProgram extends BridgeCommand {
   @Override
   protected void run() throws IOException, InterruptedException {
     Optional<Claim.Place> place = place();
-    EthereumKey key = key();
+    try (L1Contracts contracts = connect(true);
+        L1Client client = open(List.of(ethUrl))) {
+      withdraw(contracts, client, place);
+    }
+  }
+
+  private void withdraw(L1Contracts contracts, L1Client client, Optional<Claim.Place> place)
+      throws IOException, InterruptedException {
     Progress progress = progress();
-    Link link = link();
-    JsonRpc client = new JsonRpc(ethUrl, L1Arguments.TIMEOUT);
-    Hash hash = what.hash().isPresent() ? what.hash().get() : send(link, client, key, progress);
+    EthereumAddress exit = requireBridge(contracts);
+    Hash hash =
+        what.hash().isPresent() ? what.hash().get() : send(contracts, client, exit, progress);
     Claim claim =
         new Claim(
-            link,
+            contracts,
+            bridge(),
+            exit,
+            nodes(),
             client,
             hash,
             at -> tell("Keep this for a late claim: " + command(hash, Optional.of(at))));
-    if (what.hash().isPresent() && place.isEmpty() && !link.bridge().isPaid(hash)) {
+    if (what.hash().isPresent() && place.isEmpty() && !contracts.isPaid(bridge(), hash)) {
       claim.requireKnown();
     }
     String next = "To claim the transfer, run: " + command(hash, place);
@@ -108,44 +120,52 @@ public final class WithdrawProgram extends BridgeCommand {
       return;
     }
     try {
-      Json receipt = link.transact(key, call.get(), BigInteger.ZERO);
-      say("paid in L1 transaction " + receipt.field("transactionHash").hash());
+      say("paid in L1 transaction " + contracts.withdraw(bridge(), call.get()));
     } catch (IOException e) {
-      throw new IOException(Problems.text(e) + ". " + next, e);
+      throw new IOException(Problems.describe(e) + ". " + next, e);
     }
   }
 
   /** Sends the transfer, unless something shows that the bridge would not pay it. */
-  private Hash send(Link link, JsonRpc client, EthereumKey key, Progress progress)
+  private Hash send(L1Contracts contracts, L1Client client, EthereumAddress exit, Progress progress)
       throws IOException, InterruptedException {
     // If a reorganization removed the confirmation, the next could name a block above the transfer.
-    link.awaitOpen(progress, "finalized");
-    NodeApi.Tip tip = link.nodes().ask(NodeApi::tip);
+    progress.await(
+        "the bridge to open", "Nothing has been sent", () -> requireOpen(contracts, true));
+    NodeApi.Tip tip = nodes().ask(NodeApi::tip);
     progress.await("the client", "Nothing has been sent", () -> Checks.require(client, tip));
-    Checks.requireNoCode(client, link.exit());
-    BigInteger locked = Checks.balance(link.l1(), link.bridge().address());
+    Checks.requireNoCode(client, exit);
+    BigInteger locked = contracts.balance(bridge());
     if (locked.compareTo(what.wei()) < 0) {
       throw new IOException(
           "the bridge has only %s; nothing has been sent".formatted(Ether.format(locked)));
     }
-    SignedTransaction transfer = Transfers.prepare(client, key, link.exit(), what.wei());
-    if (Checks.balance(link.l1(), key.address()).signum() == 0) {
-      tell(
-          "warning: %s has no ether on L1, so another account must claim".formatted(key.address()));
+    Sender wallet = Sender.wallet(client, Payer.of(secret()), this::tell);
+    String from = wallet.address().toString();
+    BigInteger coins = client.call("eth_getBalance", from, "latest").quantity();
+    if (coins.compareTo(what.wei()) <= 0) {
+      throw new IOException(
+          "%s has %s on the EVM chain, but needs %s and the fee; choose a lower amount"
+              .formatted(from, Ether.format(coins), Ether.format(what.wei())));
+    }
+    if (contracts.balance(from).signum() == 0) {
+      tell("warning: %s has no ether on L1, so another account must claim".formatted(from));
     }
     tell(
         "Withdrawing %s from %s through the exit address %s."
-            .formatted(Ether.format(what.wei()), key.address(), link.exit()));
-    // Printed first, because the claim needs it whenever this command ends.
-    say("transfer " + transfer.hash());
+            .formatted(Ether.format(what.wei()), from, exit));
     try {
-      Transfers.send(client, transfer);
+      Hash hash =
+          wallet.pay(
+              payment ->
+                  payment.send(exit, Bytes.EMPTY, what.wei()).field("transactionHash").hash());
+      say("transfer " + hash);
+      return hash;
     } catch (IOException e) {
       throw new IOException(
-          "%s. Before you send again, check with: evm-node withdraw %s"
-              .formatted(Problems.text(e), transfer.hash()),
+          "on the EVM chain: %s. To claim a transfer that was sent, run: evm-node withdraw HASH"
+              .formatted(Problems.describe(e)),
           e);
     }
-    return transfer.hash();
   }
 }

@@ -3,11 +3,9 @@ package io.hotshot4j.examples.evmnode.cli;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
 import io.hotshot4j.engine.JwtSecret;
-import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -44,11 +42,7 @@ final class ClientArguments {
   /** Reads the secret and returns a builder with these options. */
   EngineClient.Builder builder() {
     Path file = Objects.requireNonNull(secret);
-    // The error for a missing file would put the secret into the log.
-    if (String.valueOf(file.getFileName()).strip().matches("(0[xX])?\\p{XDigit}{64}")
-        && !Files.exists(file)) {
-      throw new ProgramException("--jwt-secret takes the name of a file, not the secret itself");
-    }
+
     return Programs.expecting(
         () ->
             EngineClient.builder(Objects.requireNonNull(url), JwtSecret.read(file))

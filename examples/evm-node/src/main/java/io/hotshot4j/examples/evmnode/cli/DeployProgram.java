@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.evmnode.cli;
 
-import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
@@ -9,20 +8,19 @@ import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.common.cli.Values;
+import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
-import io.hotshot4j.examples.l2adaptor.writer.BridgeDeployment;
-import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
+import io.hotshot4j.settlement.L1Contracts;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,57 +56,39 @@ final class DeployProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    Rpc provider = l1.clients().get(0);
-    EthereumKey payer = l1.requiredKey();
+    try (L1Contracts contracts =
+        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
+      deploy(contracts);
+    }
+  }
+
+  private void deploy(L1Contracts contracts) throws IOException, InterruptedException {
     Genesis genesis =
         Programs.expecting(() -> GenesisFile.read(genesisFile), SequencerException.class);
     if (!bridge.isWanted()) {
-      deployLightClient(new Deployment(provider, payer), genesis);
+      Membership first = firstEpoch(genesis);
+      tell(
+          "Deploying 2 contracts for genesis %s, from epoch %s on."
+              .formatted(genesis.hash(), first.epoch()));
+      complete(contracts, EthereumAddress.parse(contracts.deployLightClient(first, nodes)));
       return;
     }
-    BridgeArguments.Plan plan =
-        bridge.check(provider, payer.address(), genesis, nodes, () -> chain(genesis), this::tell);
+    BridgeArguments.Plan plan = bridge.check(contracts, genesis, nodes, time(), this::tell);
     if (bridge.isDryRun()) {
       return;
     }
     tell("Deploying 3 contracts. If this is interrupted, repeat it: it pays only what is missing.");
-    Deployment deployment = new Deployment(provider, payer);
-    EthereumAddress lightClient =
-        plan.contracts().deploy(deployment, plan.balance(), plan.funding());
-    say("light client " + lightClient);
-    say("execution blocks " + deployment.executionBlocks(lightClient));
-    say("bridge " + plan.contracts().bridge());
+    contracts.deployBridge(plan.bridge(), plan.first(), plan.funding());
+    complete(contracts, new EthereumAddress(plan.bridge().lightClient()));
+    say("bridge " + new EthereumAddress(plan.bridge().address()));
   }
 
-  private void deployLightClient(Deployment deployment, Genesis genesis)
+  private void complete(L1Contracts contracts, EthereumAddress lightClient)
       throws IOException, InterruptedException {
-    Membership first = firstEpoch(genesis);
-    tell(
-        "Deploying 2 contracts for genesis %s, from epoch %s on."
-            .formatted(genesis.hash(), first.epoch()));
-    EthereumAddress lightClient = deployment.lightClient(first, nodes);
     say("light client " + lightClient);
-    say("execution blocks " + deployment.executionBlocks(lightClient));
-  }
-
-  private BridgeDeployment.Chain chain(Genesis genesis) {
-    if (nodes.isEmpty()) {
-      return new BridgeDeployment.Chain(nodes, List.of(Membership.of(genesis)), () -> 0);
-    }
-    try (HotShotClient hotshot = HotShotClient.of(genesis, nodes)) {
-      EpochHistory history = hotshot.epochs();
-      List<Membership> epochs =
-          LongStream.rangeClosed(1, history.latest().epoch().value())
-              .mapToObj(epoch -> history.membership(new Epoch(epoch)).orElseThrow())
-              .toList();
-      return new BridgeDeployment.Chain(nodes, epochs, () -> height(genesis));
-    }
-  }
-
-  private long height(Genesis genesis) {
-    try (HotShotClient hotshot = HotShotClient.of(genesis, nodes)) {
-      return hotshot.height();
-    }
+    Bytes code =
+        Payment.creation(Contracts.executionBlocks(), new AbiWriter().address(lightClient));
+    say("execution blocks " + contracts.deploy(code));
   }
 
   private Membership firstEpoch(Genesis genesis) {

@@ -14,6 +14,7 @@ import io.hotshot4j.examples.sequencer.cli.GenesisVersion;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -145,13 +146,10 @@ final class GenesisProgram extends Program {
         single = parse(List.of(entry));
         entries.add(entry);
       } catch (IOException e) {
-        throw new ProgramException("cannot read " + file + ": " + e, e);
+        throw new ProgramException("cannot read " + file + ": " + Problems.describe(e), e);
       } catch (IllegalArgumentException e) {
         throw new ProgramException(
-            "%s is not an entry from 'keygen --member': %s"
-                .formatted(
-                    file, String.valueOf(e.getMessage()).replaceFirst("^member 0[:, ]+", "")),
-            e);
+            "%s is not an entry from 'keygen --member': %s".formatted(file, e.getMessage()), e);
       }
       Path before = seen.put(single.committee().member(0).key(), file);
       if (before != null) {

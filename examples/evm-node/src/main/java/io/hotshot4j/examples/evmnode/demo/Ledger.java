@@ -5,12 +5,12 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.evmnode.bridge.Ether;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
-import io.hotshot4j.examples.l2adaptor.writer.BridgeContract;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -43,7 +43,7 @@ public final class Ledger {
   }
 
   private final JsonRpc l1;
-  private final BridgeContract bridge;
+  private final MessageQueue bridge;
   private final JsonRpc client;
   private final Nodes nodes;
   private final Set<String> accounts = new HashSet<>();
@@ -51,7 +51,7 @@ public final class Ledger {
 
   Ledger(JsonRpc l1, EthereumAddress bridge, Member member, List<EthereumAddress> users) {
     this.l1 = l1;
-    this.bridge = new BridgeContract(l1, bridge);
+    this.bridge = new MessageQueue(l1, bridge);
     this.client = member.eth();
     this.nodes = new Nodes(List.of(URI.create(member.api().base())));
     users.forEach(user -> accounts.add(user.toString()));

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -10,10 +9,10 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.ExecutionBlock;
-import io.hotshot4j.examples.l2adaptor.writer.SettledState;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.TransactionProof;
+import io.hotshot4j.support.internal.chain.PositionSearch;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
@@ -36,12 +35,15 @@ public final class NodeApi {
    */
   public record Tip(long number, Hash hash, Optional<L1Position> position) {}
 
+  /** A block, the light client's newest one, and the encoded path between them. */
+  public record Settled(Block top, Block block, Bytes path) {}
+
   /**
    * A payload's entry in a settled block.
    *
    * @param proof its encoded {@code TransactionProof}
    */
-  public record Transfer(SettledState.Proof settled, Transaction entry, Bytes proof) {}
+  public record Transfer(Settled settled, Transaction entry, Bytes proof) {}
 
   private record Proven(Transaction transaction, Bytes proof) {}
 
@@ -77,15 +79,16 @@ public final class NodeApi {
   public Tip tip() throws IOException, DecodeException {
     Json latest = execution("latest");
     long number = latest.field("number").integer();
-    BlockHeader header = block(latest.field("height").integer()).header();
+    Block block = block(latest.field("height").integer());
     // The header that ends an epoch has no position, and keeps that of its parent.
-    for (int back = 1; header.end().isPresent(); back++) {
+    for (int back = 1; !PositionSearch.showsPosition(block); back++) {
       if (back > MAX_ENDS) {
         throw new IOException("each of the latest execution blocks ends an epoch; try again");
       }
-      header = block(execution("" + (number - back)).field("height").integer()).header();
+      block = block(execution("" + (number - back)).field("height").integer());
     }
-    return new Tip(number, latest.field("hash").hash(), L1Position.ofHeader(header.application()));
+    return new Tip(
+        number, latest.field("hash").hash(), L1Position.ofHeader(block.header().application()));
   }
 
   /** Returns an entry of a block, after checking its proof. */
@@ -102,51 +105,51 @@ public final class NodeApi {
   }
 
   /** Proves a transfer to the exit address, which a node keeps also if it prunes the block. */
-  public Transfer transfer(long number, long index, Optional<SettledState> accepted)
+  public Transfer transfer(long number, long index, long newest)
       throws IOException, DecodeException {
     Block carrier;
     try {
       carrier = carrier(number);
     } catch (IOException missing) {
-      SettledState newest = accepted.orElseThrow(() -> missing);
+      if (newest == 0) {
+        throw missing;
+      }
       Json kept;
       try {
-        String route = "/v0/evm/exit/%d/%d/%d".formatted(number, index, newest.height());
+        String route = "/v0/evm/exit/%d/%d/%d".formatted(number, index, newest);
         kept = http.getJson(node, route, TIMEOUT);
       } catch (IOException e) {
         throw new IOException(Problems.text(missing) + "; " + Problems.text(e), e);
       }
       return new Transfer(
-          newest.prove(
-              block(newest.height()),
+          new Settled(
+              block(newest),
               Block.read(new CanonicalReader(kept.field("block").bytes())),
               kept.field("path").bytes()),
           Transaction.of(kept.field("entry").bytes()),
           kept.field("proof").bytes());
     }
-    SettledState.Proof settled = settled(carrier, accepted);
+    Settled settled = settled(carrier, newest);
     // The block's fields come before its transactions.
     Proven entry = entry(carrier, index + 1);
     return new Transfer(settled, entry.transaction(), entry.proof());
   }
 
-  /** Proves a block against the light client's newest state. */
-  SettledState.Proof settled(Block block, Optional<SettledState> accepted)
-      throws IOException, DecodeException {
+  /** Proves a block against the light client's newest height, which is 0 if it has none. */
+  Settled settled(Block block, long newest) throws IOException, DecodeException {
     long height = block.height().value();
-    SettledState newest =
-        accepted.orElseThrow(
-            () ->
-                new IOException(
-                    "the light client has no state yet; start a node with --light-client and --sequencer-mnemonic"));
-    if (newest.height() < height) {
+    if (newest == 0) {
+      throw new IOException(
+          "the light client has no state yet; start a node with --light-client and --sequencer-mnemonic");
+    }
+    if (newest < height) {
       throw new IOException(
           ("the block is at HotShot height %d, but the light client has only height %d; it gets a"
                   + " new state in each --batch-interval")
-              .formatted(height, newest.height()));
+              .formatted(height, newest));
     }
-    Bytes path = height == newest.height() ? Bytes.EMPTY : blockProof(height, newest.height());
-    return newest.prove(block(newest.height()), block, path);
+    Bytes path = height == newest ? Bytes.EMPTY : blockProof(height, newest);
+    return new Settled(block(newest), block, path);
   }
 
   private Json execution(String number) throws IOException {

@@ -5,24 +5,17 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.common.cli.Values;
-import io.hotshot4j.examples.l2adaptor.writer.SettledState;
-import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,8 +28,8 @@ import picocli.CommandLine.Parameters;
         "Fetches the proof of an execution block from a node and has the contract on L1 verify"
             + " it. This is a read-only call, so it needs no account.")
 public final class ProveProgram extends Subcommand {
-  private static final String WRONG_HASH =
-      "0x" + AbiWriter.selector("WrongBlockHash(bytes32,bytes32)").toHex();
+  /** In the call, the selector, the hash and the seven words of the state precede the slot. */
+  private static final int SLOT_OFFSET = 4 + 8 * Hash.LENGTH;
 
   @Parameters(
       paramLabel = "NUMBER",
@@ -55,10 +48,9 @@ public final class ProveProgram extends Subcommand {
   @Option(
       names = "--l1-provider",
       required = true,
-      split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
-      description = "JSON-RPC URL of L1. Of a comma-separated list, the first is used. Required.")
+      converter = Converters.Provider.class,
+      description = "Comma-separated JSON-RPC URLs of L1 providers, used for failover. Required.")
   private List<URI> providers = new ArrayList<>();
 
   @Option(
@@ -84,17 +76,18 @@ public final class ProveProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException {
-    Rpc l1 = new JsonRpc(providers.get(0), L1Arguments.TIMEOUT);
-    EthereumAddress lightClient = lightClient(l1);
-    // All reads name one block, because the light client may get a new state between them.
-    BigInteger l1Number = l1.call("eth_blockNumber").quantity();
-    new Nodes(nodes).ask(node -> prove(node, l1, lightClient, l1Number)).forEach(this::say);
+    try (L1Contracts l1 = L1Contracts.connect(share(providers))) {
+      String lightClient = lightClient(l1);
+      // All reads name one block, because the light client may get a new state between them.
+      long l1Number = l1.blockNumber();
+      new Nodes(nodes).ask(node -> prove(node, l1, lightClient, l1Number)).forEach(this::say);
+    }
   }
 
-  private EthereumAddress lightClient(Rpc l1) throws IOException {
+  private String lightClient(L1Contracts l1) throws IOException {
     try {
-      return SettledState.lightClientOf(l1, contract);
-    } catch (RpcErrorException e) {
+      return l1.lightClient(contract.toString());
+    } catch (Contract.Refused e) {
       throw new IOException(
           "%s does not name a light client (%s); check --execution-blocks"
               .formatted(contract, Problems.text(e)),
@@ -103,24 +96,15 @@ public final class ProveProgram extends Subcommand {
   }
 
   /** Returns the lines of the result, if the contract accepts this node's proof. */
-  private List<String> prove(NodeApi node, Rpc l1, EthereumAddress lightClient, BigInteger l1Number)
+  private List<String> prove(NodeApi node, L1Contracts l1, String lightClient, long l1Number)
       throws IOException, DecodeException {
-    String l1Block = "0x" + l1Number.toString(16);
-    Optional<SettledState> newest = SettledState.read(l1, lightClient, node.genesis(), l1Block);
+    long newest = l1.settledHeight(lightClient, node.genesis(), l1Number);
     Block carrier = node.carrier(number);
-    SettledState.Proof proof = node.settled(carrier, newest);
+    NodeApi.Settled proof = node.settled(carrier, newest);
     Hash hash = Objects.requireNonNullElse(expected, carrier.header().stateCommitment());
-    Bytes call = proof.proveExecution(hash);
-    try {
-      Map<String, String> request = Map.of("to", contract.toString(), "data", "0x" + call.toHex());
-      String height = "0x" + new AbiWriter().number(carrier.height().value()).toBytes().toHex();
-      if (!l1.call("eth_call", request, l1Block).text().equalsIgnoreCase(height)) {
-        throw new IOException(
-            contract + " did not return the block's height; check --execution-blocks");
-      }
-    } catch (RpcErrorException e) {
-      throw new IOException(refusal(e, hash, proof), e);
-    }
+    Bytes call =
+        l1.proveExecution(contract.toString(), l1Number, proof.top(), carrier, proof.path(), hash);
+    long slot = Contract.number(call.slice(SLOT_OFFSET, Hash.LENGTH), 0);
     List<String> lines = new ArrayList<>();
     lines.add("execution block %d has hash %s".formatted(number, hash));
     lines.add(
@@ -128,23 +112,12 @@ public final class ProveProgram extends Subcommand {
             .formatted(carrier.height().value(), carrier.commitment()));
     lines.add(
         "  final by the state at height %d, signed by the members of epoch %d"
-            .formatted(proof.state().height(), proof.state().epoch()));
-    lines.add(
-        "  accepted by the light client %s, history slot %d".formatted(lightClient, proof.slot()));
+            .formatted(newest, proof.top().leaf().epoch().value()));
+    lines.add("  accepted by the light client %s, history slot %d".formatted(lightClient, slot));
     lines.add("  verified by the contract %s in L1 block %d".formatted(contract, l1Number));
     if (printsCall) {
       lines.add("call data 0x" + call.toHex());
     }
     return lines;
-  }
-
-  private static String refusal(RpcErrorException error, Hash hash, SettledState.Proof proof)
-      throws IOException {
-    if (error.data().isText() && error.data().text().startsWith(WRONG_HASH)) {
-      return "the contract refuses the hash %s: HotShot block %s commits to %s"
-          .formatted(hash, proof.block().height(), proof.block().header().stateCommitment());
-    }
-    return "the contract did not accept the proof (%s); check --execution-blocks, or try another node"
-        .formatted(Problems.text(error));
   }
 }

@@ -15,20 +15,19 @@ import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.settlement.Server;
-import io.hotshot4j.examples.l2adaptor.writer.BridgeDeployment;
 import io.hotshot4j.harness.GuideCommands;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
-import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -144,24 +143,15 @@ class BridgeCommandsTest {
   void aFundedBridgeOfAnEarlierEpochIsNotReplacedUnasked() throws Exception {
     world.followed = Optional.empty();
     assertRefused("but the chain is in epoch 1", deploy("--bridge-epoch=2"));
-    BridgeDeployment.Chain chain =
-        new BridgeDeployment.Chain(List.of(world.node.url()), world.twoEpochs(), () -> 7);
-    JsonRpc l1 = new JsonRpc(world.l1Server.url(), Duration.ofSeconds(30));
-    Duration window = InboxContract.WINDOW;
-    EthereumAddress second = new BridgeDeployment(l1, chain, Optional.empty(), 1, window).bridge();
+    EthereumAddress second = planInEpochTwo(Optional.empty());
 
     world.l1.put("eth_getBalance " + coming, World.ether("5"));
 
     String refusal =
-        assertThrows(
-                IOException.class,
-                () -> new BridgeDeployment(l1, chain, Optional.empty(), 1, window))
-            .toString();
+        assertThrows(IOException.class, () -> planInEpochTwo(Optional.empty())).toString();
     assertTrue(refusal.contains("--bridge-epoch 1 to use it, or --bridge-epoch 2"), refusal);
-    assertEquals(
-        coming, new BridgeDeployment(l1, chain, Optional.of(Epoch.FIRST), 1, window).bridge());
-    assertEquals(
-        second, new BridgeDeployment(l1, chain, Optional.of(new Epoch(2)), 1, window).bridge());
+    assertEquals(coming, planInEpochTwo(Optional.of(Epoch.FIRST)));
+    assertEquals(second, planInEpochTwo(Optional.of(new Epoch(2))));
     assertNotEquals(coming, second);
   }
 
@@ -258,13 +248,13 @@ class BridgeCommandsTest {
     world.l1.put("eth_call", new World.Revert("PaymentFailed(address,uint256)"));
     assertRefused("lacks the transfer", run("withdraw", HASH));
     String hash = Keccak.hash(World.PRUNED).toString();
-    assertRefused("The transfer stays unpaid", run("withdraw", hash));
+    assertRefused("The withdrawal stays unpaid", run("withdraw", hash));
     assertRefused(hash + " --block 2 --index 1", run("withdraw", hash));
 
     // The client's index of transactions has moved on.
     world.client.keySet().removeIf(method -> method.matches("eth_getTransaction(ByHash|Receipt)"));
     assertRefused("add --block and --index", run("withdraw", hash));
-    assertRefused("The transfer stays unpaid", run("withdraw", hash, "--block=2", "--index=1"));
+    assertRefused("The withdrawal stays unpaid", run("withdraw", hash, "--block=2", "--index=1"));
     assertRefused("lacks the transfer", run("withdraw", HASH, "--block=2", "--index=1"));
     assertRefused("need each other and a hash", run("withdraw", hash, "--block=2"));
     assertRefused("need each other and a hash", run("withdraw", "1", "--block=2", "--index=1"));
@@ -330,6 +320,15 @@ class BridgeCommandsTest {
           0,
           EvmNodeProgram.run(call, Map.of(), program -> program.setExecutionStrategy(parsed -> 0)),
           call::toString);
+    }
+  }
+
+  private EthereumAddress planInEpochTwo(Optional<Epoch> first) throws IOException {
+    try (L1Contracts l1 = L1Contracts.connect(List.of(world.l1Server.url()))) {
+      List<URI> nodes = List.of(world.node.url());
+      return new EthereumAddress(
+          l1.planBridge(world.twoEpochs(), () -> 7, nodes, first, 1, InboxContract.WINDOW)
+              .address());
     }
   }
 

@@ -4,23 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Progress;
+import io.hotshot4j.harness.VirtualTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
-  private final AtomicLong nanos = new AtomicLong();
+  private final VirtualTime time = new VirtualTime(0);
+  private final long start = time.nanoTime();
   private final List<String> lines = new ArrayList<>();
-  private final Progress progress =
-      new Progress(
-          lines::add,
-          Duration.ofMinutes(1),
-          nanos::get,
-          millis -> nanos.addAndGet(millis * 1_000_000));
+  private final Progress progress = new Progress(lines::add, Duration.ofMinutes(1), time);
 
   @Test
   void aWaitIsReportedAtOnceAndThenEvery15Seconds() throws InterruptedException {
@@ -32,7 +29,7 @@ class ProgressTest {
   void theLimitCoversAllStepsAndItsErrorSaysHowToContinue() throws InterruptedException {
     progress.await("L1", "Retry", () -> doneAt(40));
     assertEquals(
-        "--timeout has passed while waiting for delivery: not yet. Run this",
+        "timed out while waiting for delivery: not yet. Run this",
         assertThrows(
                 ProgramException.class,
                 () -> progress.await("delivery", "Run this", () -> doneAt(80)))
@@ -40,7 +37,7 @@ class ProgressTest {
   }
 
   private String doneAt(long seconds) throws IOException {
-    if (nanos.get() < Duration.ofSeconds(seconds).toNanos()) {
+    if (time.nanoTime() - start < Duration.ofSeconds(seconds).toNanos()) {
       throw new IOException("not yet");
     }
     return "done";

@@ -20,6 +20,7 @@ import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.Keccak;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
@@ -64,9 +65,14 @@ final class World implements AutoCloseable {
     l1.put(call("genesis()"), genesis.hash().toString());
     l1.put(call("next()"), word(1));
     l1.put(call("paid(bytes32)"), word(0));
-    l1.put("eth_getBlockByNumber", Map.of("hash", L1_HASH.toString(), "number", "0x8"));
+    l1.put(
+        "eth_getBlockByNumber",
+        Map.of("hash", L1_HASH.toString(), "number", "0x8", "timestamp", "0x9"));
     client.put("eth_getBlockByNumber", Map.of("hash", TIP, "baseFeePerGas", "0x1"));
     client.put("eth_blockNumber", "0x7");
+    client.put("eth_estimateGas", "0x5208");
+    client.put("eth_maxPriorityFeePerGas", "0x1");
+    l1.put("eth_blockNumber", "0x9");
     client.put("eth_getCode", "0x");
     for (Map<String, Object> chain : List.of(l1, client)) {
       chain.put("eth_chainId", "0x1");
@@ -91,7 +97,24 @@ final class World implements AutoCloseable {
   private Object answer(Map<String, Object> results, JsonNode request) {
     String method = request.path("method").asText();
     if (method.equals("eth_sendRawTransaction")) {
-      sent.add(request.path("params").path(0).asText());
+      String raw = request.path("params").path(0).asText();
+      sent.add(raw);
+      results.put("eth_getTransactionCount", "0x1");
+      results.put(
+          "eth_getTransactionReceipt",
+          Map.of(
+              "transactionHash",
+              Keccak.hash(Bytes.ofHex(raw)).toString(),
+              "to",
+              EXIT,
+              "status",
+              "0x1",
+              "gasUsed",
+              "0x5208",
+              "blockNumber",
+              "0x7",
+              "transactionIndex",
+              "0x0"));
     }
     String text = request.toString().toLowerCase(Locale.ROOT);
     Object result =
@@ -159,7 +182,7 @@ final class World implements AutoCloseable {
             .map(inbox -> new L1Position(inbox.bytes(), new L1Block(8, L1_HASH, 9), 3))
             .map(L1Position::headerPrefix)
             .orElse(Bytes.EMPTY);
-    BlockHeader plain = new BlockHeader(Hash.ZERO, 0, 0, Hash.ZERO, 1, Hash.parse(TIP), part);
+    BlockHeader plain = new BlockHeader(Hash.ZERO, 8, 8, Hash.ZERO, 1, Hash.parse(TIP), part);
     BlockHeader header = ends ? plain.ending(NextEpoch.of(1, genesis.committee())) : plain;
     Leaf leaf =
         new Leaf(new View(7), Epoch.FIRST, new BlockHeight(7), Hash.ZERO, header.commitment());

@@ -90,8 +90,8 @@ class SettlementOptionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"wss://l1.example/v3/", "l1.example/v3/", "https://l1.example/v 3/"})
   void aMistypedProviderIsShownWithoutItsKey(String start) {
-    assertFails(
-        2, "l1.example/...' is not a URL", "deploy", "--l1-provider=" + start + Server.API_KEY);
+    assertFails(2, "l1.example/...' is not a URL", "deploy", "--eth-url=" + start + Server.API_KEY);
+    assertFails(2, "must start with http", "deploy", "--l1-provider=" + start + Server.API_KEY);
   }
 
   @Test

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
-import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
@@ -25,6 +25,10 @@ import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -275,8 +279,9 @@ class SettlementTest {
       try (HttpCertificates members = new HttpCertificates(chain.genesis(), urls)) {
         AbiWriter signed =
             Eventually.retry("the signatures", () -> Optional.of(members.at(signers, height)));
-        new Deployment(provider, payer)
-            .transact(Optional.of(lightClient.address()), lightClient.update(signed, false).call());
+        Bytes call = lightClient.update(signed, false).call();
+        Sender.wallet(new L1Client(List.of(provider), Scheduler.SYSTEM), Payer.of(payer))
+            .pay(payment -> payment.send(lightClient.address(), call));
       } catch (InterruptedException e) {
         throw new AssertionError(e);
       }

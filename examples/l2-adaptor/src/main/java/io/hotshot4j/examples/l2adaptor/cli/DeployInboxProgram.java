@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
@@ -9,21 +8,15 @@ import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
-import io.hotshot4j.examples.l2adaptor.writer.Deployment;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.l1.Contract;
-import io.hotshot4j.support.internal.l1.Deployer;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -63,33 +56,28 @@ final class DeployInboxProgram extends Subcommand {
   @Option(
       names = "--step",
       paramLabel = "BLOCKS",
-      converter = Step.class,
+      converter = Converters.Step.class,
       description =
           "Members read up to L1 blocks whose numbers are multiples of this, 1 to 1024."
               + " [default: 1, or 4 on anvil]")
-  private @Nullable Integer step;
-
-  private static final class Step implements ITypeConverter<Integer> {
-    @Override
-    public Integer convert(String value) {
-      return (int) Converters.number(value, 1, 1024);
-    }
-  }
+  private @Nullable Long step;
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    Rpc provider = l1.clients().get(0);
-    Deployer deployer = new Deployer(provider, l1.requiredKey());
-    Hash network = network();
-    if (!lightClient.equals(EthereumAddress.ZERO)) {
-      requireLightClient(provider, network);
+    try (L1Contracts contracts =
+        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
+      deploy(contracts, network());
     }
-    int blocks = step == null ? Deployment.defaultStep(provider) : step;
+  }
+
+  private void deploy(L1Contracts contracts, Hash network)
+      throws IOException, InterruptedException {
+    if (!lightClient.equals(EthereumAddress.ZERO)) {
+      requireLightClient(contracts, network);
+    }
+    long blocks = step == null ? contracts.defaultStep() : step;
     tell("Deploying an inbox for the network %s, with step %d...".formatted(network, blocks));
-    EthereumAddress inbox =
-        deployer.create(
-            InboxContract.inbox(network, lightClient, blocks, InboxContract.WINDOW),
-            BigInteger.ZERO);
+    String inbox = contracts.deployInbox(network, Optional.of(lightClient.toString()), blocks);
     say("inbox " + inbox);
     tell(
         ("Upgrade every node to this release. Then restart each member with --l1-inbox %s and an"
@@ -110,12 +98,12 @@ final class DeployInboxProgram extends Subcommand {
     }
   }
 
-  private void requireLightClient(Rpc provider, Hash network) throws IOException {
-    Bytes followed = new Contract(provider, lightClient).read("genesis()", 1);
-    if (!Hash.of(followed.toByteArray()).equals(network)) {
+  private void requireLightClient(L1Contracts contracts, Hash network) throws IOException {
+    Hash followed = contracts.genesis(lightClient.toString());
+    if (!followed.equals(network)) {
       throw new ProgramException(
-          "--light-client %s follows the network 0x%s, not %s; correct it or omit it"
-              .formatted(lightClient, followed.toHex(), network));
+          "--light-client %s follows the network %s, not %s; correct it or omit it"
+              .formatted(lightClient, followed, network));
     }
   }
 }

@@ -12,6 +12,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.setup.Activator;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.util.Map;
@@ -70,8 +71,13 @@ final class DeployProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    Terms terms = chosen.terms(l1.requiredKey().address());
-    Deployment deployment = new Deployment(l1.clients().get(0), l1.requiredKey());
+    try (L1Contracts contracts =
+        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
+      run(new Deployment(contracts), chosen.terms(EthereumAddress.parse(contracts.payer())));
+    }
+  }
+
+  private void run(Deployment deployment, Terms terms) throws IOException, InterruptedException {
     if (phase != 1 && phase != 2) {
       throw new ProgramException("--phase is " + phase + "; must be 1 or 2");
     }

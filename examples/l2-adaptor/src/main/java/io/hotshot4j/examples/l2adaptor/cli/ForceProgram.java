@@ -6,17 +6,16 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
+import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.force.Delivery;
 import io.hotshot4j.examples.l2adaptor.force.ForcedTransaction;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.http.RpcErrorException;
-import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -88,24 +87,34 @@ final class ForceProgram extends Subcommand {
   @Override
   protected void run() throws IOException, InterruptedException {
     ForcedTransaction forced = ForcedTransaction.parse(hex);
+    try (L1Contracts contracts =
+        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
+      force(contracts, forced);
+    }
+  }
+
+  private void force(L1Contracts contracts, ForcedTransaction forced)
+      throws IOException, InterruptedException {
     long target = namespace == null ? forced.chainId() : namespace;
-    Rpc provider = l1.clients().get(0);
-    Deployer payer = new Deployer(provider, l1.requiredKey());
-    InboxContract inbox = new InboxContract(provider, address);
-    Hash genesis = networkOf(inbox);
+    String inbox = address.toString();
+    Hash genesis = networkOf(contracts, inbox);
     Optional<JsonRpc> l2 =
         Optional.ofNullable(rollup).map(it -> new JsonRpc(it, L1Arguments.TIMEOUT));
     if (l2.isPresent()) {
       forced.check(l2.get()).ifPresent(this::tell);
     }
     try (HotShotClient hotshot = connect(genesis);
-        Delivery delivery = new Delivery(hotshot, this::tell)) {
+        Delivery delivery = new Delivery(hotshot, this::tell, time())) {
       delivery.requireInbox(address);
       tell("Sending transaction %s to the inbox...".formatted(forced.hash()));
-      Json receipt =
-          payer.transact(Optional.of(address), InboxContract.send(target, forced.envelope()));
-      long block = receipt.field("blockNumber").counter();
-      say("sent as message %d in L1 block %d".formatted(inbox.indexIn(receipt), block));
+      Hash hash = contracts.send(inbox, target, forced.envelope());
+      String next = "L1 has mined " + hash + ", so do not send it again";
+      L1Position after =
+          new Progress(this::tell, L1Arguments.TIMEOUT, time())
+              .await(
+                  "the message's index", next, () -> contracts.positionAfter(inbox, hash, false));
+      long block = after.block().number();
+      say("sent as message %d in L1 block %d".formatted(after.next() - 1, block));
       if (wait.isZero()) {
         return;
       }
@@ -113,18 +122,18 @@ final class ForceProgram extends Subcommand {
     }
     if (l2.isPresent()) {
       tell("Waiting for the rollup to execute it...");
-      say("executed in L2 block " + forced.awaitExecution(l2.get()));
+      say("executed in L2 block " + forced.awaitExecution(l2.get(), time()));
     }
   }
 
-  private Hash networkOf(InboxContract inbox) throws IOException {
+  private Hash networkOf(L1Contracts contracts, String inbox) throws IOException {
     try {
-      if (inbox.exit().isPresent()) {
+      if (contracts.exit(inbox).isPresent()) {
         throw new ProgramException(
             "--l1-inbox " + address + " is the bridge of an EVM chain, which has no rollups");
       }
-      return inbox.genesis();
-    } catch (RpcErrorException e) {
+      return contracts.genesis(inbox);
+    } catch (Contract.Refused e) {
       throw new ProgramException(
           "--l1-inbox %s does not answer as an inbox (%s); /v0/status/l1 on a node shows the inbox"
               .formatted(address, e.getMessage()),

@@ -6,6 +6,9 @@ import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.writer.OperatorRole;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,13 +44,16 @@ final class OperatorProgram extends Subcommand {
     if (proposed != null && accept) {
       throw new ProgramException("--propose and --accept need different accounts; use one of them");
     }
-    OperatorRole role = OperatorRole.of(l1.clients().get(0), contract.address);
-    if (proposed != null) {
-      role.propose(l1.requiredKey(), proposed);
-    } else if (accept) {
-      role.accept(l1.requiredKey());
+    try (L1Client client = open(l1.providers())) {
+      OperatorRole role = OperatorRole.of(client, contract.address);
+      if (proposed != null || accept) {
+        Sender.wallet(client, Payer.of(l1.requiredMnemonic()), this::tell)
+            .pay(
+                payment ->
+                    proposed == null ? role.accept(payment) : role.propose(payment, proposed));
+      }
+      say("operator " + role.operator());
+      role.proposed().ifPresent(next -> say("proposed " + next));
     }
-    say("operator " + role.operator());
-    role.proposed().ifPresent(next -> say("proposed " + next));
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.common.cli.Values;
@@ -11,8 +12,10 @@ import io.hotshot4j.examples.l2adaptor.feed.ChainBuilder;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.L1Client;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -36,9 +39,8 @@ final class RebuildProgram extends Subcommand {
   @Option(
       names = "--l1-provider",
       required = true,
-      split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Provider.class,
       description = "Comma-separated JSON-RPC URLs of L1 providers, tried in order. Required.")
   private List<URI> providers = new ArrayList<>();
 
@@ -54,8 +56,13 @@ final class RebuildProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    List<JsonRpc> l1 = L1Arguments.clients(providers);
-    if (KnownContract.read(l1, contract.address).isOfRelease2()) {
+    try (L1Client l1 = open(providers)) {
+      rebuild(l1);
+    }
+  }
+
+  private void rebuild(L1Client l1) throws IOException, InterruptedException {
+    if (KnownContract.read(l1.providers(), contract.address).isOfRelease2()) {
       throw new ProgramException(
           contract.address
               + " was deployed with release 2, so L1 lacks the blocks' times: run an adaptor to"
@@ -75,9 +82,9 @@ final class RebuildProgram extends Subcommand {
     say("state root " + head.field("stateRoot").text());
   }
 
-  private PostedBlocks download(List<JsonRpc> l1) throws IOException, InterruptedException {
+  private PostedBlocks download(L1Client l1) throws IOException, InterruptedException {
     List<String> problems = new ArrayList<>();
-    for (JsonRpc provider : l1) {
+    for (Rpc provider : l1.providers()) {
       try {
         return PostedBlocks.download(provider, contract.address, PAUSE);
       } catch (IOException e) {

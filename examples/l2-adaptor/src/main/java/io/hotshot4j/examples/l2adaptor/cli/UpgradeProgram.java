@@ -15,6 +15,8 @@ import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Map;
@@ -62,10 +64,16 @@ final class UpgradeProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    EthereumKey key = l1.requiredKey();
+    Payer deployer = Payer.of(l1.requiredMnemonic());
+    try (L1Client client = open(l1.providers())) {
+      upgrade(client, deployer.key(client));
+    }
+  }
+
+  private void upgrade(L1Client client, EthereumKey key) throws IOException, InterruptedException {
     Terms terms = chosen.terms(key.address());
-    ContractFacts facts = KnownContract.read(l1.clients(), contract.address);
-    long nonce = deploymentNonce(l1.clients().get(0), key.address());
+    ContractFacts facts = KnownContract.read(client.providers(), contract.address);
+    long nonce = deploymentNonce(client, key.address());
     try (HotShotClient hotshot = network.connect(facts.genesis(), environment)) {
       Hash genesis = hotshot.genesis().hash();
       KnownContract.requireNetwork(facts, genesis);

@@ -13,6 +13,7 @@ import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.FixedBlocks;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
@@ -126,8 +127,10 @@ public final class RollupDemo {
   private EthereumAddress deploy(JsonRpc chain, Hash genesis, List<URI> sequencers)
       throws IOException, InterruptedException {
     EthereumKey key = Mnemonic.account(MNEMONIC, 0);
-    Deployment deployment = new Deployment(chain, key);
-    try (HotShotClient client = HotShotClient.connect(genesis, sequencers)) {
+    try (L1Contracts contracts =
+            L1Contracts.connect(List.of(chain.server()), MNEMONIC, notice -> {});
+        HotShotClient client = HotShotClient.connect(genesis, sequencers)) {
+      Deployment deployment = new Deployment(contracts);
       EthereumAddress rollup;
       if (phase == 1) {
         rollup = deployment.operatedRollup(CHAIN, 1, genesis);

@@ -7,6 +7,7 @@ import io.hotshot4j.client.L1MessageStream;
 import io.hotshot4j.client.OrderedL1Message;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,10 +24,12 @@ public final class Delivery implements AutoCloseable {
   private final long height;
   private final L1MessageStream stream;
   private final Consumer<String> progress;
+  private final Scheduler time;
   private Optional<L1Position> position = Optional.empty();
 
   /** Starts watching. */
-  public Delivery(HotShotClient hotshot, Consumer<String> progress) {
+  public Delivery(HotShotClient hotshot, Consumer<String> progress, Scheduler time) {
+    this.time = time;
     this.height = hotshot.height();
     this.stream = hotshot.l1Messages(Math.max(0, height - RECENT_BLOCKS));
     this.progress = progress;
@@ -64,9 +67,9 @@ public final class Delivery implements AutoCloseable {
    */
   public long await(long namespace, Bytes data, long sentIn, Duration most)
       throws IOException, InterruptedException {
-    long begin = System.nanoTime();
+    long begin = time.nanoTime();
     long reportAt = 0;
-    for (long waited = 0; waited < most.toNanos(); waited = System.nanoTime() - begin) {
+    for (long waited = 0; waited < most.toNanos(); waited = time.nanoTime() - begin) {
       if (waited >= reportAt) {
         progress.accept(
             "Waiting for L1 block %d to be finalized and delivered; the network is at L1 block %d (%d s)..."

@@ -11,6 +11,7 @@ import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -21,7 +22,7 @@ public final class ForcedTransaction {
   private static final int MAX_BYTES =
       L1Message.MAX_DATA_BYTES - new Envelope(0, Bytes.EMPTY).encoded().length();
   private static final Duration EXECUTION_TIMEOUT = Duration.ofMinutes(1);
-  private static final long POLL_MILLIS = 250;
+  private static final Duration POLL = Duration.ofMillis(250);
 
   private final SignedTransaction signed;
 
@@ -106,10 +107,10 @@ public final class ForcedTransaction {
   }
 
   /** Waits for the receipt of the delivered transaction, and returns its block's number. */
-  public long awaitExecution(Rpc rollup) throws IOException, InterruptedException {
-    long begin = System.nanoTime();
+  public long awaitExecution(Rpc rollup, Scheduler time) throws IOException, InterruptedException {
+    long begin = time.nanoTime();
     String reason = "";
-    while (System.nanoTime() - begin < EXECUTION_TIMEOUT.toNanos()) {
+    while (time.nanoTime() - begin < EXECUTION_TIMEOUT.toNanos()) {
       try {
         Json receipt = rollup.call("eth_getTransactionReceipt", hash().toString());
         if (receipt.isObject()) {
@@ -121,7 +122,7 @@ public final class ForcedTransaction {
       } catch (RpcException e) {
         reason = String.valueOf(e.getMessage());
       }
-      Thread.sleep(POLL_MILLIS);
+      time.sleep(POLL);
     }
     throw new IOException(
         "transaction %s was delivered, but has no receipt after %d s: %s"

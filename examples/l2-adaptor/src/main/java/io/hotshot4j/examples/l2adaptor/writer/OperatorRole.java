@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -42,27 +42,28 @@ public final class OperatorRole {
             .filter(address -> !address.equals(EthereumAddress.ZERO));
   }
 
-  /** Proposes the next operator, with the current operator's key. */
-  public void propose(EthereumKey key, EthereumAddress next)
+  /** Proposes the next operator, as the current one, and returns the receipt. */
+  public Json propose(Payment payment, EthereumAddress next)
       throws IOException, InterruptedException {
     requireReplaceable();
-    if (!operator().equals(key.address())) {
+    if (!operator().equals(payment.address())) {
       throw new IOException(
           "only the operator %s can propose another, and the mnemonic's account is %s"
-              .formatted(operator(), key.address()));
+              .formatted(operator(), payment.address()));
     }
-    send(key, new AbiWriter().address(next).call("proposeOperator(address)"));
+    return payment.send(
+        contract.address(), new AbiWriter().address(next).call("proposeOperator(address)"));
   }
 
-  /** Accepts the role, with the proposed account's key. */
-  public void accept(EthereumKey key) throws IOException, InterruptedException {
+  /** Accepts the role, as the proposed account, and returns the receipt. */
+  public Json accept(Payment payment) throws IOException, InterruptedException {
     requireReplaceable();
-    if (!proposed().equals(Optional.of(key.address()))) {
+    if (!proposed().equals(Optional.of(payment.address()))) {
       throw new IOException(
           "%s has not been proposed: the operator %s must first run --propose with this address"
-              .formatted(key.address(), operator()));
+              .formatted(payment.address(), operator()));
     }
-    send(key, AbiWriter.selector("acceptOperator()"));
+    return payment.send(contract.address(), AbiWriter.selector("acceptOperator()"));
   }
 
   private void requireReplaceable() throws IOException {
@@ -70,9 +71,5 @@ public final class OperatorRole {
       throw new IOException(
           contract.address() + " was deployed with release 2: its operator cannot be replaced");
     }
-  }
-
-  private void send(EthereumKey key, Bytes call) throws IOException, InterruptedException {
-    new Deployment(contract.provider(), key).transact(Optional.of(contract.address()), call);
   }
 }

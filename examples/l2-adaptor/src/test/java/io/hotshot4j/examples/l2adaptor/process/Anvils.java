@@ -1,9 +1,16 @@
 package io.hotshot4j.examples.l2adaptor.process;
 
 import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.settlement.L1Contracts;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.SharedClient;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
+import java.net.URI;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Anvil's options for its roles in these tests. */
@@ -20,6 +27,12 @@ final class Anvils {
     Stream<String> usual =
         Stream.of("--no-mining", "--timestamp=1600000000", "--chain-id=" + chainId);
     return with(Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
+  }
+
+  /** Deploys from the first test account. */
+  static Deployment deployment(Anvil l1) {
+    List<URI> client = new SharedClient(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM));
+    return new Deployment(L1Contracts.connect(client, Anvil.MNEMONIC, notice -> {}));
   }
 
   static Anvil with(String... options) throws IOException, InterruptedException {

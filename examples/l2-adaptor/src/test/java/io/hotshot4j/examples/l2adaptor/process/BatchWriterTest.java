@@ -180,7 +180,7 @@ class BatchWriterTest {
 
   @Test
   void statesOfTwoWriters() throws Exception {
-    Deployment deployment = new Deployment(chain.rpc(), account(0));
+    Deployment deployment = Anvils.deployment(chain);
     EthereumAddress lightClient =
         deployment.lightClient(Membership.of(hotshot.genesis()), List.of());
     rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, hotshot.genesis().hash());
@@ -200,9 +200,7 @@ class BatchWriterTest {
 
   @Test
   void transactionsOfAnOperator() throws Exception {
-    rollup =
-        new Deployment(chain.rpc(), account(0))
-            .operatedRollup(Wallet.CHAIN, 1, hotshot.genesis().hash());
+    rollup = Anvils.deployment(chain).operatedRollup(Wallet.CHAIN, 1, hotshot.genesis().hash());
     tryEverything(writer(0, provider.url(), chain.url()), 0);
     order();
     long last = order();

@@ -65,7 +65,7 @@ class ChangingMembersTest {
       Genesis genesis = hotshot.genesis();
       List<URI> urls = new ArrayList<>(hotshot.addresses(0));
       EthereumCommittee founders = EthereumCommittee.of(genesis).orElseThrow();
-      Deployment deployment = new Deployment(l1.rpc(), PAYER);
+      Deployment deployment = Anvils.deployment(l1);
       EthereumAddress lightClient = deployment.lightClient(Membership.of(genesis), urls);
       EthereumAddress rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, genesis.hash());
 

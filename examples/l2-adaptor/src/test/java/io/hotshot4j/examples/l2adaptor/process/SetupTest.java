@@ -222,7 +222,7 @@ class SetupTest {
   @Test
   void anAdaptorChecksItsContractOnceEvenIfL1Fails(@TempDir Path storage) throws Exception {
     Hash genesis = hotshot.genesis().hash();
-    EthereumAddress rollup = new Deployment(l1.rpc(), DEPLOYER).operatedRollup(902, 40, genesis);
+    EthereumAddress rollup = Anvils.deployment(l1).operatedRollup(902, 40, genesis);
     ProxyProvider provider = closing(own, new ProxyProvider(l1));
     JsonRpc faulty = new JsonRpc(provider.url(), TIMEOUT);
     List<JsonRpc> one = List.of(faulty);
@@ -311,7 +311,7 @@ class SetupTest {
     if (phase == 1) {
       arguments.address(EthereumAddress.ZERO).address(DEPLOYER.address());
     } else {
-      Deployment deployment = new Deployment(l1.rpc(), DEPLOYER);
+      Deployment deployment = Anvils.deployment(l1);
       arguments.address(deployment.lightClient(Membership.of(hotshot.genesis()), List.of()));
       arguments.address(EthereumAddress.ZERO);
     }

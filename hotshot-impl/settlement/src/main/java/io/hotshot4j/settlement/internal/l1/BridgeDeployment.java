@@ -1,44 +1,30 @@
-package io.hotshot4j.examples.l2adaptor.writer;
+package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.settlement.internal.l1.BridgeCheck;
-import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.Committees;
-import io.hotshot4j.settlement.internal.l1.HttpCertificates;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** A bridge and its light client as members accept them. They may exist already. */
+/** Chooses the bridge of an EVM chain that members would accept. It may exist already. */
 public final class BridgeDeployment {
-  private final BridgeCreation contracts;
+  private BridgeDeployment() {}
 
-  /**
-   * The chain as its nodes report it.
-   *
-   * @param nodes API URLs of nodes, which are asked for the committee of a later epoch
-   * @param epochs all from the first to the current one
-   * @param height gives the height of the latest block
-   */
-  public record Chain(List<URI> nodes, List<Membership> epochs, LongSupplier height) {}
-
-  /**
-   * Checks that the contracts can be created, and that a chain could still activate them.
-   *
-   * @param chosen the light client's first epoch; empty for the current one
-   */
-  public BridgeDeployment(Rpc l1, Chain chain, Optional<Epoch> chosen, long step, Duration window)
+  /** Returns the contracts, if they can be created and the chain could still activate them. */
+  public static BridgeCreation plan(
+      Rpc l1,
+      List<Membership> epochs,
+      LongSupplier height,
+      List<URI> nodes,
+      Optional<Epoch> chosen,
+      long step,
+      Duration window)
       throws IOException {
-    List<Membership> epochs = chain.epochs();
     long first = chosen.map(Epoch::value).orElse((long) epochs.size());
     if (first > epochs.size()) {
       throw new IOException(
@@ -48,14 +34,14 @@ public final class BridgeDeployment {
       requireUnfunded(l1, epochs, step, window);
     }
     List<Membership> trusted = epochs.subList((int) first - 1, epochs.size());
-    try (HttpCertificates network = new HttpCertificates(epochs.get(0).genesis(), chain.nodes())) {
+    try (HttpCertificates network = new HttpCertificates(epochs.get(0).genesis(), nodes)) {
       for (Membership each : trusted) {
         if (network.members(each).stakes().containsKey(EthereumAddress.ZERO)) {
           throw new IOException(BridgeCheck.NO_ADDRESS);
         }
       }
     }
-    contracts = creation(trusted.get(0), step, window);
+    BridgeCreation contracts = creation(trusted.get(0), step, window);
     BridgeCreation.requireProxy(l1);
     EthereumAddress bridge = contracts.bridge();
     if (BridgeCreation.exists(l1, bridge) && new InboxContract(l1, bridge).next() > 0) {
@@ -68,7 +54,7 @@ public final class BridgeDeployment {
       Optional<LightClientContract.Newest> newest =
           new LightClientContract(l1, lightClient).newest("latest");
       if (newest
-          .filter(it -> it.epoch() > epochs.size() || it.height() > chain.height().getAsLong())
+          .filter(it -> it.epoch() > epochs.size() || it.height() > height.getAsLong())
           .isPresent()) {
         throw new IOException(
             ("the light client %s is ahead of the chain; unless the nodes are catching up, another"
@@ -76,6 +62,7 @@ public final class BridgeDeployment {
                 .formatted(lightClient));
       }
     }
+    return contracts;
   }
 
   /** A bridge's address depends on the epoch, so a repeated command could fund a second one. */
@@ -97,25 +84,9 @@ public final class BridgeDeployment {
     }
   }
 
-  private static BridgeCreation creation(Membership first, long step, Duration window) {
+  /** Returns the contracts whose light client starts with these members. */
+  public static BridgeCreation creation(Membership first, long step, Duration window) {
     return new BridgeCreation(
         first.genesis().hash(), first.epoch(), Committees.hashOf(first), step, window);
-  }
-
-  /** Returns the bridge's address. */
-  public EthereumAddress bridge() throws IOException {
-    return contracts.bridge();
-  }
-
-  /**
-   * Creates what is missing, adds wei to the balance that was read, and returns the light client.
-   */
-  public EthereumAddress deploy(Deployment deployment, BigInteger balance, BigInteger wei)
-      throws IOException, InterruptedException {
-    contracts.create(deployment);
-    if (wei.signum() > 0) {
-      contracts.fund(deployment, balance, wei);
-    }
-    return contracts.lightClient();
   }
 }

@@ -1,0 +1,437 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.settlement.internal.l1.AcceptedState;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeDeployment;
+import io.hotshot4j.settlement.internal.l1.ContractCode;
+import io.hotshot4j.settlement.internal.l1.HttpCertificates;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.SettledBlock;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.L1Header;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Reverts;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.l1.SharedClient;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Deploys and calls a network's contracts on Ethereum (L1) from outside a node: its light client,
+ * its inbox, and the bridge of an EVM chain. Addresses are {@code 0x} and 40 hexadecimal digits.
+ *
+ * <p>Requests are retried, and fail over among the providers. A method that pays waits until its
+ * transactions are mined, and names their hashes if it fails after sending. Repeating the failed
+ * call on the same object resumes it. It pays at most 500 gwei for gas. Messages contain neither
+ * the payer's secret nor more of a URL than its host and port. Not thread-safe.
+ */
+public final class L1Contracts implements AutoCloseable {
+  /** Anvil finalizes each block by itself, so members would seldom read up to the same one. */
+  private static final int ANVIL_STEP = 4;
+
+  private final L1Client l1;
+  private final Optional<Sender> sender;
+
+  private L1Contracts(L1Client l1, Optional<Sender> sender) {
+    this.l1 = l1;
+    this.sender = sender;
+  }
+
+  /** Returns contracts that can only be read. It sends no request. */
+  public static L1Contracts connect(List<URI> providers) {
+    return new L1Contracts(SharedClient.open(providers), Optional.empty());
+  }
+
+  /**
+   * Returns contracts with an account that pays. It sends no request.
+   *
+   * @param payer a private key in hex, or a mnemonic, whose first account is used
+   * @param notices receives lines for the user, with each transaction's hash before it is awaited
+   */
+  public static L1Contracts connect(List<URI> providers, String payer, Consumer<String> notices) {
+    Payer account = Payer.of(payer);
+    L1Client l1 = SharedClient.open(providers);
+    return new L1Contracts(l1, Optional.of(Sender.wallet(l1, account, notices)));
+  }
+
+  /** Returns the address of the account that pays. */
+  public String payer() throws IOException {
+    return sender().address().toString();
+  }
+
+  /** Returns the balance of an account or a bridge, in wei. */
+  public BigInteger balance(String address) throws IOException {
+    return l1.call("eth_getBalance", EthereumAddress.parse(address).toString(), "latest")
+        .quantity();
+  }
+
+  /** Deploys a contract from its creation code and arguments, and returns its address. */
+  public String deploy(Bytes creation) throws IOException, InterruptedException {
+    return sender().pay(payment -> payment.create(creation, BigInteger.ZERO)).toString();
+  }
+
+  /**
+   * Deploys a light client that trusts no members before these, and returns its address.
+   *
+   * @param nodes API URLs of nodes, which are asked for the committee of an epoch after the first
+   * @throws IllegalArgumentException if too few of the members have Ethereum addresses
+   */
+  public String deployLightClient(Membership first, List<URI> nodes)
+      throws IOException, InterruptedException {
+    try (HttpCertificates network = new HttpCertificates(first.genesis(), nodes)) {
+      return deploy(
+          ContractCode.lightClient(
+              first.genesis().hash(), first.epoch(), network.committee(first)));
+    }
+  }
+
+  /**
+   * Deploys an inbox, and returns its address.
+   *
+   * @param lightClient with it, deliveries can be confirmed on L1
+   * @param step members read up to L1 blocks whose numbers are multiples of this, 1 to 1,024
+   */
+  public String deployInbox(Hash genesis, Optional<String> lightClient, long step)
+      throws IOException, InterruptedException {
+    MessageQueue.requireStep(step);
+    EthereumAddress confirming =
+        lightClient.map(EthereumAddress::parse).orElse(EthereumAddress.ZERO);
+    return deploy(InboxContract.inbox(genesis, confirming, step, MessageQueue.WINDOW));
+  }
+
+  /** Returns the step that suits this L1: 1, or 4 on anvil. */
+  public long defaultStep() throws IOException {
+    try {
+      Json client = l1.call("web3_clientVersion");
+      return client.isText() && client.text().startsWith("anvil") ? ANVIL_STEP : 1;
+    } catch (RpcErrorException e) {
+      return 1;
+    }
+  }
+
+  /**
+   * Returns the bridge of an EVM chain, which may exist already, after checking that members could
+   * activate it. It pays nothing. The caller must check that the chain follows no inbox yet, and
+   * has no code at the exit address.
+   *
+   * @param epochs the chain's members, from the first epoch to the current one
+   * @param height gives the height of the chain's latest block
+   * @param nodes as for {@link #deployLightClient}
+   * @param first the light client's first epoch; empty for the current one, which is refused if the
+   *     bridge of an earlier one has funds
+   * @param window how long a message may be unconfirmed before deposits are refused, 1 s to 30 days
+   */
+  public L1Bridge planBridge(
+      List<Membership> epochs,
+      LongSupplier height,
+      List<URI> nodes,
+      Optional<Epoch> first,
+      long step,
+      Duration window)
+      throws IOException {
+    MessageQueue.requireStep(step);
+    MessageQueue.requireWindow(window);
+    BridgeCreation contracts =
+        BridgeDeployment.plan(l1, epochs, height, nodes, first, step, window);
+    EthereumAddress bridge = contracts.bridge();
+    EthereumAddress exit = InboxContract.exitOf(l1.call("eth_chainId").counter(), bridge);
+    return new L1Bridge(
+        bridge.bytes(), exit.bytes(), contracts.lightClient().bytes(), step, window, false);
+  }
+
+  /** Returns the wei to allow for the fees of {@link #deployBridge}. */
+  public BigInteger estimateFees() throws IOException {
+    return l1.call("eth_gasPrice").quantity().multiply(BigInteger.valueOf(8_000_000)).shiftLeft(1);
+  }
+
+  /**
+   * Creates a planned bridge and its light client, and funds it. It pays only for what is missing,
+   * so it is safe to repeat until the bridge opens.
+   *
+   * @param first the members of the light client's first epoch
+   * @param funding the wei that the bridge must hold to cover the chain's coins
+   */
+  public void deployBridge(L1Bridge plan, Membership first, BigInteger funding)
+      throws IOException, InterruptedException {
+    BridgeCreation contracts = BridgeDeployment.creation(first, plan.step(), plan.window());
+    if (!contracts.bridge().bytes().equals(plan.address())) {
+      throw new IllegalArgumentException(
+          "the bridge was not planned for these members of epoch " + first.epoch());
+    }
+    sender()
+        .pay(
+            payment -> {
+              contracts.create(payment);
+              BigInteger balance = balance(contracts.bridge().toString());
+              if (balance.compareTo(funding) < 0) {
+                contracts.fund(payment, balance, funding.subtract(balance));
+              }
+              return plan;
+            });
+  }
+
+  /** Returns the genesis hash of the network that a light client, an inbox or a bridge serves. */
+  public Hash genesis(String contract) throws IOException {
+    return queue(contract).genesis();
+  }
+
+  /** Returns the light client that a contract names with its function {@code lightClient()}. */
+  public String lightClient(String contract) throws IOException {
+    return LightClientContract.usedBy(l1, EthereumAddress.parse(contract)).address().toString();
+  }
+
+  /** Returns a bridge's exit address, to which withdrawals are sent; empty for a plain inbox. */
+  public Optional<String> exit(String inbox) throws IOException {
+    return queue(inbox).exit().map(EthereumAddress::toString);
+  }
+
+  /** Sends a message of 1 to 4,096 bytes to an inbox, and returns the transaction's hash. */
+  public Hash send(String inbox, long namespace, Bytes data)
+      throws IOException, InterruptedException {
+    return transact(inbox, InboxContract.send(namespace, data), BigInteger.ZERO);
+  }
+
+  /**
+   * Returns whether the bridge that a chain follows has opened.
+   *
+   * @param position the chain's position, from a node that you trust
+   * @param finalized whether the opening must be final, as it should be before a withdrawal
+   * @throws IOException also if this L1 lacks the position's block
+   */
+  public boolean isOpen(L1Position position, boolean finalized) throws IOException {
+    // A contract can have the same address on every L1.
+    long number = position.block().number();
+    l1.fromOne(
+        provider -> {
+          Json block = provider.call("eth_getBlockByNumber", Json.quantity(number), false);
+          if (block.isNull() || !block.field("hash").hash().equals(position.block().hash())) {
+            throw new IOException(
+                ("%s does not have the L1 block %d that the chain has reached; check that it is up"
+                        + " to date and serves the right L1")
+                    .formatted(provider.server(), number));
+          }
+          return block;
+        });
+    Optional<Bytes> next =
+        new Contract(l1, new EthereumAddress(position.inbox()))
+            .readAt(finalized ? "finalized" : "latest", "next()", new AbiWriter(), 1);
+    return next.isPresent() && Contract.number(next.get(), 0) > 0;
+  }
+
+  /**
+   * Deposits ether into a bridge that {@linkplain #isOpen is open}, and returns the transaction's
+   * hash.
+   *
+   * @param to the recipient on the EVM chain
+   * @param wei a whole number of gwei
+   */
+  public Hash deposit(String bridge, String to, BigInteger wei)
+      throws IOException, InterruptedException {
+    if (wei.signum() <= 0) {
+      throw new IllegalArgumentException("a deposit must be at least 1 gwei, not " + wei + " wei");
+    }
+    return transact(bridge, InboxContract.deposit(EthereumAddress.parse(to)), wei);
+  }
+
+  /**
+   * Returns the position just after the message or deposit of a transaction. A chain has delivered
+   * it once its own {@code next} is as high.
+   *
+   * @param finalized whether its block must be final; until then, a reorganization can change it
+   * @throws IOException also if the transaction is not that far yet
+   * @throws IllegalArgumentException if it has sent nothing to this inbox
+   */
+  public L1Position positionAfter(String inbox, Hash transaction, boolean finalized)
+      throws IOException {
+    // Read first, so that a receipt at or below it is final.
+    long reached = finalized ? l1.finalized() : Long.MAX_VALUE;
+    Json receipt = l1.call("eth_getTransactionReceipt", transaction.toString());
+    if (receipt.isNull() || receipt.field("blockNumber").isNull()) {
+      throw new IOException(
+          l1.call("eth_getTransactionByHash", transaction.toString()).isNull()
+              ? "the provider does not know the transaction. Check the hash; if a reorganization"
+                  + " has removed it, the ether is still in the payer's account"
+              : "the transaction is pending");
+    }
+    InboxContract queue = queue(inbox);
+    long index;
+    try {
+      index = queue.indexIn(receipt);
+    } catch (JsonException malformed) {
+      throw malformed;
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "the transaction has deposited nothing into %s, and sent it no message; check both"
+              .formatted(inbox),
+          e);
+    }
+    long number = receipt.field("blockNumber").counter();
+    if (reached < number) {
+      throw new IOException(
+          "the transaction is in block %d, and L1 has finalized block %d"
+              .formatted(number, reached));
+    }
+    L1Header block = L1Header.read(l1, number);
+    L1Block mined = new L1Block(number, block.hash(), block.timeSeconds());
+    return new L1Position(queue.address().bytes(), mined, index + 1);
+  }
+
+  /** Returns the number of the latest L1 block, so that the steps of a proof see one state. */
+  public long blockNumber() throws IOException {
+    return l1.head();
+  }
+
+  /** Returns the height that a network's light client has in a recent L1 block; 0 if none. */
+  public long settledHeight(String lightClient, Hash genesis, long l1Block) throws IOException {
+    LightClientContract contract = new LightClientContract(l1, EthereumAddress.parse(lightClient));
+    contract.requireGenesis(genesis);
+    return contract.newest(Json.quantity(l1Block)).map(it -> it.height()).orElse(0L);
+  }
+
+  /**
+   * Has an {@code ExecutionBlocks} contract verify that a settled block commits to an execution
+   * block's hash, and returns the data of that call. It pays nothing.
+   *
+   * @param top the block at the {@link #settledHeight} in {@code l1Block}
+   * @param path the encoded {@code BlockProof} that {@code block} is below it; empty if they are
+   *     equal
+   */
+  public Bytes proveExecution(
+      String contract, long l1Block, Block top, Block block, Bytes path, Hash hash)
+      throws IOException {
+    Bytes call =
+        settled(contract, l1Block, top, block, path)
+            .write(new AbiWriter().word(hash))
+            .call("prove(bytes32," + LightClientContract.STATE + ",uint256,bytes,bytes,bytes)");
+    try {
+      Bytes height = new AbiWriter().number(block.height().value()).toBytes();
+      if (!simulate(contract, call, l1Block).bytes().equals(height)) {
+        throw new IOException(contract + " did not return the block's height; check its address");
+      }
+      return call;
+    } catch (RpcErrorException e) {
+      if (Reverts.name(e).equals("WrongBlockHash")) {
+        throw new IOException(
+            "the contract refuses the hash %s: HotShot block %s commits to %s"
+                .formatted(hash, block.height(), block.header().stateCommitment()),
+            e);
+      }
+      throw refusal(e);
+    }
+  }
+
+  /**
+   * Has a bridge verify a transfer to its exit address, like {@link #proveExecution}, and returns
+   * the claim for {@link #withdraw}.
+   *
+   * @param entry the transfer in the block's payload
+   * @param proof its encoded {@code TransactionProof}
+   * @throws IllegalStateException if the bridge refuses to pay although the proof is valid
+   */
+  public Bytes proveTransfer(
+      String bridge,
+      long l1Block,
+      Block top,
+      Block block,
+      Bytes path,
+      Transaction entry,
+      Bytes proof)
+      throws IOException {
+    Bytes claim = InboxContract.withdraw(settled(bridge, l1Block, top, block, path), proof, entry);
+    try {
+      simulate(bridge, claim, l1Block);
+      return claim;
+    } catch (RpcErrorException e) {
+      if (Set.of("NotOpen", "BeforeOpening", "PaymentFailed", "UnsupportedType")
+          .contains(Reverts.name(e))) {
+        throw new IllegalStateException(Reverts.explain(e).orElseThrow(), e);
+      }
+      throw refusal(e);
+    }
+  }
+
+  /** Has a bridge pay a transfer to its signer, and returns the L1 transaction's hash. */
+  public Hash withdraw(String bridge, Bytes claim) throws IOException, InterruptedException {
+    return transact(bridge, claim, BigInteger.ZERO);
+  }
+
+  /** Returns whether a bridge has paid the transfer with this Ethereum hash. */
+  public boolean isPaid(String bridge, Hash transfer) throws IOException {
+    return queue(bridge).isPaid(transfer);
+  }
+
+  /** Closes the connections. A transaction that has been sent may still be mined. */
+  @Override
+  public void close() {
+    l1.close();
+  }
+
+  private SettledBlock settled(String contract, long l1Block, Block top, Block block, Bytes path)
+      throws IOException {
+    String lightClient = lightClient(contract);
+    AcceptedState accepted =
+        AcceptedState.read(
+                l1,
+                EthereumAddress.parse(lightClient),
+                genesis(lightClient),
+                Json.quantity(l1Block))
+            .orElseThrow(() -> new IOException("the light client has no state yet"));
+    return new SettledBlock(accepted.state(top), accepted.slot(), block, path);
+  }
+
+  private Json simulate(String contract, Bytes call, long l1Block) throws IOException {
+    return l1.call(
+        "eth_call",
+        Map.of("to", EthereumAddress.parse(contract).toString(), "data", "0x" + call.toHex()),
+        Json.quantity(l1Block));
+  }
+
+  private static IOException refusal(RpcErrorException error) {
+    return Reverts.explain(error)
+        .map(why -> new IOException("the contract did not accept the proof: " + why, error))
+        .orElse(error);
+  }
+
+  private Hash transact(String inbox, Bytes call, BigInteger wei)
+      throws IOException, InterruptedException {
+    Sender paying = sender();
+    InboxContract queue = queue(inbox);
+    queue.exit(); // An address without this contract would accept the call, and keep the ether.
+    return paying.pay(
+        payment -> payment.send(queue.address(), call, wei).field("transactionHash").hash());
+  }
+
+  private InboxContract queue(String address) {
+    return new InboxContract(l1, EthereumAddress.parse(address));
+  }
+
+  private Sender sender() {
+    return sender.orElseThrow(
+        () -> new IllegalStateException("these contracts were connected without a payer"));
+  }
+}
