@@ -11,16 +11,28 @@ import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,6 +78,10 @@ class ServerRoutesTest {
     try (FakeChain chain = new FakeChain();
         Outbox outbox =
             Outbox.open(new SilentHotshot(), chain.client(), chain.progress, Optional.empty());
+        L1Client l1 = L1Client.open(List.of(URI.create("http://l1.invalid")));
+        BatchWriter writer = unstartedWriter(l1);
+        FinalityPoller finality =
+            new FinalityPoller(l1, Optional.empty(), (rpc, known, found) -> {});
         RpcServer server =
             new RpcServer(
                 Optional.of("127.0.0.1"),
@@ -76,8 +92,8 @@ class ServerRoutesTest {
                     new Rules(Wallet.CHAIN),
                     outbox,
                     chain.progress,
-                    Optional.empty(),
-                    Optional.empty()))) {
+                    Optional.of(writer),
+                    Optional.of(finality)))) {
       chain.hasAccounts = true;
       Inbox inbox = new Inbox();
       WebSocket socket =
@@ -122,13 +138,39 @@ class ServerRoutesTest {
           List.of(
               "ready 0.0",
               "feed_lag 10.0",
+              "writer_balance_ether NaN",
+              "writer_low 0.0",
               "subscriptions 2.0",
               "pool_transactions 1.0",
               "calls_seconds_count{method=\"eth_chainId\",outcome=\"ok\"} 1",
               "calls_seconds_count{method=\"unknown\",outcome=\"error\"} 1")) {
         assertTrue(metrics.contains("\nhotshot_adaptor_" + line + "\n"), line);
       }
+      for (String file : List.of("alerts.yml", "grafana-dashboard.json")) {
+        Pattern.compile("hotshot_adaptor_\\w+")
+            .matcher(Files.readString(Path.of("../monitoring", file)))
+            .results()
+            .forEach(name -> assertTrue(metrics.contains("\n" + name.group() + " "), name.group()));
+      }
       socket.abort();
     }
+  }
+
+  private static BatchWriter unstartedWriter(L1Client l1) {
+    Duration minute = Duration.ofMinutes(1);
+    Destination idle =
+        new Destination() {
+          @Override
+          public long writtenUntil(Contract contract) {
+            return 0;
+          }
+
+          @Override
+          public Optional<Batch> next(Contract contract) {
+            return Optional.empty();
+          }
+        };
+    Sender sender = Sender.writer(l1, Payer.of("11".repeat(32)), minute, 1, 1);
+    return new BatchWriter(l1, EthereumAddress.ZERO, minute, sender, idle);
   }
 }

@@ -123,7 +123,7 @@ class MembersProgramTest {
     assertProposalFails("or add one (see --add", "--remove", FOUNDER);
     assertProposalFails("'sequencer members status' lists", "--remove", NOBODY);
     assertProposalFails("add it with --add", "--stake", NOBODY + "=2");
-    assertFails("from 'sequencer members propose'", submit(founder, file("1.json")));
+    assertFails("from 'members propose'", submit(founder, file("1.json")));
     assertProposalFails("mistyped", "--add", write("typo.json", entry.replace(NEWCOMER, NOBODY)));
     assertProposalFails(
         "not a public key", "--add", write("zero.json", entry.replace(NEWCOMER, "0".repeat(64))));
