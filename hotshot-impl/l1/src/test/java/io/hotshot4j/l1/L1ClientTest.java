@@ -67,6 +67,7 @@ class L1ClientTest {
           200 | -32603 | oops                                | true
           200 | -32000 | header not found                    | true
           402 | 402    | daily quota used up                 | false
+          200 | -39001 | Unknown block                       | false
           401 | 0      | no                                  | false
           200 | 0      | <html>                              | false
           200 | -32000 | historical state 0x1 is unavailable | false

@@ -30,6 +30,7 @@ enum Failure {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVER_ERROR = 500;
   private static final int INTERNAL_ERROR = -32603;
+  private static final int NOTHING_FINALIZED = -39001;
   private static final int NO_SUCH_METHOD = -32601;
   private static final Set<Integer> DENIED = Set.of(401, 402, 403);
 
@@ -81,6 +82,7 @@ enum Failure {
       return RATE_LIMITED;
     }
     if (error.code() == NO_SUCH_METHOD
+        || error.code() == NOTHING_FINALIZED
         || DENIED.contains(error.status())
         || error.mentions(ACCESS)) {
       return DECLINED;
