@@ -12,6 +12,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeDeployment;
+import io.hotshot4j.settlement.internal.l1.BridgeOpening;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
@@ -26,6 +27,7 @@ import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.L1Header;
 import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.ParentChain;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Reverts;
 import io.hotshot4j.support.internal.l1.Sender;
@@ -92,6 +94,7 @@ public final class L1Contracts implements AutoCloseable {
 
   /** Deploys a contract from its creation code and arguments, and returns its address. */
   public String deploy(Bytes creation) throws IOException, InterruptedException {
+    ParentChain.requireEvm(l1);
     return sender().pay(payment -> payment.create(creation, BigInteger.ZERO)).toString();
   }
 
@@ -121,6 +124,7 @@ public final class L1Contracts implements AutoCloseable {
     MessageQueue.requireStep(step);
     EthereumAddress confirming =
         lightClient.map(EthereumAddress::parse).orElse(EthereumAddress.ZERO);
+    ParentChain.requireFollowable(l1);
     return deploy(InboxContract.inbox(genesis, confirming, step, MessageQueue.WINDOW));
   }
 
@@ -164,9 +168,16 @@ public final class L1Contracts implements AutoCloseable {
         bridge.bytes(), exit.bytes(), contracts.lightClient().bytes(), step, window, false);
   }
 
-  /** Returns the wei to allow for the fees of {@link #deployBridge}. */
-  public BigInteger estimateFees() throws IOException {
-    return l1.call("eth_gasPrice").quantity().multiply(BigInteger.valueOf(8_000_000)).shiftLeft(1);
+  /**
+   * Returns the wei to allow for the fees of {@link #deployBridge}, at twice the current gas price.
+   *
+   * @param other the creation code of a contract that is deployed with it; may be empty
+   */
+  public BigInteger estimateFees(L1Bridge plan, Bytes other) throws IOException {
+    return l1.call("eth_gasPrice")
+        .quantity()
+        .multiply(BridgeDeployment.gas(l1, plan, other))
+        .shiftLeft(1);
   }
 
   /**
@@ -237,10 +248,8 @@ public final class L1Contracts implements AutoCloseable {
           }
           return block;
         });
-    Optional<Bytes> next =
-        new Contract(l1, new EthereumAddress(position.inbox()))
-            .readAt(finalized ? "finalized" : "latest", "next()", new AbiWriter(), 1);
-    return next.isPresent() && Contract.number(next.get(), 0) > 0;
+    Contract bridge = new Contract(l1, new EthereumAddress(position.inbox()));
+    return finalized ? BridgeOpening.isFinal(l1, bridge) : BridgeOpening.isOpen(bridge, "latest");
   }
 
   /**

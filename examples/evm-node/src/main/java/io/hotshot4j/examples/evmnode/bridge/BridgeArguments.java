@@ -10,6 +10,7 @@ import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.common.cli.Values;
+import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
 import io.hotshot4j.l1.L1Bridge;
@@ -81,7 +82,9 @@ public final class BridgeArguments {
 
   @Option(
       names = "--dry-run",
-      description = "With --bridge: check everything and print the cost, but send nothing.")
+      description =
+          "With --bridge: check everything and print the cost, but send nothing."
+              + " Needs no account.")
   private boolean dryRun;
 
   @Option(
@@ -131,11 +134,32 @@ public final class BridgeArguments {
     return dryRun;
   }
 
-  /** The bridge, the members with which its light client starts, and the wei that it must hold. */
-  public record Plan(L1Bridge bridge, Membership first, BigInteger funding) {}
+  /**
+   * What a deployment creates and pays, in wei.
+   *
+   * @param first the members with which the light client starts
+   * @param funding what the bridge must hold
+   * @param missing the part of that which it lacks
+   */
+  public record Plan(
+      L1Bridge bridge, Membership first, BigInteger funding, BigInteger missing, BigInteger fees) {
+    /** Throws unless the account can pay for all of it. */
+    public void requireFunds(L1Contracts l1) throws IOException {
+      BigInteger balance = l1.balance(l1.payer());
+      if (balance.compareTo(missing.add(fees)) < 0) {
+        String result =
+            missing.signum() == 0
+                ? "it cannot pay the fees. Fund the account"
+                : "the bridge would not cover the chain's coins. Fund the account, or send coins to"
+                    + " address zero on the EVM chain, which destroys them";
+        throw new IOException(
+            "%s has only %s on L1, so %s".formatted(l1.payer(), Ether.format(balance), result));
+      }
+    }
+  }
 
   /**
-   * Checks, before anything is sent, that the bridge would be safe and that the payer can fund it.
+   * Checks, before anything is sent, that the bridge would be safe .
    *
    * @param out receives what will be spent
    */
@@ -150,31 +174,21 @@ public final class BridgeArguments {
             genesis.initialState(),
             Json.quantity(decided(client, genesis, nodes, time)));
     Plan plan = plan(l1, genesis, nodes, supply.funding());
-    String bridge = new EthereumAddress(plan.bridge().address()).toString();
+
     Checks.requireNoCode(client, new EthereumAddress(plan.bridge().exit()));
-    BigInteger missing = supply.funding().subtract(l1.balance(bridge)).max(BigInteger.ZERO);
-    BigInteger fees = l1.estimateFees();
-    String payer = l1.payer();
+
     out.accept(
         ("The bridge %s will lock %s: the %s of block 0, less %s at address zero, plus 1 gwei for"
-                + " its first message. It lacks %s, which %s pays. Allow up to %s for fees.")
+                + " its first message. It lacks %s. Allow up to %s for fees.")
             .formatted(
-                bridge,
+                new EthereumAddress(plan.bridge().address()),
                 Ether.format(supply.funding()),
                 Ether.format(supply.allocated()),
                 Ether.format(supply.destroyed()),
-                Ether.format(missing),
-                payer,
-                Ether.format(fees)));
+                Ether.format(plan.missing()),
+                Ether.format(plan.fees())));
     out.accept(
         "Keep at least one node without --retain: a withdrawal that no node can prove is lost.");
-    BigInteger balance = l1.balance(payer);
-    if (balance.compareTo(missing.add(fees)) < 0) {
-      throw new IOException(
-          ("%s has only %s on L1, so the bridge would not cover the chain's coins. Fund the account,"
-                  + " or send coins to address zero on the EVM chain, which destroys them")
-              .formatted(payer, Ether.format(balance)));
-    }
     return plan;
   }
 
@@ -188,7 +202,10 @@ public final class BridgeArguments {
       L1Bridge bridge =
           l1.planBridge(epochs, height, nodes, Optional.ofNullable(epoch), blocks, window);
       int first = epoch == null ? epochs.size() : (int) epoch.value();
-      return new Plan(bridge, epochs.get(first - 1), funding);
+      BigInteger held = l1.balance(new EthereumAddress(bridge.address()).toString());
+      BigInteger missing = funding.subtract(held).max(BigInteger.ZERO);
+      BigInteger fees = l1.estimateFees(bridge, Contracts.executionBlocks());
+      return new Plan(bridge, epochs.get(first - 1), funding, missing, fees);
     }
   }
 

@@ -57,7 +57,9 @@ final class DeployProgram extends Subcommand {
   @Override
   protected void run() throws IOException, InterruptedException {
     try (L1Contracts contracts =
-        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
+        bridge.isDryRun() && l1.mnemonic().isEmpty()
+            ? L1Contracts.connect(share(l1.providers()))
+            : L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
       deploy(contracts);
     }
   }
@@ -74,6 +76,10 @@ final class DeployProgram extends Subcommand {
       return;
     }
     BridgeArguments.Plan plan = bridge.check(contracts, genesis, nodes, time(), this::tell);
+    // An operator who checks a funded bridge has nothing to pay.
+    if (!bridge.isDryRun() || (l1.mnemonic().isPresent() && plan.missing().signum() > 0)) {
+      plan.requireFunds(contracts);
+    }
     if (bridge.isDryRun()) {
       return;
     }

@@ -14,9 +14,11 @@ import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.TransactionProof;
 import io.hotshot4j.support.internal.chain.PositionSearch;
 import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +46,15 @@ public final class NodeApi {
    * @param proof its encoded {@code TransactionProof}
    */
   public record Transfer(Settled settled, Transaction entry, Bytes proof) {}
+
+  /** The node will never have the proof of a transfer. */
+  static final class ProofLostException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    ProofLostException(RpcException answer) {
+      super(answer.getMessage(), answer);
+    }
+  }
 
   private record Proven(Transaction transaction, Bytes proof) {}
 
@@ -118,7 +129,10 @@ public final class NodeApi {
       try {
         String route = "/v0/evm/exit/%d/%d/%d".formatted(number, index, newest);
         kept = http.getJson(node, route, TIMEOUT);
-      } catch (IOException e) {
+      } catch (RpcException e) {
+        if (e.status() == HttpURLConnection.HTTP_GONE) {
+          throw new ProofLostException(e);
+        }
         throw new IOException(Problems.text(missing) + "; " + Problems.text(e), e);
       }
       return new Transfer(
@@ -145,7 +159,7 @@ public final class NodeApi {
     if (newest < height) {
       throw new IOException(
           ("the block is at HotShot height %d, but the light client has only height %d; it gets a"
-                  + " new state in each --batch-interval")
+                  + " new state in each --batch-interval, or with a bridge when a block needs one")
               .formatted(height, newest));
     }
     Bytes path = height == newest ? Bytes.EMPTY : blockProof(height, newest);

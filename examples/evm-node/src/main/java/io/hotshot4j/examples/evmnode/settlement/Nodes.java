@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
@@ -29,20 +30,27 @@ public final class Nodes {
    * Returns the first usable answer.
    *
    * @throws IOException with the problems of all nodes
+   * @throws ProgramException if all have lost the proof, so that asking again would not help
    */
   public <T> T ask(Question<T> question) throws IOException {
     Map<String, String> nodesByProblem = new LinkedHashMap<>();
+    boolean isLost = true;
     for (Map.Entry<URI, NodeApi> node : nodes.entrySet()) {
       try {
         return question.ask(node.getValue());
       } catch (IOException | DecodeException | IllegalArgumentException e) {
+        isLost &= e instanceof NodeApi.ProofLostException;
         nodesByProblem.merge(
             Problems.text(e), Urls.origins(node.getKey().toString()), (a, b) -> a + ", " + b);
       }
     }
-    throw new IOException(
+    String problems =
         nodesByProblem.entrySet().stream()
             .map(problem -> problem.getKey() + " (asked " + problem.getValue() + ")")
-            .collect(Collectors.joining("; ")));
+            .collect(Collectors.joining("; "));
+    if (isLost) {
+      throw new ProgramException(problems);
+    }
+    throw new IOException(problems);
   }
 }

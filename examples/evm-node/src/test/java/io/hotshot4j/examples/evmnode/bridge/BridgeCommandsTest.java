@@ -2,182 +2,61 @@ package io.hotshot4j.examples.evmnode.bridge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
-import io.hotshot4j.examples.evmnode.cli.LocalChain;
-import io.hotshot4j.examples.evmnode.settlement.Server;
 import io.hotshot4j.harness.GuideCommands;
-import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each check that keeps a command from losing funds, with everything else in order. */
-class BridgeCommandsTest {
-  private static final String HASH = "0x" + "77".repeat(32);
-  private static final EthereumAddress OTHER = EthereumAddress.parse("0x" + "6b".repeat(20));
-  private static final String ZERO = EthereumAddress.ZERO.toString();
+/** Each check that keeps a deposit or a withdrawal from losing funds. */
+class BridgeCommandsTest extends WithWorld {
 
-  @TempDir private Path directory;
-  private Genesis genesis;
-  private World world;
-  private EthereumAddress coming;
+  @Test
+  void aWithdrawalNeedsNoOldStateButStillAFinalOpening() {
+    world.l1.put("eth_blockNumber", Json.quantity(700));
+    world.l1.put(
+        World.call("next()") + " finalized",
+        new World.Failure("historical state is not available"));
+    world.l1.put("eth_getLogs", List.of());
+    String afterFinalized = "eth_getLogs \"fromBlock\":\"0x9\"";
+    world.l1.put(afterFinalized, List.of(Map.of()));
+    assertRefused("not final on L1 yet", run("withdraw", "1"));
 
-  @BeforeEach
-  void start() throws Exception {
-    try (LocalChain chain = new LocalChain(directory, 1)) {
-      genesis = chain.genesis();
-    }
-    Files.writeString(
-        directory.resolve("coins.json"),
-        "{\"alloc\": {\"0x01\": {\"balance\": \"%s\"}}}".formatted(World.ether("7")));
-    world = new World(genesis);
-    blockZero(genesis.initialState(), Allocation.read(directory.resolve("coins.json")).stateRoot());
-    world.client.put("eth_getBalance " + ZERO, World.ether("2"));
-    coming = LocalChain.bridgeOf(genesis).bridge();
-    world.l1.put("eth_getBalance " + coming, "0x0");
-    world.l1.put("eth_getCode", "0x");
-    world.l1.put("eth_getCode " + BridgeCreation.PROXY, "0x00");
-  }
-
-  @AfterEach
-  void stop() {
-    world.close();
+    world.l1.remove(afterFinalized);
+    assertTrue(run("withdraw", "1").out().startsWith("transfer 0x"));
   }
 
   @Test
-  void theFundingIsTheAllocationLessAddressZeroUnlessThatHasCode() {
-    world.followed = Optional.empty();
-    assertPrints("will lock 5.000000001 ether", deploy("--dry-run"));
-    world.client.put("eth_getCode " + ZERO, "0x00");
-    assertPrints("will lock 7.000000001 ether", deploy("--dry-run"));
-    assertEquals(List.of(), world.sent);
+  void aWithdrawalDoesNotReplaceAPendingTransaction() {
+    world.client.put("eth_getTransactionCount pending", "0x1");
+    assertRefused("another pending transaction", run("withdraw", "1"));
   }
 
-  @Test
-  void aSupplyThatCannotBeEstablishedIsRefused() {
-    world.followed = Optional.empty();
-    world.client.put("eth_getBalance " + ZERO, World.ether("8"));
-    assertRefused("this chain mints coins", deploy());
-    blockZero(genesis.initialState(), Bytes.ofHex(HASH));
-    assertRefused("are not those of the chain's block 0", deploy());
-    blockZero(Hash.parse(HASH), Bytes.ofHex(HASH));
-    assertRefused("continues an earlier one", deploy());
-  }
-
-  @Test
-  void aPayerWhoCannotCoverTheCoinsAndTheFeesIsRefused() {
-    world.followed = Optional.empty();
-    world.l1.put("eth_getBalance", World.ether("5.000000001"));
-    assertRefused("would not cover the chain's coins", deploy());
-  }
-
-  @Test
-  void theExitAddressOfTheComingBridgeMustHaveNoCode() {
-    world.followed = Optional.empty();
-    world.client.put("eth_getCode " + InboxContract.exitOf(1, coming), "0x00");
-    assertRefused("has code on the EVM chain", deploy());
-    assertPrints("will lock", deploy("--dry-run", "--window=13h"));
-  }
-
-  @Test
-  void aBridgeThatExistsGetsOnlyWhatItLacksUnlessItIsOpen() {
-    world.followed = Optional.empty();
-    world.l1.put("eth_getCode " + coming, "0x00");
-    assertRefused("never use a genesis twice", deploy());
-    world.l1.put(World.call("next()"), World.word(0));
-    world.l1.put("eth_getBalance " + coming, World.ether("3"));
-    assertPrints("It lacks 2.000000001 ether", deploy("--dry-run"));
-    world.l1.put("eth_getCode " + BridgeCreation.PROXY, "0x");
-    assertRefused("lacks the deterministic deployment proxy", deploy());
-  }
-
-  @Test
-  void aLightClientThatIsAheadOfTheChainIsNotUsedAgain() throws Exception {
-    Map<String, String> variables = variables();
-    variables.remove("ESPRESSO_SEQUENCER_URL");
-    List<String> command =
-        List.of("deploy", "--bridge", "--step=1", "--window=13h", "--new-chain", "--dry-run");
-    world.client.put("eth_blockNumber", "0x0");
-    world.l1.put("eth_getCode " + LocalChain.bridgeOf(genesis).lightClient(), "0x00");
-    String newest = "0x%064x%064x" + "00".repeat(64);
-    world.l1.put(World.call("newest()"), newest.formatted(1, 0));
-    assertPrints("will lock", Command.run(variables, command));
-    world.l1.put(World.call("newest()"), newest.formatted(1, 1));
-    assertRefused("is ahead of the chain", Command.run(variables, command));
-    world.l1.put(World.call("newest()"), newest.formatted(2, 0));
-    assertRefused("is ahead of the chain", Command.run(variables, command));
-  }
-
-  @Test
-  void aFundedBridgeOfAnEarlierEpochIsNotReplacedUnasked() throws Exception {
-    world.followed = Optional.empty();
-    assertRefused("but the chain is in epoch 1", deploy("--bridge-epoch=2"));
-    EthereumAddress second = planInEpochTwo(Optional.empty());
-
-    world.l1.put("eth_getBalance " + coming, World.ether("5"));
-
-    String refusal =
-        assertThrows(IOException.class, () -> planInEpochTwo(Optional.empty())).toString();
-    assertTrue(refusal.contains("--bridge-epoch 1 to use it, or --bridge-epoch 2"), refusal);
-    assertEquals(coming, planInEpochTwo(Optional.of(Epoch.FIRST)));
-    assertEquals(second, planInEpochTwo(Optional.of(new Epoch(2))));
-    assertNotEquals(coming, second);
-  }
-
-  @Test
-  void aBridgeThatTheChainCouldNotUseIsNotFunded() {
-    assertRefused("follows " + World.BRIDGE + " for good", deploy());
-    Map<String, String> variables = variables();
-    variables.remove("ESPRESSO_SEQUENCER_URL");
-    assertRefused(
-        "requires --sequencer-url", Command.run(variables, List.of("deploy", "--bridge")));
-    variables.remove("ESPRESSO_SEQUENCER_ETH_URL");
-    assertRefused("and --eth-url", Command.run(variables, List.of("deploy", "--bridge")));
-    assertRefused("--dry-run requires --bridge", run("deploy", "--dry-run"));
-  }
-
-  @Test
-  void anEmptyClientDoesNotProveThatTheChainIsNew() {
-    Map<String, String> variables = variables();
-    variables.remove("ESPRESSO_SEQUENCER_URL");
-    List<String> command = new ArrayList<>(List.of("deploy", "--bridge", "--step=1", "--dry-run"));
-    world.client.put("eth_blockNumber", "0x0");
-    assertRefused("or --new-chain", Command.run(variables, command));
-    command.add("--new-chain");
-    assertPrints("without --retain", Command.run(variables, command));
-    world.client.put("eth_blockNumber", "0x1");
-    assertRefused("the chain has started", Command.run(variables, command));
+  @ParameterizedTest
+  @ValueSource(strings = {"deposit", "withdraw"})
+  void aProvidersErrorDoesNotBlameTheAddress(String command) {
+    world.l1.put(World.call("exit()"), new World.Failure("daily quota used up"));
+    Command result = run(command, "1");
+    assertRefused("daily quota used up", result);
+    assertFalse(result.err().contains("bridge"), result.err());
   }
 
   @Test
@@ -258,6 +137,10 @@ class BridgeCommandsTest {
     assertRefused("lacks the transfer", run("withdraw", HASH, "--block=2", "--index=1"));
     assertRefused("need each other and a hash", run("withdraw", hash, "--block=2"));
     assertRefused("need each other and a hash", run("withdraw", "1", "--block=2", "--index=1"));
+
+    world.hasLostProof = true;
+    run(variables(), List.of("withdraw", hash, "--block=2", "--index=1", "--timeout=5s"))
+        .assertFails(1, "the proof is lost");
   }
 
   @Test
@@ -305,8 +188,9 @@ class BridgeCommandsTest {
     for (Command result :
         List.of(
             run("deposit", "1", "--account-key=" + secret),
+            run("deposit", "1", "--account-key='0x" + secret + "0'"),
             run("deposit", "1", "--account-key=" + file))) {
-      result.assertFails(1, "key");
+      result.assertFails(result.err().contains("must hold") ? 1 : 2, "key");
       assertFalse(result.err().contains(secret), result.err());
     }
   }
@@ -323,21 +207,6 @@ class BridgeCommandsTest {
     }
   }
 
-  private EthereumAddress planInEpochTwo(Optional<Epoch> first) throws IOException {
-    try (L1Contracts l1 = L1Contracts.connect(List.of(world.l1Server.url()))) {
-      List<URI> nodes = List.of(world.node.url());
-      return new EthereumAddress(
-          l1.planBridge(world.twoEpochs(), () -> 7, nodes, first, 1, InboxContract.WINDOW)
-              .address());
-    }
-  }
-
-  private void blockZero(Hash hash, Bytes root) {
-    world.client.put(
-        "eth_getBlockByNumber \"0x0\"",
-        Map.of("hash", hash.toString(), "stateRoot", "0x" + root.toHex()));
-  }
-
   private void deposited(long block, long index) {
     Hash sent = Keccak.hash(Bytes.ofUtf8("Sent(uint64,address,uint64,uint64)"));
     List<String> topics = List.of(sent.toString(), World.word(index));
@@ -348,43 +217,5 @@ class BridgeCommandsTest {
             Json.quantity(block),
             "logs",
             List.of(Map.of("address", World.BRIDGE.toString(), "topics", topics))));
-  }
-
-  private Command deploy(String... options) {
-    return run(
-        Stream.concat(Stream.of("deploy", "--bridge", "--step=1"), Stream.of(options))
-            .toArray(String[]::new));
-  }
-
-  private Command run(String... arguments) {
-    List<String> all = new ArrayList<>(List.of(arguments));
-    if (!arguments[0].equals("deploy")) {
-      all.add("--timeout=0s");
-    }
-    return Command.run(variables(), all);
-  }
-
-  private Map<String, String> variables() {
-    return new HashMap<>(
-        Map.of(
-            "ESPRESSO_ZKEVM_L1_PROVIDER", world.l1Server.url().toString(),
-            "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", "test ".repeat(11) + "junk",
-            "ESPRESSO_SEQUENCER_URL", world.node.url().toString(),
-            "ESPRESSO_SEQUENCER_ETH_URL", world.clientServer.url().toString(),
-            "ESPRESSO_SEQUENCER_BRIDGE", World.BRIDGE.toString(),
-            "ESPRESSO_SEQUENCER_GENESIS", directory.resolve("genesis.json").toString(),
-            "ESPRESSO_SEQUENCER_EVM_GENESIS", directory.resolve("coins.json").toString()));
-  }
-
-  private static void assertPrints(String text, Command result) {
-    assertEquals("", result.output());
-    assertTrue(result.err().contains(text), result.err());
-  }
-
-  private void assertRefused(String reason, Command result) {
-    assertEquals(1, result.exitCode(), result.err());
-    assertTrue(result.err().contains(reason), result.err());
-    assertFalse(result.err().contains(Server.API_KEY), result.err());
-    assertEquals(List.of(), world.sent);
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.hash.Hashing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -37,6 +38,7 @@ final class World implements AutoCloseable {
   static final EthereumAddress BRIDGE = EthereumAddress.parse("0x" + "5a".repeat(20));
   static final String EXIT = "0x" + "e1".repeat(20);
   static final Hash L1_HASH = Hash.parse("0x" + "11".repeat(32));
+  static final String PROBE = "eth_call 0x435f52";
   static final String TIP = "0x" + "22".repeat(32);
 
   /** The transaction at index 1 of block 2, which the node has pruned. */
@@ -49,6 +51,7 @@ final class World implements AutoCloseable {
   final List<String> sent = new CopyOnWriteArrayList<>();
   volatile Optional<EthereumAddress> followed = Optional.of(BRIDGE);
   volatile boolean endsEpoch;
+  volatile boolean hasLostProof;
 
   final Server l1Server = Server.provider(request -> answer(l1, request));
   final Server clientServer = Server.provider(request -> answer(client, request));
@@ -58,6 +61,9 @@ final class World implements AutoCloseable {
 
   /** The output of a call that reverts. */
   record Revert(String error) {}
+
+  /** A provider's own error. */
+  record Failure(String message) {}
 
   World(Genesis genesis) throws IOException {
     this.genesis = genesis;
@@ -73,6 +79,8 @@ final class World implements AutoCloseable {
     client.put("eth_estimateGas", "0x5208");
     client.put("eth_maxPriorityFeePerGas", "0x1");
     l1.put("eth_blockNumber", "0x9");
+    l1.put("eth_estimateGas", "0x100000");
+    contractsSee(1, 9);
     client.put("eth_getCode", "0x");
     for (Map<String, Object> chain : List.of(l1, client)) {
       chain.put("eth_chainId", "0x1");
@@ -80,6 +88,12 @@ final class World implements AutoCloseable {
       chain.put("eth_getTransactionCount", "0x0");
       chain.put("eth_getBalance", ether("10"));
     }
+  }
+
+  void contractsSee(long chainId, long number) {
+    l1.put(
+        PROBE,
+        "0x%064x%064x%s".formatted(chainId, number, Hashing.sha256().hashBytes(new byte[0])));
   }
 
   static String call(String function) {
@@ -128,6 +142,9 @@ final class World implements AutoCloseable {
       String data = "0x" + AbiWriter.selector(revert.error()).toHex();
       return Map.of("error", Map.of("code", 3, "message", "execution reverted", "data", data));
     }
+    if (result instanceof Failure failure) {
+      return Map.of("error", Map.of("code", -32000, "message", failure.message()));
+    }
     return Collections.singletonMap("result", result);
   }
 
@@ -157,6 +174,9 @@ final class World implements AutoCloseable {
       return Bytes.ofUtf8("{\"hash\": \"" + genesis.hash() + "\"}").toByteArray();
     }
     if (path.equals("/v0/evm/exit/2/1/7")) {
+      if (hasLostProof) {
+        return Server.GONE.toByteArray();
+      }
       String kept = "{'block': '0x%s', 'entry': '0x%016x%s', 'proof': '0x01', 'path': '0x02'}";
       String block = Bytes.wrap(route("/v0/availability/leaf/2")).toHex();
       return Bytes.ofUtf8(kept.formatted(block, 2, PRUNED.toHex()).replace('\'', '"'))

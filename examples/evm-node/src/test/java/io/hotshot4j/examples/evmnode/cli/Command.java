@@ -4,10 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.common.cli.LogLevel;
+import io.hotshot4j.examples.common.cli.Subcommand;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import picocli.CommandLine;
 
 /** The result of running {@code evm-node} in this process. */
 public record Command(int exitCode, String out, String err) {
@@ -16,6 +23,22 @@ public record Command(int exitCode, String out, String err) {
   }
 
   public static Command run(Map<String, String> environment, List<String> arguments) {
+    return run(environment, arguments, program -> {});
+  }
+
+  /** Runs a command that works with L1 in virtual time. */
+  public static Command run(
+      Scheduler time,
+      Function<List<URI>, L1Client> clients,
+      Map<String, String> environment,
+      List<String> arguments) {
+
+    return run(
+        environment, arguments, program -> program.<Subcommand>getCommand().runIn(time, clients));
+  }
+
+  private static Command run(
+      Map<String, String> environment, List<String> arguments, Consumer<CommandLine> setUp) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     try {
@@ -23,8 +46,12 @@ public record Command(int exitCode, String out, String err) {
           EvmNodeProgram.run(
               arguments,
               environment,
-              program ->
-                  program.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true)));
+              program -> {
+                setUp.accept(program);
+                return program
+                    .setOut(new PrintWriter(out, true))
+                    .setErr(new PrintWriter(err, true));
+              });
       return new Command(code, out.toString(), err.toString());
     } finally {
       // Some commands set the level for the whole JVM.

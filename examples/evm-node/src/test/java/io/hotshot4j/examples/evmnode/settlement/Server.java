@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.support.internal.http.Http;
 import java.io.IOException;
@@ -20,6 +21,9 @@ import java.util.function.BiFunction;
 /** An HTTP server on loopback whose URL contains an API key, like a hosted provider's. */
 public final class Server implements AutoCloseable {
   public static final String API_KEY = ProxyProvider.API_KEY;
+
+  /** A node sends this body with the status 410. */
+  public static final Bytes GONE = Bytes.ofUtf8("{\"message\": \"the proof is lost\"}");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -65,13 +69,14 @@ public final class Server implements AutoCloseable {
   /** Returns a node that answers with the bytes for a route, and for whether JSON is wanted. */
   public static Server node(BiFunction<String, Boolean, byte[]> routes) throws IOException {
     return new Server(
-        exchange ->
-            new Http.Response(
-                200,
-                routes.apply(
-                    exchange.getRequestURI().getPath().substring(1 + API_KEY.length()),
-                    !String.valueOf(exchange.getRequestHeaders().getFirst("Accept"))
-                        .contains("octet-stream"))));
+        exchange -> {
+          byte[] body =
+              routes.apply(
+                  exchange.getRequestURI().getPath().substring(1 + API_KEY.length()),
+                  !String.valueOf(exchange.getRequestHeaders().getFirst("Accept"))
+                      .contains("octet-stream"));
+          return new Http.Response(GONE.equals(Bytes.wrap(body)) ? 410 : 200, body);
+        });
   }
 
   /** Returns a node that gives an honest node's answers to other routes than those requested. */

@@ -1,18 +1,28 @@
 package io.hotshot4j.settlement.internal.l1;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.ParentChain;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Chooses the bridge of an EVM chain that members would accept. It may exist already. */
 public final class BridgeDeployment {
+  /** The funding costs less than this much code. */
+  private static final int FUNDING_BYTES = 400;
+
   private BridgeDeployment() {}
 
   /** Returns the contracts, if they can be created and the chain could still activate them. */
@@ -43,6 +53,7 @@ public final class BridgeDeployment {
     }
     BridgeCreation contracts = creation(trusted.get(0), step, window);
     BridgeCreation.requireProxy(l1);
+    ParentChain.requireFollowable(l1);
     EthereumAddress bridge = contracts.bridge();
     if (BridgeCreation.exists(l1, bridge) && new InboxContract(l1, bridge).next() > 0) {
       throw new IOException(
@@ -63,6 +74,27 @@ public final class BridgeDeployment {
       }
     }
     return contracts;
+  }
+
+  /**
+   * Estimates the gas for the missing contracts, the funding and one other contract. Only the light
+   * client can be simulated before the others exist. Most of the cost is for storing code, so its
+   * estimate is scaled by the size, with a fifth added for the rest.
+   */
+  public static BigInteger gas(Rpc l1, L1Bridge plan, Bytes other) throws IOException {
+    Hash any = Keccak.hash(plan.address());
+    Bytes sample = ContractCode.lightClient(any, Epoch.FIRST, any);
+    long bytes = other.length() + FUNDING_BYTES;
+    if (!BridgeCreation.exists(l1, new EthereumAddress(plan.lightClient()))) {
+      bytes += sample.length();
+    }
+    if (!BridgeCreation.exists(l1, new EthereumAddress(plan.address()))) {
+      bytes += ContractCode.code("Bridge").length();
+    }
+    BigInteger gas =
+        l1.call("eth_estimateGas", Map.of("data", "0x" + sample.toHex()), "latest").quantity();
+    return gas.multiply(BigInteger.valueOf(bytes + bytes / 5))
+        .divide(BigInteger.valueOf(sample.length()));
   }
 
   /** A bridge's address depends on the epoch, so a repeated command could fund a second one. */

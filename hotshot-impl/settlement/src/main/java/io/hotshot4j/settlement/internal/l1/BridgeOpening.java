@@ -1,0 +1,71 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.L1Client;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds out whether the bridge of an EVM chain has opened, without the state of old blocks. */
+public final class BridgeOpening {
+  private static final Hash OPENED = Keccak.hash(Bytes.ofUtf8("Opened(uint64)"));
+
+  /** Also a server that lags has the logs of a block that is this far below the head. */
+  private static final int DEPTH = 8;
+
+  private static final int BLOCKS_PER_QUERY = 500;
+  private static final int MAX_BLOCKS = 100_000;
+
+  private BridgeOpening() {}
+
+  /** Returns whether the bridge is open in the block with this tag or number. */
+  public static boolean isOpen(Contract bridge, String block) throws IOException {
+    Optional<Bytes> next = bridge.readAt(block, "next()", new AbiWriter(), 1);
+    return next.isPresent() && Contract.number(next.get(), 0) > 0;
+  }
+
+  /** Returns whether the bridge is open in the finalized block. */
+  public static boolean isFinal(L1Client l1, Contract bridge) throws IOException {
+    try {
+      return isOpen(bridge, "finalized");
+    } catch (RpcErrorException e) {
+      return wasOpenIn(l1.finalized(), l1, bridge);
+    }
+  }
+
+  /**
+   * A bridge that is open now was open in an earlier block, unless it has emitted the event since.
+   */
+  private static boolean wasOpenIn(long finalized, L1Client l1, Contract bridge)
+      throws IOException {
+    long recent = Math.max(finalized, l1.head() - DEPTH);
+    if (recent - finalized > MAX_BLOCKS) {
+      throw new IOException(
+          "L1 has finalized none of its last %d blocks, so this needs a provider with old state"
+              .formatted(MAX_BLOCKS));
+    }
+    boolean wasOpen = isOpen(bridge, Json.quantity(recent));
+    for (long to = recent; wasOpen && to > finalized; to -= BLOCKS_PER_QUERY) {
+      long from = Math.max(finalized, to - BLOCKS_PER_QUERY) + 1;
+      Map<String, Object> filter =
+          Map.of(
+              "address",
+              bridge.address().toString(),
+              "topics",
+              List.of(OPENED.toString()),
+              "fromBlock",
+              Json.quantity(from),
+              "toBlock",
+              Json.quantity(to));
+      wasOpen = l1.call("eth_getLogs", filter).items().isEmpty();
+    }
+    return wasOpen;
+  }
+}
