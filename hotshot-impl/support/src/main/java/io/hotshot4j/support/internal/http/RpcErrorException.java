@@ -50,7 +50,7 @@ public final class RpcErrorException extends RpcException {
 
   /** Returns whether an Ethereum client ran a contract, which refused the call. */
   public boolean isRevert() {
-    return mentions("revert|invalid ?(fe)?opcode|invalid ?jump");
+    return mentions("revert|invalid ?(fe)?opcode|invalid ?jump|^VM execution error\\.?( 0x\\w*)?$");
   }
 
   /** Returns whether an Ethereum client no longer has the state of the requested block. */

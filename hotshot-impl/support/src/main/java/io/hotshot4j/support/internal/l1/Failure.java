@@ -43,7 +43,7 @@ enum Failure {
       "header.* not found|(?<!finalized |safe )block.* not found|unknown block"
           + "|block.?out.?of.?range|beyond.* head|indexing is in progress";
   private static final String VERDICT =
-      "nonce|underpriced|\\bknown|already|funds|balance\\b|\\bfee|\\bgas";
+      "nonce|underpriced|\\bknown|already|existing|replace|funds|balance\\b|\\bfee|\\bgas";
   private static final String OUTAGE =
       "internal|time.?out|timed out|try again|temporar|service unavailable|upstream|busy";
 
