@@ -5,6 +5,7 @@ import static io.hotshot4j.examples.l2adaptor.writer.ScriptedL1.GWEI;
 import static io.hotshot4j.examples.l2adaptor.writer.ScriptedL1.ROLLUP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
@@ -171,10 +172,14 @@ class WriterRoundsTest {
   private void crashAfterSending() throws InterruptedException {
     decideTransfer();
     l1.minesAtOnce = false;
-    l1.losesSendResponse = true;
-    assertProblemAfterRound("504");
+    whileWaiting =
+        () -> {
+          throw new IllegalStateException("killed");
+        };
+    assertThrows(IllegalStateException.class, writer::round);
     assertEquals(GAS_LIMIT, writer.gasUsedToday());
-    l1.losesSendResponse = false;
+    whileWaiting = () -> {};
+    nanos = 0;
     writer = writer(Duration.ZERO);
   }
 
@@ -309,9 +314,9 @@ class WriterRoundsTest {
   @EnumSource
   void aStuckTransactionWithAHigherFeeIsReplaced(L1Client client) throws Exception {
     l1.client = client;
-    l1.tip = GWEI + GWEI / 10;
+    l1.tip = GWEI / 2 + GWEI / 20;
     crashAfterSending();
-    l1.tip = GWEI;
+    l1.tip = GWEI / 2;
     l1.minesAtOnce = true;
     assertBatchesAfterRound(1);
     assertEquals(0, nanos, "it does not wait for a refused transaction");

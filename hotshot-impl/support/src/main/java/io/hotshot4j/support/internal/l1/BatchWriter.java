@@ -257,8 +257,13 @@ public final class BatchWriter implements AutoCloseable {
     return Duration.ofSeconds(10);
   }
 
+  private long heightAt(Rpc provider, String block) throws IOException {
+    return destination.writtenUntil(new Contract(new AtBlock(provider, block), contract.address()));
+  }
+
+  /** Unlike the latest block, the client's head is never behind what it has read before. */
   private void readHeight() throws IOException {
-    writtenUntil = destination.writtenUntil(contract);
+    writtenUntil = heightAt(l1, Json.quantity(l1.head()));
     standby.onRead(turn, writtenUntil);
   }
 
@@ -290,14 +295,15 @@ public final class BatchWriter implements AutoCloseable {
         .isPresent()) {
       standby.stopWaiting(Standby.Duty.POST);
     }
-    return height > 0 && standby.leaves(Standby.Duty.POST, height, isAnotherPending());
+    return height > 0
+        && standby.leaves(
+            Standby.Duty.POST, Math.max(height, writtenUntil + 1), isAnotherPending());
   }
 
   private boolean isAnotherPending() {
     try {
-      Rpc provider = new PendingBlock(l1.providers().get(turn));
-      long height = destination.writtenUntil(new Contract(provider, contract.address()));
-      return height > writtenUntil && standby.isOfAnother(height);
+      long height = heightAt(l1.providers().get(turn), "pending");
+      return height > Math.max(writtenUntil, standby.own());
     } catch (IOException e) {
       return false; // Not every provider has a pending block.
     }
@@ -305,7 +311,9 @@ public final class BatchWriter implements AutoCloseable {
 
   private Optional<Duration> send(Batches.Batch batch) throws IOException, InterruptedException {
     long height = destination.heightOf(batch);
-    standby.claim(height > 0 ? height : Long.MAX_VALUE);
+    // An earlier call of this writer may still be mined, and make this one revert.
+    long ownIfReverted = Math.max(writtenUntil, Math.min(standby.own(), height - 1));
+    standby.claim(height > 0 ? Math.max(height, writtenUntil) : Long.MAX_VALUE);
     boolean isState = batch.lightClient().isPresent();
     // Routine calls leave gas for confirms and the ends of epochs, which count as full.
     boolean canWait = confirms.isPresent() && !batch.isFull();
@@ -317,7 +325,7 @@ public final class BatchWriter implements AutoCloseable {
       if (e.kind() != SendException.Kind.REVERTED) {
         throw e;
       }
-      standby.claim(writtenUntil);
+      standby.claim(ownIfReverted);
       if (simulationFailed) {
         throw new IOException(l1.server() + " cannot simulate the call: " + e.getMessage(), e);
       }
@@ -333,7 +341,7 @@ public final class BatchWriter implements AutoCloseable {
     if (succeeded) {
       (isState ? stateUpdates : batches).incrementAndGet();
     } else {
-      standby.claim(writtenUntil);
+      standby.claim(ownIfReverted);
     }
     readHeight();
     if (standby.isStandby()) {
@@ -352,6 +360,7 @@ public final class BatchWriter implements AutoCloseable {
       Optional<Bytes> call = confirms.get().next(l1);
       if (call.isPresent()) {
         quietRounds = -WATCHED_ROUNDS;
+        readHeight(); // The call may be for a state that another writer has just posted.
         if (standby.leaves(Standby.Duty.CONFIRM, 0, false)) {
           confirming.end();
           return;
@@ -407,13 +416,12 @@ public final class BatchWriter implements AutoCloseable {
     }
   }
 
-  /** Reads the pending block in place of the latest one. */
-  private record PendingBlock(Rpc provider) implements Rpc {
+  /** Reads one block in place of the latest one. */
+  private record AtBlock(Rpc provider, String block) implements Rpc {
     @Override
     public Json call(String method, @Nullable Object... parameters) throws RpcException {
       return provider.call(
-          method,
-          Arrays.stream(parameters).map(it -> "latest".equals(it) ? "pending" : it).toArray());
+          method, Arrays.stream(parameters).map(it -> "latest".equals(it) ? block : it).toArray());
     }
 
     @Override

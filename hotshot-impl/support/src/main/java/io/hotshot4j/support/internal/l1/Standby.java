@@ -60,11 +60,11 @@ final class Standby {
   void onRead(int index, long written) {
     provider = index;
     own = OptionalLong.of(own.orElse(written));
-    isStandby = isOfAnother(written);
+    isStandby = written > own();
   }
 
-  boolean isOfAnother(long height) {
-    return height > own.orElseThrow();
+  long own() {
+    return own.orElseThrow();
   }
 
   /** Makes this writer the active one, until the contract is above a height. */
