@@ -17,6 +17,7 @@ import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.SealedUrls;
 import io.hotshot4j.settlement.internal.l1.SettledBlock;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -36,6 +37,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +60,7 @@ public final class L1Contracts implements AutoCloseable {
 
   private final L1Client l1;
   private final Optional<Sender> sender;
+  private final Map<String, SealedUrls> tables = new HashMap<>();
 
   private L1Contracts(L1Client l1, Optional<Sender> sender) {
     this.l1 = l1;
@@ -214,6 +217,14 @@ public final class L1Contracts implements AutoCloseable {
   /** Returns the light client that a contract names with its function {@code lightClient()}. */
   public String lightClient(String contract) throws IOException {
     return LightClientContract.usedBy(l1, EthereumAddress.parse(contract)).address().toString();
+  }
+
+  /** Returns the API URLs in the recent seals of a network's stake table, the latest first. */
+  public List<String> memberUrls(String table, Hash genesis) throws IOException {
+    return tables
+        .computeIfAbsent(
+            table + genesis, any -> new SealedUrls(l1, EthereumAddress.parse(table), genesis))
+        .read();
   }
 
   /** Returns a bridge's exit address, to which withdrawals are sent; empty for a plain inbox. */

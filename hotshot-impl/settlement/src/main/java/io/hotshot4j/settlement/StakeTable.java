@@ -16,7 +16,6 @@ import io.hotshot4j.settlement.internal.l1.KnownCommittees;
 import io.hotshot4j.settlement.internal.l1.LightClientCheck;
 import io.hotshot4j.settlement.internal.l1.Registration;
 import io.hotshot4j.settlement.internal.l1.Seal;
-import io.hotshot4j.settlement.internal.l1.SealedUrls;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -55,7 +54,6 @@ public final class StakeTable implements AutoCloseable {
   private final StakeTableContract.Terms terms;
   private final Optional<Sender> sender;
   private final KnownCommittees known;
-  private final SealedUrls urls;
 
   /**
    * A seat in the table.
@@ -92,7 +90,6 @@ public final class StakeTable implements AutoCloseable {
     terms = contract.genuineTerms();
     sender = builder.payer.map(payer -> Sender.wallet(provider, payer));
     known = new KnownCommittees(builder.genesis, builder.members, builder.nodes, http);
-    urls = new SealedUrls(provider, builder.address, terms.genesis());
     Hash expected = builder.genesis.map(Genesis::hash).orElse(terms.genesis());
     require(
         expected.equals(terms.genesis()),
@@ -213,13 +210,6 @@ public final class StakeTable implements AutoCloseable {
   /** Returns the latest seal, whether or not its L1 block is final. */
   public Optional<Sealed> lastSeal() throws IOException {
     return contract.lastSeal(genesis()).map(StakeTable::sealed);
-  }
-
-  /**
-   * Returns the API URLs in the recent seals, the latest first. Anyone who registers chooses one.
-   */
-  public List<String> urls() throws IOException {
-    return urls.read();
   }
 
   private static Sealed sealed(Seal seal) {

@@ -20,8 +20,8 @@ import io.hotshot4j.examples.l2adaptor.writer.RollupPhases;
 import io.hotshot4j.examples.l2adaptor.writer.RollupReader;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClientCalls;
-import io.hotshot4j.settlement.internal.l1.SealedUrls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -140,8 +140,9 @@ public final class Adaptor implements AutoCloseable {
       return List::of;
     }
     TableSettings table = settings.table().get();
-    SealedUrls sealed = new SealedUrls(l1.orElseThrow(), table.table(), genesis);
-    TableUrls urls = parts.add(new TableUrls(sealed::read, table.reach(), table.interval()));
+    L1Contracts contracts = parts.add(L1Contracts.connect(new SharedClient(l1.orElseThrow())));
+    TableUrls.Source sealed = () -> contracts.memberUrls(table.table().toString(), genesis);
+    TableUrls urls = parts.add(new TableUrls(sealed, table.reach(), table.interval()));
     try {
       urls.poll();
       if (urls.get().isEmpty()) {

@@ -23,14 +23,18 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.light.BlockProof;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -158,9 +162,11 @@ class ForcedTransactionTest {
   void theBatchWriterConfirmsTheFirstMessage() throws Exception {
     JsonRpc provider = new JsonRpc(l1.url(), Duration.ofSeconds(20));
     EthereumKey payer = Mnemonic.account(Wallet.MNEMONIC, 8);
-    InboxContract contract = new InboxContract(provider, EthereumAddress.parse(inbox));
+    MessageQueue contract = new MessageQueue(provider, EthereumAddress.parse(inbox));
     Optional<EthereumAddress> address = Optional.of(contract.address());
-    new Deployer(provider, payer).transact(address, InboxContract.send(5, Bytes.ofUtf8("data")));
+    Bytes send = new AbiWriter().number(5).bytes(Bytes.ofUtf8("data")).call("send(uint64,bytes)");
+    Sender.wallet(new L1Client(List.of(provider), Scheduler.SYSTEM), Payer.of(payer))
+        .pay(payment -> payment.send(contract.address(), send));
     Duration second = Duration.ofSeconds(1);
     WriterSettings writer =
         new WriterSettings(

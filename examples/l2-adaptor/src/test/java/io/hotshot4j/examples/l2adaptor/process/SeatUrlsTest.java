@@ -14,13 +14,14 @@ import io.hotshot4j.examples.common.seats.TableUrls;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.settlement.StakeTerms;
-import io.hotshot4j.settlement.internal.l1.SealedUrls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -97,7 +98,10 @@ class SeatUrlsTest {
   }
 
   private static TableUrls urls(L1Client l1, TableSettings settings, Hash genesis) {
+    L1Contracts contracts = L1Contracts.connect(new SharedClient(l1));
     return new TableUrls(
-        new SealedUrls(l1, settings.table(), genesis)::read, settings.reach(), settings.interval());
+        () -> contracts.memberUrls(settings.table().toString(), genesis),
+        settings.reach(),
+        settings.interval());
   }
 }

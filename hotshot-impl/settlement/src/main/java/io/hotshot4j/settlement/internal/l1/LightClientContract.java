@@ -92,12 +92,6 @@ public final class LightClientContract {
     return Contract.number(contract.read(block, function, arguments.number(slot), 1), 0) != 0;
   }
 
-  /** Returns whether the newest state is older than so many seconds by L1's clock. */
-  public boolean isOlderThan(long seconds) throws IOException {
-    AbiWriter age = new AbiWriter().number(seconds);
-    return Contract.number(contract.read("lagOverEscapeHatchThreshold(uint256)", age, 1), 0) != 0;
-  }
-
   /** Returns the call that gives the contract a state with its certificate. */
   public Batches.Batch update(AbiWriter certificate, boolean moreWaits) {
     return new Batches.Batch(
