@@ -144,7 +144,7 @@ class OptionsTest {
   @Test
   void aSecretInPlaceOfItsFileIsNotRepeated() {
     Command command = run("--jwt-secret=0x" + "abcd".repeat(16));
-    command.assertFails(1, "--jwt-secret takes the name of a file");
+    command.assertFails(2, "--jwt-secret takes the name of a file");
     assertFalse(command.err().contains("abcdabcd"), command.err());
   }
 
