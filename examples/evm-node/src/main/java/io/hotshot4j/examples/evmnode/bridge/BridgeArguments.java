@@ -19,7 +19,6 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -74,7 +73,7 @@ public final class BridgeArguments {
       names = "--window",
       defaultValue = "12h",
       paramLabel = "DURATION",
-      converter = Window.class,
+      converter = Converters.Window.class,
       description =
           "The bridge refuses deposits while a message is unconfirmed for longer than this, 1m to"
               + " 720h. [default: 12h]")
@@ -108,13 +107,6 @@ public final class BridgeArguments {
     @Override
     public Epoch convert(String value) {
       return new Epoch(Converters.number(value, 1, Long.MAX_VALUE));
-    }
-  }
-
-  private static final class Window implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String value) {
-      return Converters.duration(value, Duration.ofMinutes(1), MessageQueue.MAX_WINDOW);
     }
   }
 

@@ -3,14 +3,16 @@ package io.hotshot4j.examples.evmnode.demo;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.evmnode.bridge.Ether;
-import io.hotshot4j.examples.evmnode.bridge.Transfers;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -198,18 +200,13 @@ public final class BridgeDemo {
   }
 
   private void transfer(EthereumKey from, EthereumAddress to, BigInteger wei) {
-    JsonRpc client = chain.member(1).eth();
-    SignedTransaction transfer = Demo.attempt(() -> Transfers.prepare(client, from, to, wei));
-    chain.member(1).call("eth_sendRawTransaction", "0x" + transfer.encoded().toHex());
-    long block =
-        await(
-            "receipt of the transfer",
-            () -> {
-              Json receipt = client.call("eth_getTransactionReceipt", transfer.hash().toString());
-              return Optional.of(receipt.field("blockNumber").counter());
-            });
+    L1Client client = new L1Client(List.of(chain.member(1).eth()), Scheduler.SYSTEM);
+    Sender wallet = Sender.wallet(client, Payer.of(from), notice -> {});
+    Json receipt = Demo.attempt(() -> wallet.pay(payment -> payment.send(to, Bytes.EMPTY, wei)));
+    long block = Demo.attempt(() -> receipt.field("blockNumber").counter());
+    String hash = Demo.attempt(() -> receipt.field("transactionHash").text());
     chain.decision(chain.member(1), block);
-    chain.say("  transfer %s, final in block %d".formatted(transfer.hash(), block));
+    chain.say("  transfer %s, final in block %d".formatted(hash, block));
   }
 
   private void printBalances() {
