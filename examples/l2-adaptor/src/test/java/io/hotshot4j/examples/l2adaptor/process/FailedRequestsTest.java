@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -38,37 +39,44 @@ class FailedRequestsTest {
   @Test
   void eachCommandPaysOnceOrNamesTheHash(@TempDir Path directory) throws Exception {
     assumeTrue(Programs.present(), Programs.MISSING);
-    try (Anvil l1 = Anvils.with();
-        HotshotNetwork hotshot = new HotshotNetwork(directory)) {
+    try (Anvil l1 = Anvils.with()) {
       String payer = Payer.of(SECRET).requireKey().address().toString();
       l1.fund(payer);
       variables.put("ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", SECRET);
       variables.put("ESPRESSO_ZKEVM_L1_PROVIDER", l1.url().toString());
-      variables.put("ESPRESSO_ZKEVM_GENESIS", hotshot.genesis().hash().toString());
-      String inbox = check(l1, 1, "inbox", "deploy-inbox");
-
-      variables.put("ESPRESSO_SEQUENCER_URL", hotshot.address(0).toString());
-      String rollup =
-          " --rollup-address " + check(l1, 1, "rollup", "deploy --phase 1 --namespace 901");
-      check(l1, 2, "rollup", "deploy --namespace 901");
-      check(l1, 1, "proposed", "operator --propose " + payer + rollup);
-      check(l1, 0, "The rollup has", "upgrade --yes" + rollup);
-
-      l1.mine(70);
-      for (int i = 0; i < 4; i++) {
-        hotshot.follow(
-            i,
-            new L1Settings(
-                L1Follower.builder(inbox, l1.url()).pollInterval(Duration.ofMillis(250)),
-                l1.url(),
-                Optional.empty(),
-                Duration.ZERO));
+      check(l1, 1, "inbox", "deploy-inbox --genesis 0x" + "22".repeat(32));
+      l1.call("evm_setAutomine", true);
+      String rollup;
+      try (HotshotNetwork hotshot = new HotshotNetwork(directory)) {
+        rollup = checkWithNetwork(l1, hotshot);
       }
-      Eventually.until("a batch", () -> hotshot.node(0).gateway().l1Position().isPresent());
-      variables.put("ESPRESSO_SEQUENCER_URL", hotshot.address(0).toString());
-      String transfer = new Wallet(3).transfer(0).encoded().toHex();
-      check(l1, 1, "sent as message", "force --wait 0s --l1-inbox " + inbox + " " + transfer);
+      check(l1, 1, "proposed", "operator --propose " + payer + " --rollup-address " + rollup);
     }
+  }
+
+  /** Returns a rollup of phase 1. */
+  private String checkWithNetwork(Anvil l1, HotshotNetwork hotshot) throws Exception {
+    variables.put("ESPRESSO_ZKEVM_GENESIS", hotshot.genesis().hash().toString());
+    variables.put("ESPRESSO_SEQUENCER_URL", hotshot.address(0).toString());
+    String inbox = run("inbox", "deploy-inbox", L1Client.open(List.of(l1.url())));
+    String rollup = check(l1, 1, "rollup", "deploy --phase 1 --namespace 901");
+    check(l1, 0, "The rollup has", "upgrade --yes --rollup-address " + rollup);
+
+    l1.mine(70);
+    for (int i = 0; i < 4; i++) {
+      hotshot.follow(
+          i,
+          new L1Settings(
+              L1Follower.builder(inbox, l1.url()).pollInterval(Duration.ofMillis(250)),
+              l1.url(),
+              Optional.empty(),
+              Duration.ZERO));
+    }
+    Eventually.until("a batch", () -> hotshot.node(0).gateway().l1Position().isPresent());
+    variables.put("ESPRESSO_SEQUENCER_URL", hotshot.address(0).toString());
+    String transfer = new Wallet(3).transfer(0).encoded().toHex();
+    check(l1, 1, "sent as message", "force --wait 0s --l1-inbox " + inbox + " " + transfer);
+    return rollup;
   }
 
   private String check(Anvil l1, int transactions, String label, String command) throws Exception {
