@@ -237,7 +237,7 @@ class MembersProgramTest {
     assertFails("cannot be replayed", again);
     assertFails("there is nothing to do", again);
     assertFails(
-        "'sequencer members status', and propose it again if you still want it",
+        "propose it again if you still want it; see 'sequencer members status'",
         submit(newcomer, file("mistyped.json")));
   }
 
