@@ -2,12 +2,15 @@ package io.hotshot4j.client;
 
 import static io.hotshot4j.client.TestChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.SignatureList;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.RangeProof;
 import java.net.URI;
 import java.time.Duration;
@@ -83,6 +86,19 @@ class LyingNodesTest {
     assertTrue(
         told.size() == 1 && told.get(0).startsWith("bad: ") && told.get(0).contains(reason),
         told::toString);
+  }
+
+  @Test
+  void aFalseBlockOrAuditPathIsNotReturned() {
+    bad.lie = truth -> chain.range(1, 2, 0);
+    try (HotShotClient client = client(pace(20_000, 20_000))) {
+      Block older = client.block(3);
+      Block newer = client.block(8);
+      assertEquals(3, older.height().value());
+      assertTrue(new BlockProof(client.auditPath(older, newer)).verify(older.leaf(), newer));
+      Block foreign = new TestChain().grow(9, MINE + 1).range(8, 9, 0).blocks().get(0).block();
+      assertThrows(ClientException.class, () -> client.auditPath(older, foreign));
+    }
   }
 
   /** Alters the block at index 4 of an answer. */
