@@ -247,7 +247,7 @@ final class Node {
 
   /** The verified block at a height. Any namespace serves to prove it. */
   CompletableFuture<Block> block(long height) {
-    String path = "availability/block/" + height + "/" + (height + 1) + "/namespace/0";
+    String path = "availability/block/" + height + "/" + (height + 1) + "/namespace/0?wait=0";
     return askForProof(path, pace.answer())
         .thenComposeAsync(answer -> checked(0, height, successful(answer)), connections.threads())
         .thenApply(batch -> batch.contents().get(0).block());
