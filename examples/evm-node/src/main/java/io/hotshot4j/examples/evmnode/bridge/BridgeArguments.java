@@ -151,7 +151,7 @@ public final class BridgeArguments {
   }
 
   /**
-   * Checks, before anything is sent, that the bridge would be safe .
+   * Checks, before anything is sent, that the bridge would be safe.
    *
    * @param out receives what will be spent
    */

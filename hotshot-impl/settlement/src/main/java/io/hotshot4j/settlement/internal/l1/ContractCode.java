@@ -27,7 +27,7 @@ public final class ContractCode {
     String file = contract + ".json";
     try (InputStream in = ContractCode.class.getResourceAsStream(file)) {
       byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
-      return Json.parse(file, json).field("bytecode").bytes();
+      return Json.parseFields(file, json, "bytecode").field("bytecode").bytes();
     }
   }
 
