@@ -9,6 +9,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Adds a service to one node, such as changes of members or settlement.
@@ -28,7 +29,7 @@ public interface NodeExtension {
     return new NodeExtension() {
       @Override
       public <T> Optional<T> find(Class<T> type) {
-        return Optional.of(follower).filter(type::isInstance).map(type::cast);
+        return Stream.of(this, follower).filter(type::isInstance).map(type::cast).findFirst();
       }
 
       @Override

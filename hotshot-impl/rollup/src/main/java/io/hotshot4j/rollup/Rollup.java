@@ -9,19 +9,17 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.Claim;
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.Ethereum;
+import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
-import io.hotshot4j.settlement.StakedMembers;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
-import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.SigningExtension;
-import io.hotshot4j.settlement.internal.signing.SignatureExchange;
+import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
@@ -29,26 +27,23 @@ import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.l1.Account;
-import io.hotshot4j.support.internal.l1.BatchWriter;
-import io.hotshot4j.support.internal.l1.Deployer;
-import io.hotshot4j.support.internal.l1.FinalityPoller;
-import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.l1.SharedClient;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 
 /**
  * One node of a state machine that runs as a rollup on Ethereum (L1). It delivers the deposits of a
@@ -65,71 +60,28 @@ public final class Rollup<R> implements AutoCloseable {
   /** Members then agree on an L1 block also if L1 finalizes one each second. */
   private static final long STEP = 4;
 
-  private static final long MAX_STEP = 1024;
-  private static final Duration MAX_WINDOW = Duration.ofDays(30);
   private static final int PAGE = 100;
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Members members = Members.create();
-  private final SigningExtension signing;
-  private final Optional<StakedMembers> staked;
-  private final Http http;
-  private final StateBridgeContract bridge;
+  private final Settlement settlement;
+  private final Ethereum ethereum;
   private final ReplicatedState<R> state;
-  private final BridgeWatch watch;
+  private final StateKind kind;
 
-  private Rollup(Builder<R> settings, Http http) {
-    this.http = http;
-    bridge =
-        new StateBridgeContract(new JsonRpc(http, settings.provider, TIMEOUT), settings.bridge);
-    members.keepAddresses(() -> true);
-    signing =
-        new SigningExtension(Optional.of(members), settings.key, SigningExtension::stateCommitment);
-    Activation activation = new Activation(bridge, members, settings.trusted);
-    L1Follower follower = settings.follower.requireBridge(activation::objectionTo).build();
-    staked =
-        settings.table.map(
-            table ->
-                StakedMembers.builder(table.toString(), settings.provider, members, follower)
-                    .pollInterval(settings.pollInterval)
-                    .build());
-    BridgeAccess.follow(settings.node, follower, Settlement.class::isInstance);
-    settings.node.with(members).with(signing);
-    staked.ifPresent(settings.node::with);
-    state = settings.node.start();
-    Function<EthereumAddress, WriterSettings> writing = settings.writing();
-    Optional<EthereumKey> payer = settings.payer;
-    watch =
-        new BridgeWatch(
-            bridge, state::l1Status, at -> settle(writing.apply(at), payer), settings.pollInterval);
-  }
-
-  private BridgeWatch.Settling settle(WriterSettings l1, Optional<EthereumKey> payer) {
-    SettledHeights heights =
-        new SettledHeights(
-            l1.contract(), () -> signing.exchange().requireRunning().chain(), height -> {});
-    BridgeWriter calls = newWriter(BridgeAccess.of(state));
-    return new BridgeWatch.Settling(
-        new FinalityPoller(l1.providers(), l1.interval(), heights),
-        payer.map(key -> new BatchWriter(l1, l1.account(key), calls).confirming(calls)));
+  private Rollup(Builder<R> builder) {
+    settlement = builder.signing.members(members).build();
+    builder.node.with(members).with(settlement);
+    ethereum = builder.ethereum.build();
+    state = builder.node.with(ethereum).start();
+    kind = ethereum.find(StateKind.class).orElseThrow();
   }
 
   BridgeWriter newWriter(BridgeAccess proofs) {
-    return new BridgeWriter(bridge, proofs, signing::exchange);
-  }
-
-  /** Once the chain follows the bridge, a provider that contradicts it must not stop a start. */
-  private void refuseForgedBridge() {
-    try {
-      if (!watch.isFollowed()) {
-        bridge.terms();
-      }
-    } catch (StateBridgeContract.NotGenuineException e) {
-      close();
-      throw new HotShotException(String.valueOf(e.getMessage()), e);
-    } catch (IOException e) {
-      // The bridge is checked when the provider answers.
-    }
+    SigningExtension signing = settlement.find(SigningExtension.class).orElseThrow();
+    return new BridgeWriter(
+        kind.contract,
+        proofs,
+        new StateUpdates(Scheduler.SYSTEM, signing::exchange, Optional.empty(), Optional.empty()));
   }
 
   /**
@@ -163,7 +115,7 @@ public final class Rollup<R> implements AutoCloseable {
    */
   public static String deploy(URI provider, String payer, Genesis genesis)
       throws IOException, InterruptedException {
-    return deploy(provider, payer, genesis, STEP, InboxContract.WINDOW);
+    return deploy(provider, payer, genesis, STEP, MessageQueue.WINDOW);
   }
 
   /**
@@ -187,20 +139,29 @@ public final class Rollup<R> implements AutoCloseable {
   public static String deploy(
       URI provider, String payer, Membership first, long step, Duration window)
       throws IOException, InterruptedException {
-    require(step >= 1 && step <= MAX_STEP, "the step must be 1 to 1,024 blocks, not " + step);
-    require(
-        window.toSeconds() >= 1 && window.compareTo(MAX_WINDOW) <= 0,
-        "the window must be 1 s to 30 days, not " + window);
+    return deploy(Collections.singletonList(provider), payer, first, step, window);
+  }
+
+  /**
+   * Like {@link #deploy(URI, String, Membership, long, Duration)}, failing over among providers.
+   */
+  public static String deploy(
+      List<URI> providers, String payer, Membership first, long step, Duration window)
+      throws IOException, InterruptedException {
+    MessageQueue.requireStep(step);
+    MessageQueue.requireWindow(window);
     if (first.epoch().equals(Epoch.FIRST)) {
       requireAddresses(Roster.of(first.genesis()));
     }
-    EthereumKey key = Account.key(payer);
-    try (Http http = new Http("hotshot-l1-deploy-http", JsonRpc.MAX_RESPONSE_BYTES)) {
-      Rpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
+    Payer account = Payer.of(payer);
+    try (L1Client l1 = SharedClient.open(providers)) {
       BridgeCreation contracts = StateBridgeCode.of(l1).startingWith(first, step, window);
-      BridgeCreation.requireProxy(l1);
-      contracts.create(new Deployer(l1, key));
-      return contracts.bridge().toString();
+      return Sender.wallet(l1, account)
+          .pay(
+              payment -> {
+                contracts.create(payment);
+                return contracts.bridge().toString();
+              });
     }
   }
 
@@ -214,7 +175,14 @@ public final class Rollup<R> implements AutoCloseable {
    * @throws IllegalArgumentException if the address or the URL is malformed
    */
   public static <R> Builder<R> builder(StateBuilder<R> node, String bridge, URI provider) {
-    return new Builder<>(node, bridge, provider);
+    return builder(node, bridge, Collections.singletonList(provider));
+  }
+
+  /**
+   * Like {@link #builder(StateBuilder, String, URI)}, for a node that fails over among providers.
+   */
+  public static <R> Builder<R> builder(StateBuilder<R> node, String bridge, List<URI> providers) {
+    return new Builder<>(node, Ethereum.builder(providers).bridge(bridge));
   }
 
   /** Returns the state machine's node. Close the rollup, which closes it. */
@@ -241,7 +209,14 @@ public final class Rollup<R> implements AutoCloseable {
   public List<Claim> claims(String to, long fromIndex) {
     Bytes recipient = EthereumAddress.parse(to).bytes();
     require(fromIndex >= 0, "the index must be 0 or more, not " + fromIndex);
-    long count = watch.withdrawals();
+    long count = kind.confirmed();
+    if (count < 0) {
+      throw new RequestException(
+          RequestException.Reason.UNAVAILABLE,
+          false,
+          "this node does not know yet what the bridge has confirmed (%s); try again, or ask another"
+              .formatted(problem().orElse("it waits for the chain to follow the bridge")));
+    }
     return fromIndex >= count
         ? List.of()
         : await(BridgeAccess.of(state).claims(recipient, fromIndex, count, PAGE));
@@ -256,6 +231,7 @@ public final class Rollup<R> implements AutoCloseable {
    *     height any more, or has not reached it
    */
   public SettledProof proveSettled(Bytes key) throws IOException {
+    StateBridgeContract bridge = kind.contract;
     StateBridgeContract.Terms terms = bridge.terms();
     String head = Json.quantity(bridge.provider().call("eth_blockNumber").counter());
     AcceptedState accepted =
@@ -293,16 +269,17 @@ public final class Rollup<R> implements AutoCloseable {
 
   /** Returns the light client's height in a finalized L1 block; 0 if unknown. */
   public long settledHeight() {
-    return watch.settledHeight();
+    return status().settledHeight().orElse(0);
   }
 
-  /** Returns why deposits, settlement or the stake table do not work on this node, if so. */
+  /** Returns the state of deposits, settlement, stakes and the payer. Does not block. */
+  public EthereumStatus status() {
+    return ethereum.status();
+  }
+
+  /** Returns the first of the {@linkplain EthereumStatus#problems problems}, if there is one. */
   public Optional<String> problem() {
-    return state
-        .l1Status()
-        .problem()
-        .or(watch::problem)
-        .or(() -> staked.flatMap(it -> it.status().problem()));
+    return status().problems().values().stream().findFirst();
   }
 
   /**
@@ -311,16 +288,13 @@ public final class Rollup<R> implements AutoCloseable {
    * the node is still a member, so first wait for {@link io.hotshot4j.api.EpochStatus#mayLeave}.
    */
   public Optional<String> reasonToStay() {
-    return signing.latest().flatMap(SignatureExchange::obstacle);
+    return settlement.reasonToStay();
   }
 
   /** Stops the node. A transaction that has been sent to L1 may still be mined. Idempotent. */
   @Override
   public void close() {
-    try (state;
-        http) {
-      watch.close();
-    }
+    state.close();
   }
 
   private static void require(boolean condition, String message) {
@@ -336,23 +310,12 @@ public final class Rollup<R> implements AutoCloseable {
    */
   public static final class Builder<R> {
     private final StateBuilder<R> node;
-    private final EthereumAddress bridge;
-    private final URI provider;
-    private final L1Follower.Builder follower;
-    private Optional<EthereumKey> payer = Optional.empty();
-    private Optional<EthereumAddress> table = Optional.empty();
-    private Optional<Epoch> trusted = Optional.empty();
-    private Optional<KeyPair> key = Optional.empty();
-    private Duration interval = Duration.ofMinutes(1);
-    private Duration pollInterval = Duration.ofSeconds(4);
-    private long gasPerDay = WriterSettings.GAS_PER_DAY;
-    private long maxGasPrice = WriterSettings.MAX_GAS_PRICE;
+    private final Ethereum.Builder ethereum;
+    private final Settlement.Builder signing = Settlement.builder();
 
-    private Builder(StateBuilder<R> node, String bridge, URI provider) {
+    private Builder(StateBuilder<R> node, Ethereum.Builder ethereum) {
       this.node = Objects.requireNonNull(node, "node");
-      this.bridge = EthereumAddress.parse(bridge);
-      this.provider = provider;
-      follower = L1Follower.builder(bridge, provider);
+      this.ethereum = ethereum;
     }
 
     /**
@@ -362,38 +325,31 @@ public final class Rollup<R> implements AutoCloseable {
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
     public Builder<R> payer(String secret) {
-      payer = Optional.of(Account.key(secret));
+      ethereum.payer(secret);
       return this;
     }
 
-    /**
-     * Sets how often to post a state (default 1 minute). A withdrawal waits up to this long. Each
-     * state costs gas, also on an idle chain.
-     */
+    /** Posts states at a fixed interval, as {@link Ethereum.Builder#interval} does. */
     public Builder<R> interval(Duration period) {
-      require(period.toMillis() > 0, "the interval must be at least 1 ms, not " + period);
-      interval = period;
+      ethereum.interval(period);
       return this;
     }
 
-    /** Sets the time between polls of L1, from 100 ms to a minute (default 4 s). */
+    /** Sets the time between polls of L1, as {@link Ethereum.Builder#pollInterval} does. */
     public Builder<R> pollInterval(Duration period) {
-      follower.pollInterval(period);
-      pollInterval = period;
+      ethereum.pollInterval(period);
       return this;
     }
 
     /** Sets the most gas to spend in 24 hours, counted since the start (default 500,000,000). */
     public Builder<R> gasPerDay(long gas) {
-      require(gas >= 0, "gasPerDay must be 0 or more, not " + gas);
-      gasPerDay = gas;
+      ethereum.gasPerDay(gas);
       return this;
     }
 
     /** Sets the gas price in wei above which posting waits (default 500 gwei). */
     public Builder<R> maxGasPrice(long wei) {
-      require(wei >= 0, "maxGasPrice must be 0 or more, not " + wei);
-      maxGasPrice = wei;
+      ethereum.maxGasPrice(wei);
       return this;
     }
 
@@ -402,7 +358,7 @@ public final class Rollup<R> implements AutoCloseable {
      * buy a quorum and take the bridge's funds.
      */
     public Builder<R> stakeTable(String address) {
-      table = Optional.of(EthereumAddress.parse(address));
+      ethereum.stakeTable(address);
       return this;
     }
 
@@ -411,22 +367,14 @@ public final class Rollup<R> implements AutoCloseable {
      * members have changed between the deployment and the first batch from L1.
      */
     public Builder<R> trustedEpoch(Epoch first) {
-      trusted = Optional.of(first);
+      ethereum.trustedEpoch(first);
       return this;
     }
 
     /** Derives the member's Ethereum key from this key, as {@link Settlement.Builder#key} does. */
     public Builder<R> key(KeyPair source) {
-      key = Optional.of(source);
+      signing.key(source);
       return this;
-    }
-
-    private Function<EthereumAddress, WriterSettings> writing() {
-      Duration period = interval;
-      long gas = gasPerDay;
-      long price = maxGasPrice;
-      return at ->
-          new WriterSettings(List.of(provider), at, period, WriterSettings.PATIENCE, gas, price);
     }
 
     /**
@@ -439,17 +387,7 @@ public final class Rollup<R> implements AutoCloseable {
      *     bridge for this genesis
      */
     public Rollup<R> start() {
-      Http http = new Http("hotshot-rollup-http", JsonRpc.MAX_RESPONSE_BYTES);
-      Rollup<R> rollup;
-      try {
-        rollup = new Rollup<>(this, http);
-      } catch (RuntimeException e) {
-        http.close();
-        throw e;
-      }
-      rollup.refuseForgedBridge();
-      rollup.watch.start();
-      return rollup;
+      return new Rollup<>(this);
     }
   }
 }

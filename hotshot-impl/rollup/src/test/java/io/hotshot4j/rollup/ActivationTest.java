@@ -16,6 +16,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeException;
@@ -25,6 +26,9 @@ import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -234,7 +238,7 @@ class ActivationTest {
   @Tag("slow")
   void aRepeatedDepositIsTheSameTransaction() throws Exception {
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
-        L1Wallet wallet = wallet(bridge)) {
+        L1Wallet wallet = walletInVirtualTime(bridge)) {
       bridge.takesTransactions = true;
       for (int i = 0; i < 2; i++) {
         assertFails(
@@ -244,5 +248,12 @@ class ActivationTest {
       }
       assertEquals(1, bridge.sent.stream().distinct().count());
     }
+  }
+
+  /** A wallet waits for minutes before it gives up. */
+  private static L1Wallet walletInVirtualTime(FakeBridge bridge) {
+    JsonRpc provider = new JsonRpc(bridge.url(), Duration.ofSeconds(20));
+    SharedClient l1 = new SharedClient(new L1Client(List.of(provider), new VirtualTime(0)));
+    return L1Wallet.connect(l1, bridge.address.toString(), SECRET);
   }
 }

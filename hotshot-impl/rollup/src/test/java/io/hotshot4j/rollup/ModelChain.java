@@ -55,8 +55,7 @@ import java.util.function.BooleanSupplier;
 /** A chain with a bridge on a {@link ModelL1}, and its real writers, in virtual time. */
 final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
   static final Duration MINUTE = Duration.ofMinutes(1);
-  private static final Genesis GENESIS =
-      Rollup.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(0))));
+  static final Genesis GENESIS = Rollup.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(0))));
 
   enum Kind {
     STATE_MACHINE,
@@ -74,7 +73,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
 
   private final Kind kind;
 
-  private final OwnChain chain;
+  final OwnChain chain;
   private final List<BridgeAccess.Account> states = new ArrayList<>();
   private final List<Payload> payloads = new ArrayList<>();
   private final List<BatchWriter> writers = new ArrayList<>();
@@ -278,7 +277,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
             new RequestException(RequestException.Reason.NOT_RETAINED, false, "gone"));
   }
 
-  @SuppressWarnings("MissingOverride")
+  @Override
   public CompletableFuture<Long> withdrawals() {
     return CompletableFuture.completedFuture(withdrawals);
   }

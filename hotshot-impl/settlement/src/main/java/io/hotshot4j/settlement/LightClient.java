@@ -1,33 +1,38 @@
 package io.hotshot4j.settlement;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
-import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.l1.Account;
+import io.hotshot4j.support.internal.http.ProviderUrls;
 import io.hotshot4j.support.internal.l1.BatchWriter;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.Destination;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.ParentChain;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +41,8 @@ import org.slf4j.LoggerFactory;
  * Follows the network's light client contract on L1 and, with a payer, posts finalized states to
  * it. Failures are logged, shown in {@link #problem} or the {@link #writer}'s status, and retried;
  * none reaches the node. Messages contain neither the payer's secret nor more of a URL than its
- * host and port. Thread-safe.
+ * host and port. {@link Ethereum} runs one itself, and also reports what other payers fail to do.
+ * Thread-safe.
  */
 public final class LightClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LightClient.class);
@@ -44,6 +50,7 @@ public final class LightClient implements AutoCloseable {
   private final FinalityPoller follower;
   private final Optional<HttpCertificates> sequencers;
   private final Optional<BatchWriter> writer;
+  private final Runnable onClose;
 
   /**
    * The progress of the writer.
@@ -55,21 +62,49 @@ public final class LightClient implements AutoCloseable {
    */
   public record WriterStatus(long height, long states, long gasLastDay, Optional<String> problem) {}
 
-  private LightClient(Builder builder, Settlement settlement) {
-    Genesis genesis = settlement.exchange().chain().epochs().latest().genesis();
-    WriterSettings l1 = builder.settings();
+  /** A builder's values. The payer, with its budget, outlasts the runs of a node. */
+  record Settings(
+      L1Client l1,
+      Optional<EthereumAddress> address,
+      Optional<EthereumAddress> inbox,
+      Optional<Sender> payer,
+      Optional<Duration> interval,
+      Optional<Supplier<List<URI>>> sequencers,
+      Consumer<BlockHeight> onSettled) {
+    /** Returns the time between the writer's rounds. */
+    Duration round() {
+      return interval.orElse(Duration.ofMinutes(1));
+    }
+  }
+
+  LightClient(
+      Settings settings,
+      EthereumAddress address,
+      Settlement node,
+      Optional<ChainKind> kind,
+      Runnable onClose) {
+    this.onClose = onClose;
+    L1Client l1 = settings.l1();
+    Genesis genesis = node.exchange().chain().epochs().latest().genesis();
     SettledHeights heights =
         new SettledHeights(
-            l1.contract(), () -> settlement.exchange().requireRunning().chain(), builder.onSettled);
-    follower = new FinalityPoller(l1.providers(), l1.interval(), heights);
-    sequencers = builder.sequencers.map(urls -> new HttpCertificates(genesis, urls));
-    StateUpdates updates = new StateUpdates(settlement::exchange, sequencers);
-    writer = builder.payer.map(key -> new BatchWriter(l1, l1.account(key), updates));
-    builder
-        .inbox
-        .map(inbox -> new Confirmations(inbox, genesis.hash(), settlement.blocks()))
-        .ifPresent(confirmations -> writer.ifPresent(it -> it.confirming(confirmations)));
-    LOG.info("following the light client {} on L1", l1.contract());
+            address, () -> node.exchange().requireRunning().chain(), settings.onSettled());
+    follower = new FinalityPoller(l1, settings.interval(), heights);
+    sequencers = settings.sequencers().map(urls -> new HttpCertificates(genesis, urls));
+    Optional<EthereumAddress> onDemand =
+        settings.inbox().filter(any -> settings.interval().isEmpty());
+    StateUpdates updates = new StateUpdates(l1.scheduler(), node::exchange, sequencers, onDemand);
+    Function<Destination, BatchWriter> create =
+        to -> new BatchWriter(l1, address, settings.round(), settings.payer().orElseThrow(), to);
+    writer =
+        settings
+            .payer()
+            .map(
+                any ->
+                    kind.isEmpty()
+                        ? create.apply(updates)
+                        : kind.get().writer(genesis.hash(), updates, create));
+    LOG.info("following the light client {} on L1", address);
     follower.start();
     writer.ifPresent(BatchWriter::start);
   }
@@ -101,9 +136,12 @@ public final class LightClient implements AutoCloseable {
 
   private static String deploy(URI provider, String payer, Membership first, Hash committee)
       throws IOException, InterruptedException {
-    try (Http http = new Http("hotshot-l1-deploy-http", JsonRpc.MAX_RESPONSE_BYTES)) {
-      Rpc l1 = new JsonRpc(http, provider, WriterSettings.PATIENCE);
-      return ContractCode.lightClient(new Deployer(l1, Account.key(payer)), first, committee)
+    Payer account = Payer.of(payer);
+    try (L1Client l1 = L1Client.open(Collections.singletonList(provider))) {
+      ParentChain.requireEvm(l1);
+      Bytes code = ContractCode.lightClient(first.genesis().hash(), first.epoch(), committee);
+      return Sender.wallet(l1, account)
+          .pay(payment -> payment.create(code, BigInteger.ZERO))
           .toString();
     }
   }
@@ -111,10 +149,12 @@ public final class LightClient implements AutoCloseable {
   /**
    * Returns a builder for the contract at an address.
    *
-   * @param providers JSON-RPC URLs of L1, at least one; they are used in rotation
+   * @param providers JSON-RPC URLs of L1, at least one; the client fails over among them
    */
   public static Builder builder(String address, List<URI> providers) {
-    return new Builder(EthereumAddress.parse(address), providers);
+    Builder builder = new Builder(providers);
+    builder.address = Optional.of(EthereumAddress.parse("the light client", address));
+    return builder;
   }
 
   /** Returns the contract's height in a finalized L1 block; 0 if unknown. It never decreases. */
@@ -148,24 +188,24 @@ public final class LightClient implements AutoCloseable {
     writer.ifPresent(BatchWriter::close);
     sequencers.ifPresent(HttpCertificates::close);
     follower.close();
+    onClose.run();
   }
 
   /** Configures a light client. Not thread-safe. */
   public static final class Builder {
-    private final EthereumAddress address;
+    Optional<EthereumAddress> address = Optional.empty();
     private final List<URI> providers;
-    private Optional<EthereumKey> payer = Optional.empty();
+    private Optional<Payer> payer = Optional.empty();
     private Optional<EthereumAddress> inbox = Optional.empty();
     private Optional<Supplier<List<URI>>> sequencers = Optional.empty();
-    private Duration interval = Duration.ofMinutes(1);
+    private Optional<Duration> interval = Optional.empty();
     private long gasPerDay = WriterSettings.GAS_PER_DAY;
     private long maxGasPrice = WriterSettings.MAX_GAS_PRICE;
     private Consumer<BlockHeight> onSettled = height -> {};
 
-    private Builder(EthereumAddress address, List<URI> providers) {
-      this.address = address;
-      this.providers = List.copyOf(providers);
-      require(!providers.isEmpty(), "at least one L1 provider is required");
+    Builder(List<URI> providers) {
+      require(providers != null, "at least one L1 provider is required");
+      this.providers = providers instanceof SharedClient ? providers : ProviderUrls.of(providers);
     }
 
     /**
@@ -174,7 +214,7 @@ public final class LightClient implements AutoCloseable {
      * @param secret a private key in hex, or a mnemonic, whose first account is used
      */
     public Builder payer(String secret) {
-      payer = Optional.of(Account.key(secret));
+      payer = Optional.of(Payer.of(secret));
       return this;
     }
 
@@ -188,14 +228,19 @@ public final class LightClient implements AutoCloseable {
      * @param address the contract's address
      */
     public Builder inbox(String address) {
-      inbox = Optional.of(EthereumAddress.parse(address));
+      inbox = Optional.of(EthereumAddress.parse("the inbox", address));
       return this;
     }
 
-    /** Sets how often to post a state and to read L1's finality (default 1 minute). */
+    /**
+     * Sets how often to post a state, also on an idle chain, and to read L1's finality. By default,
+     * a state is posted every minute; with a bridge as the {@link #inbox}, only in a minute in
+     * which something needs one, and otherwise every hour or quarter of the bridge's window,
+     * whichever is shorter.
+     */
     public Builder interval(Duration period) {
       require(period.toMillis() > 0, "the interval must be at least 1 ms, not " + period);
-      interval = period;
+      interval = Optional.of(period);
       return this;
     }
 
@@ -246,12 +291,20 @@ public final class LightClient implements AutoCloseable {
      * @throws IllegalStateException if the node has not started, or its network has a DA committee
      */
     public LightClient start(Settlement node) {
-      return new LightClient(this, node);
+      node.exchange(); // It throws before anything is open.
+      L1Client l1 = connect();
+      Optional<ChainKind> kind = inbox.map(at -> new BlockTreeKind(node, l1, at));
+      return new LightClient(settings(l1), address.orElseThrow(), node, kind, l1::close);
     }
 
-    private WriterSettings settings() {
-      return new WriterSettings(
-          providers, address, interval, WriterSettings.PATIENCE, gasPerDay, maxGasPrice);
+    L1Client connect() {
+      return SharedClient.open(providers);
+    }
+
+    Settings settings(L1Client l1) {
+      Optional<Sender> sender =
+          payer.map(it -> Sender.writer(l1, it, WriterSettings.PATIENCE, maxGasPrice, gasPerDay));
+      return new Settings(l1, address, inbox, sender, interval, sequencers, onSettled);
     }
 
     private static void require(boolean condition, String message) {

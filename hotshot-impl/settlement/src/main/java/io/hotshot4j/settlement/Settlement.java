@@ -34,20 +34,22 @@ import java.util.function.Function;
 /**
  * Makes a node sign {@linkplain FinalizedState finalized states} for contracts, and keep each
  * committee's signatures on the end of its epoch. A member signs only blocks that it has decided
- * itself. Add one instance to each node, and start a {@link LightClient} on at least one of them.
- * In a network with a DA committee it signs nothing. Thread-safe.
+ * itself. Add one instance to each node, and an {@link Ethereum} with a payer to at least one of
+ * them. In a network with a DA committee it signs nothing. Thread-safe.
  */
 public final class Settlement implements NodeExtension {
   private final Optional<Members> members;
   private final SigningExtension signing;
   private final BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths;
-  private final boolean hasBlockTree;
+  private final boolean hasRoot;
+  private final boolean hasPaths;
 
   private Settlement(Builder builder) {
     members = builder.members;
     signing = new SigningExtension(members, builder.key, builder.roots);
     paths = builder.paths;
-    hasBlockTree = builder.hasRoot && builder.hasPaths;
+    hasRoot = builder.hasRoot;
+    hasPaths = builder.hasPaths;
   }
 
   /** Returns a builder for the extension of one node. */
@@ -69,6 +71,11 @@ public final class Settlement implements NodeExtension {
   /** Returns the seat of a member whose Ethereum key is derived from {@link Builder#key}. */
   public static Seat seat(Member member, KeyPair source) {
     return new Seat(member, Optional.of(SigningExtension.address(member.key(), source)));
+  }
+
+  @Override
+  public <T> Optional<T> find(Class<T> type) {
+    return NodeExtension.super.find(type).or(() -> signing.find(type));
   }
 
   @Override
@@ -109,7 +116,7 @@ public final class Settlement implements NodeExtension {
    *     the current one
    */
   public Optional<String> objectionToBridge(L1Bridge bridge, Optional<Epoch> trusted) {
-    if (members.isEmpty() || !hasBlockTree) {
+    if (members.isEmpty() || !hasRoot || !hasPaths) {
       return Optional.of(
           "a bridge needs a Settlement with members, and with the root and the paths of the block"
               + " tree");
@@ -129,6 +136,14 @@ public final class Settlement implements NodeExtension {
    */
   public Optional<String> reasonToStay() {
     return signing.latest().flatMap(SignatureExchange::obstacle);
+  }
+
+  Optional<Members> members() {
+    return members;
+  }
+
+  boolean hasRoot() {
+    return hasRoot;
   }
 
   /** Returns the blocks of whichever run is the latest. */

@@ -18,17 +18,19 @@ import io.hotshot4j.settlement.internal.seats.Sealed;
 import io.hotshot4j.settlement.internal.seats.SeatChannel;
 import io.hotshot4j.settlement.internal.seats.TableReader;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.ProviderUrls;
 import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -41,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * Takes a network's members and their stakes from a stake table on L1. The members approve ordinary
  * {@linkplain Change changes}, each of which moves less than a third of the stake, until they are
  * the sealed seats whose nodes run. Add one instance to each member, and to the node of each
- * registered key, together with its {@link Members} and its follower. Thread-safe.
+ * registered key, together with its {@link Members} and its follower, or use {@link
+ * Ethereum.Builder#stakeTable}. Thread-safe.
  *
  * <p>The node does not start with a DA committee, or with a bridge and a table that is open or has
  * another light client. Until it has an L1 position, it also does not start with the table of
@@ -55,13 +58,12 @@ public final class StakedMembers implements NodeExtension {
   private static final Duration LONGEST_ROUND = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Duration LOG_PAUSE = Duration.ofSeconds(5);
-  private static final int MAX_ANSWER_BYTES = 4 << 20;
 
   private final EthereumAddress table;
-  private final URI provider;
+  private final Function<NodeRun, L1Client> client;
   private final Members members;
   private final L1Follower follower;
-  private final Duration pollInterval;
+  private final Optional<Duration> pollInterval;
   private final Function<Rpc, TableReader.Source> sources;
   private final TableReader reader;
 
@@ -71,9 +73,20 @@ public final class StakedMembers implements NodeExtension {
       new StakeStatus(
           OptionalLong.empty(), 0, List.of(), false, "the node has not started", Optional.empty());
 
+  StakedMembers(
+      EthereumAddress table,
+      Members members,
+      L1Follower follower,
+      Optional<Duration> pollInterval,
+      Function<NodeRun, L1Client> client) {
+    this(
+        new Builder(table, client, members, follower, pollInterval),
+        rpc -> TableReader.Source.of(rpc, table));
+  }
+
   StakedMembers(Builder builder, Function<Rpc, TableReader.Source> sources) {
     this.table = builder.table;
-    this.provider = builder.provider;
+    this.client = builder.client;
     this.members = builder.members;
     this.follower = builder.follower;
     this.pollInterval = builder.pollInterval;
@@ -89,7 +102,21 @@ public final class StakedMembers implements NodeExtension {
    * @throws IllegalArgumentException if the address or the URL is malformed
    */
   public static Builder builder(String table, URI provider, Members members, L1Follower follower) {
-    return new Builder(EthereumAddress.parse(table), provider, members, follower);
+    List<URI> providers = ProviderUrls.of(Collections.singletonList(provider));
+    return new Builder(
+        EthereumAddress.parse("the stake table", table),
+        run -> run.own(L1Client.open(providers)),
+        members,
+        follower,
+        Optional.empty());
+  }
+
+  static Duration requirePollInterval(Duration period) {
+    if (period.compareTo(SHORTEST_POLL) < 0 || period.compareTo(Duration.ofMinutes(1)) > 0) {
+      throw new IllegalArgumentException(
+          "the poll interval must be 100 ms to 1 minute, not " + period);
+    }
+    return period;
   }
 
   /** Returns how far the members are from the table, and why. Does not block. */
@@ -106,16 +133,16 @@ public final class StakedMembers implements NodeExtension {
     follower.restrictBridge(reader::objectionTo);
     SeatChannel wrapped = new SeatChannel(transport);
     channel = wrapped;
-    return wrapped;
+    return wrapped.transport();
   }
 
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
-    Http http = run.own(new Http("hotshot-stake-provider", MAX_ANSWER_BYTES));
-    TableReader.Source source = sources.apply(new JsonRpc(http, provider, TIMEOUT));
+    L1Client l1 = client.apply(run);
+    TableReader.Source source = sources.apply(l1);
     Hash genesis = run.genesis().hash();
     if (!hasStarted) {
-      checkAtStart(source, genesis);
+      checkAtStart(l1, source, genesis);
       hasStarted = true;
     }
     LOG.info("taking the members from the stake table {}", table);
@@ -123,21 +150,21 @@ public final class StakedMembers implements NodeExtension {
         () -> {
           reader.poll(
               source, genesis, follower.status().position(), follower.exit(), follower.bridge());
-          return pollInterval;
+          return pollInterval.orElseGet(l1::pace);
         };
     Function<RuntimeException, Duration> failed =
         failure -> {
-          reader.fail(failure.toString());
-          return pollInterval;
+          reader.fail(Problems.describe(failure));
+          return pollInterval.orElseGet(l1::pace);
         };
-    run.own(new Worker("hotshot-stake-table", poll, failed)).start();
-    Rounds rounds = new Rounds(run, engine, Objects.requireNonNull(channel));
-    run.own(new Worker("hotshot-stake-rounds", rounds, rounds::failed)).start();
+    run.own(new Worker(l1.scheduler(), "hotshot-stake-table", poll, failed)).start();
+    Rounds rounds = new Rounds(l1.scheduler(), run, engine, Objects.requireNonNull(channel));
+    run.own(new Worker(l1.scheduler(), "hotshot-stake-rounds", rounds, rounds::failed)).start();
   }
 
-  private void checkAtStart(TableReader.Source source, Hash genesis) {
+  private void checkAtStart(L1Client l1, TableReader.Source source, Hash genesis) {
     try {
-      reader.terms(source, genesis);
+      l1.within(TIMEOUT, one -> reader.terms(source, genesis));
       Optional<String> objection = follower.readBridge().flatMap(reader::objectionTo);
       if (objection.isPresent()) {
         throw new NodeException(objection.get());
@@ -157,15 +184,19 @@ public final class StakedMembers implements NodeExtension {
     private final HotShotNode engine;
     private final SeatChannel transport;
     private final Agreement agreement;
-    private final WaitLog problems =
-        new WaitLog(
-            System::nanoTime,
-            cause -> LOG.info("waiting for the stake table: {}", cause),
-            cause -> LOG.warn("cannot follow the stake table: {}", cause));
-    private long loggedNanos = System.nanoTime() - LOG_PAUSE.toNanos();
+    private final Scheduler time;
+    private final WaitLog problems;
+    private long loggedNanos;
     private String logged = "";
 
-    Rounds(NodeRun run, HotShotNode engine, SeatChannel transport) {
+    Rounds(Scheduler time, NodeRun run, HotShotNode engine, SeatChannel transport) {
+      this.time = time;
+      this.problems =
+          new WaitLog(
+              time::nanoTime,
+              cause -> LOG.info("waiting for the stake table: {}", cause),
+              cause -> LOG.warn("cannot follow the stake table: {}", cause));
+      this.loggedNanos = time.nanoTime() - LOG_PAUSE.toNanos();
       this.engine = engine;
       this.transport = transport;
       this.agreement =
@@ -175,7 +206,7 @@ public final class StakedMembers implements NodeExtension {
     @Override
     public Duration run() throws InterruptedException {
       TableReader.Result read = reader.result();
-      long now = System.currentTimeMillis();
+      long now = time.currentTimeMillis();
       EpochHistory epochs = engine.epochs();
       transport.admit(read.sealed(), epochs.latest(), epochs::membership, now);
       Optional<ChangeStatus> chain = members.status();
@@ -190,7 +221,7 @@ public final class StakedMembers implements NodeExtension {
                 round.detail(),
                 read.problem()));
       }
-      return pollInterval.compareTo(LONGEST_ROUND) < 0 ? pollInterval : LONGEST_ROUND;
+      return pollInterval.filter(it -> it.compareTo(LONGEST_ROUND) < 0).orElse(LONGEST_ROUND);
     }
 
     Duration failed(RuntimeException failure) {
@@ -202,15 +233,15 @@ public final class StakedMembers implements NodeExtension {
               last.notReady(),
               last.isCurrent(),
               last.detail(),
-              Optional.of(failure.toString())));
+              Optional.of(Problems.describe(failure))));
       return LONGEST_ROUND;
     }
 
     private void report(StakeStatus now) {
       status = now;
       now.problem().ifPresentOrElse(problems::warn, problems::end);
-      if (!now.detail().equals(logged) && System.nanoTime() - loggedNanos >= LOG_PAUSE.toNanos()) {
-        loggedNanos = System.nanoTime();
+      if (!now.detail().equals(logged) && time.nanoTime() - loggedNanos >= LOG_PAUSE.toNanos()) {
+        loggedNanos = time.nanoTime();
         logged = now.detail();
         LOG.info("stake table: {}", logged);
       }
@@ -224,7 +255,9 @@ public final class StakedMembers implements NodeExtension {
     @Override
     public Optional<String> obstacle() {
       NodeReadiness readiness = engine.readiness();
-      return readiness.isReady() ? transport.membershipProblem() : Optional.of(readiness.detail());
+      return readiness.isReady()
+          ? transport.transport().membershipProblem()
+          : Optional.of(readiness.detail());
     }
 
     @Override
@@ -236,34 +269,31 @@ public final class StakedMembers implements NodeExtension {
   /** Configures the extension. */
   public static final class Builder {
     private final EthereumAddress table;
-    private final URI provider;
+    private final Function<NodeRun, L1Client> client;
     private final Members members;
     private final L1Follower follower;
-    private Duration pollInterval = Duration.ofSeconds(4);
+    private Optional<Duration> pollInterval;
 
-    private Builder(EthereumAddress table, URI provider, Members members, L1Follower follower) {
-      String scheme = String.valueOf(provider.getScheme()).toLowerCase(Locale.ROOT);
-      if (!List.of("http", "https").contains(scheme) || provider.getHost() == null) {
-        throw new IllegalArgumentException(
-            "the L1 provider's URL must start with http:// or https:// and name a valid host");
-      }
+    private Builder(
+        EthereumAddress table,
+        Function<NodeRun, L1Client> client,
+        Members members,
+        L1Follower follower,
+        Optional<Duration> pollInterval) {
       this.table = table;
-      this.provider = provider;
+      this.client = client;
+      this.pollInterval = pollInterval;
       this.members = Objects.requireNonNull(members, "members");
       this.follower = Objects.requireNonNull(follower, "follower");
     }
 
     /**
-     * Sets the time between reads of the table, from 100 ms to a minute. The default is 4 seconds.
-     * Nodes exchange frames at this interval, but at least every second. Members should use the
-     * same.
+     * Sets the time between reads of the table, from 100 ms to a minute. The default follows the
+     * pace of L1. Nodes exchange frames at this interval, but at least every second. Members should
+     * use the same.
      */
     public Builder pollInterval(Duration interval) {
-      if (interval.compareTo(SHORTEST_POLL) < 0 || interval.compareTo(Duration.ofMinutes(1)) > 0) {
-        throw new IllegalArgumentException(
-            "the poll interval must be 100 ms to 1 minute, not " + interval);
-      }
-      this.pollInterval = interval;
+      pollInterval = Optional.of(requirePollInterval(interval));
       return this;
     }
 

@@ -16,7 +16,6 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.state.internal.backend.JdbcBackend;
-import io.hotshot4j.state.internal.front.Following;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
@@ -25,8 +24,6 @@ import io.hotshot4j.transport.Transport;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,7 +49,6 @@ public final class StateBuilder<R> {
   private final StateBackend backend;
   private final Node.Builder node = Node.builder();
   private final StateRuns<R> runs = new StateRuns<>();
-  private final List<NodeExtension> extensions = new ArrayList<>();
 
   /** The configured storage, until the engine takes it over. */
   private final AtomicReference<@Nullable ConsensusStorage> storage = new AtomicReference<>();
@@ -154,22 +150,11 @@ public final class StateBuilder<R> {
 
   /** Adds an extension, as {@link Node.Builder#with} does. */
   public StateBuilder<R> with(NodeExtension extension) {
-    if (extension instanceof Following following) {
-      if (runs.follower().isPresent() || extensions.stream().anyMatch(following.isSettlement())) {
-        throw new IllegalStateException(
-            "remove followL1 and Settlement from the node, because a Rollup adds its own");
-      }
-      return l1Source(following.follower());
-    }
-    if (extension instanceof Members && runs.members.isPresent()) {
+    if (extension instanceof Members && !node.findAll(Members.class).isEmpty()) {
       throw new IllegalStateException(
           "a node can have only one Members, and a Rollup adds its own");
     }
     node.with(extension);
-    extensions.add(extension);
-    if (extension instanceof Members members) {
-      runs.members = Optional.of(members);
-    }
     return this;
   }
 
@@ -182,7 +167,8 @@ public final class StateBuilder<R> {
    * <p>{@link #start} fails if blocks are too small for a batch, if the view timeout is below 128
    * microseconds for each unit of a call's work limit (32 s for the default limit), or if the
    * provider shows that the inbox is a bridge or belongs to another chain. It does not need the
-   * provider to be reachable. For a bridge, use {@code Rollup} in {@code hotshot-rollup}.
+   * provider to be reachable. For a bridge, use {@code Ethereum} or {@code Rollup}, with {@code
+   * hotshot-rollup}.
    *
    * @param inbox the address of the contract, as {@code 0x} and 40 hexadecimal digits
    * @param provider a JSON-RPC endpoint of L1, which no other member should use
@@ -193,7 +179,7 @@ public final class StateBuilder<R> {
   }
 
   /**
-   * Like {@link #followL1(String, URI)}, with another time between polls than 4 s.
+   * Like {@link #followL1(String, URI)}, with a fixed time between polls.
    *
    * @param pollInterval from 100 ms to a minute, and the same on all members
    */

@@ -7,12 +7,10 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.state.internal.app.GenesisCheck;
-import io.hotshot4j.state.internal.app.L1Entries;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
@@ -162,15 +160,7 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
 
   @Override
   public L1Status l1Status() {
-    L1Entries entries = runs.latest().application().l1();
-    L1Status read =
-        runs.follower().map(L1Follower::status).orElseGet(ReplicatedState.super::l1Status);
-    return new L1Status(
-        entries.position(),
-        read.undelivered(),
-        read.missingSigners(),
-        read.dropped(),
-        entries.problem().or(read::problem));
+    return runs.l1Status();
   }
 
   @Override

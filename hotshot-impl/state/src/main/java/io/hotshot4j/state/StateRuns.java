@@ -5,29 +5,33 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.l1.L1Status;
+import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.state.internal.app.L1Entries;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.backend.Outage;
 import io.hotshot4j.state.internal.backend.PatientBackend;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.internal.bridge.BridgeReads;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Setting;
 import io.hotshot4j.state.internal.front.SystemScheduler;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
-import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.machine.StateMachine;
-import io.hotshot4j.transport.Transport;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each run of a node its own application and frontend, on the same backend. */
@@ -89,11 +93,9 @@ final class StateRuns<R> implements NodeExtension {
     }
   }
 
-  /** The extension with which the application shares its part of headers. */
-  volatile Optional<Members> members = Optional.empty();
-
   volatile Retention history = Retention.NONE;
 
+  /** The source that the builder has set, or that of the latest run. */
   volatile L1Source l1 = L1Source.NONE;
 
   final Outage outage = new Outage();
@@ -101,6 +103,7 @@ final class StateRuns<R> implements NodeExtension {
   final Subscriptions subscriptions = new Subscriptions();
   volatile long receiptBytes;
 
+  private final BridgeAccess bridge = new BridgeReads(() -> latest().frontend().reads());
   private volatile PatientBackend.@Nullable Shared shared;
   private volatile @Nullable Opened<R> opened;
   private volatile @Nullable Started<R> started;
@@ -116,7 +119,8 @@ final class StateRuns<R> implements NodeExtension {
           "The genesis has a DA committee, but a state machine needs every payload on every node."
               + " Remove 'daCommittee' from the genesis, or implement DispersedApplication");
     }
-    follower().ifPresent(any -> requireRoomForEntries(run.genesis()));
+    l1 = run.l1Source();
+    follower().ifPresent(any -> L1Entries.requireCapacity(run.genesis()));
     Waiter waiter = run.own(new Waiter(lifetime, subscriptions));
     PatientBackend patient = patient(run, backend, waiter);
     StateApplication<R> application =
@@ -126,7 +130,8 @@ final class StateRuns<R> implements NodeExtension {
     application.keepReceipts(receiptBytes, subscriptions::wake);
     application.decided().retain(history);
     application.l1().follow(l1);
-    members.ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
+    run.find(Members.class)
+        .ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
     patient.onOpened();
     SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));
     waiter.scheduler = Optional.of(scheduler);
@@ -134,16 +139,6 @@ final class StateRuns<R> implements NodeExtension {
     run.own(waiter); // Again, so that no query keeps the scheduler from closing.
     // After the engine is closed, and while the scheduler can still fail the pending calls.
     run.own(() -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop()));
-  }
-
-  private static void requireRoomForEntries(Genesis genesis) {
-    int needed = EntryForm.maxPayloadBytes(genesis.committee().size());
-    if (genesis.maxBlockBytes() < needed) {
-      throw new HotShotException(
-          ("The genesis limits blocks to %d bytes, but the largest batch from L1 needs %d. Start"
-                  + " the node without followL1, or create a network with larger blocks")
-              .formatted(genesis.maxBlockBytes(), needed));
-    }
   }
 
   /**
@@ -175,8 +170,34 @@ final class StateRuns<R> implements NodeExtension {
   }
 
   @Override
-  public Transport wrapTransport(NodeRun run, Transport transport) {
-    return follower().map(it -> it.wrap(transport)).orElse(transport);
+  public void prepare(Node.Builder node) {
+    follower().map(NodeExtension::following).ifPresent(node::with);
+  }
+
+  @Override
+  public <T> Optional<T> find(Class<T> type) {
+    if (type.equals(L1Status.class) && started != null) {
+      return Optional.of(type.cast(l1Status()));
+    }
+    return Stream.of(l1, bridge)
+        .filter(it -> type.isInstance(it) && !it.equals(L1Source.NONE))
+        .map(type::cast)
+        .findFirst();
+  }
+
+  /** Adds what the application knows to the follower's status. */
+  L1Status l1Status() {
+    L1Entries entries = latest().application().l1();
+    L1Status read =
+        follower()
+            .map(L1Follower::status)
+            .orElse(new L1Status(Optional.empty(), 0, List.of(), 0, Optional.empty()));
+    return new L1Status(
+        entries.position(),
+        read.undelivered(),
+        read.missingSigners(),
+        read.dropped(),
+        entries.problem().or(read::problem));
   }
 
   private PatientBackend patient(NodeRun run, StateBackend backend, Waiter waiter) {
@@ -195,7 +216,7 @@ final class StateRuns<R> implements NodeExtension {
   public void attach(NodeRun run, HotShotNode engine) {
     Opened<R> parts = Objects.requireNonNull(opened);
     follower().ifPresent(any -> requireTimeForEntries(parts, run.options().timing().viewTimeout()));
-    follower().ifPresent(it -> NodeExtension.following(it).attach(run, engine));
+
     Setting<R> setting =
         new Setting<>(
             run.genesis(),

@@ -140,10 +140,9 @@ public final class EvmNodeProgram extends NodeProgram {
     return program.<EvmNodeProgram>getCommand().start(settings -> {});
   }
 
-  /** The follower uses the first provider. */
   @Override
-  protected Optional<URI> l1Provider() {
-    return l1.providers().stream().findFirst();
+  protected List<URI> l1Providers() {
+    return l1.providers();
   }
 
   @Override
@@ -158,7 +157,9 @@ public final class EvmNodeProgram extends NodeProgram {
     Optional<SettlementSettings> settlement = l1.settings(l1Inbox(), stakeTable());
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
-    return Sequencer.start(
-        settings, new EngineExecution(blocks.connect(engine), execution, settlement));
+    EngineExecution executor = new EngineExecution(blocks.connect(engine), execution, settlement);
+    settings.l1().ifPresent(ethereum -> l1.interval().ifPresent(ethereum::interval));
+    settings.l1().ifPresent(ethereum -> executor.addTo(ethereum));
+    return Sequencer.start(settings, executor);
   }
 }

@@ -1,13 +1,15 @@
 package io.hotshot4j.examples.evmnode.node;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineStatus;
+import io.hotshot4j.examples.common.seats.TableSettings;
+import io.hotshot4j.examples.common.seats.TableUrls;
 import io.hotshot4j.examples.evmnode.exits.ExitRoute;
 import io.hotshot4j.examples.evmnode.exits.Exits;
 import io.hotshot4j.examples.evmnode.http.BlockRoute;
@@ -15,18 +17,26 @@ import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.node.Execution;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
+import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.Pruner;
-import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.Ethereum;
+import io.hotshot4j.settlement.L1Contracts;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.javalin.config.RoutesConfig;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Executes a node's blocks on an execution client, with a new application for each run. */
 public final class EngineExecution implements Execution {
@@ -37,10 +47,8 @@ public final class EngineExecution implements Execution {
   /** That of the latest run, which may have ended. */
   private volatile Optional<EngineApplication> application = Optional.empty();
 
-  private volatile MeterRegistry meters = new CompositeMeterRegistry();
-  private volatile L1Source source = L1Source.NONE;
-  private volatile boolean readsL1;
-  private volatile Optional<Settlement> signer = Optional.empty();
+  private volatile Optional<L1Position> position = Optional.empty();
+  private volatile Supplier<List<URI>> seats = List::of;
   private volatile Optional<Exits> exits = Optional.empty();
 
   /**
@@ -55,25 +63,19 @@ public final class EngineExecution implements Execution {
     this.settlement = settlement;
   }
 
-  @Override
-  public void configure(L1Follower.Builder follower) {
-    follower.allowBridge(
-        bridge ->
-            signer
-                .orElseThrow()
-                .objectionToBridge(bridge, settings.bridgeEpoch())
-                .or(() -> client.objectionToExit(bridge.exit())));
-    readsL1 = true;
+  /** Adds what an EVM chain needs to the node's connection to L1. */
+  public void addTo(Ethereum.Builder ethereum) {
+    ethereum.allowBridge(bridge -> client.objectionToExit(bridge.exit()));
+    settings.bridgeEpoch().ifPresent(ethereum::trustedEpoch);
+    settlement.ifPresent(it -> it.applyTo(ethereum, () -> seats.get()));
+    if (settlement.filter(SettlementSettings::finalizes).isPresent()) {
+      ethereum.onSettled(height -> application.orElseThrow().onSettled(height));
+    }
   }
 
   @Override
-  public void settleWith(Settlement given) {
-    signer = Optional.of(given);
-  }
-
-  @Override
-  public void follow(L1Source given) {
-    source = given;
+  public Optional<L1Position> l1Position() {
+    return position;
   }
 
   @Override
@@ -85,9 +87,11 @@ public final class EngineExecution implements Execution {
   }
 
   @Override
-  public Run begin(Genesis genesis, Function<Epoch, Optional<Roster>> rosters) {
+  public Run begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters) {
+
+    settlement.flatMap(SettlementSettings::table).ifPresent(table -> followSeats(run, table));
     EngineApplication.Builder builder =
-        EngineApplication.builder(client, genesis, settings.forks())
+        EngineApplication.builder(client, run.genesis(), settings.forks())
             .snapshots(true) // The engine sees them only if the node prunes.
             .blockPeriod(settings.blockPeriod())
             .idlePeriod(settings.idlePeriod())
@@ -96,18 +100,38 @@ public final class EngineExecution implements Execution {
             .feeRecipients((epoch, proposer) -> feeRecipient(rosters, epoch, proposer));
     settings.buildTime().ifPresent(builder::buildTime);
     settings.feeAddress().ifPresent(builder::feeAddress);
-    followL1(builder);
+    followL1(builder, run.l1Source());
     EngineApplication begun = builder.build();
     application = Optional.of(begun);
-    return new EngineRun(begun, settlement, meters);
+    return new EngineRun(begun);
+  }
+
+  private void followSeats(NodeRun run, TableSettings table) {
+    // The node closes the client.
+    L1Contracts l1 = L1Contracts.connect(new SharedClient(run.find(L1Client.class).orElseThrow()));
+    TableUrls.Source source = () -> l1.memberUrls(table.table().toString(), run.genesis().hash());
+    seats = run.own(new TableUrls(source, table.reach(), table.interval())).start();
   }
 
   /** A network whose blocks are too small for a batch keeps running, and never gets one. */
-  private void followL1(EngineApplication.Builder builder) {
+  private void followL1(EngineApplication.Builder builder, L1Source follower) {
+    L1Source source =
+        new L1Source() {
+          @Override
+          public Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
+            return follower.entry(parent, committee);
+          }
+
+          @Override
+          public void onDecided(Optional<L1Position> decided) {
+            position = decided;
+            follower.onDecided(decided);
+          }
+        };
     try {
       builder.followL1(source, Ed25519.verifier());
     } catch (IllegalArgumentException e) {
-      if (readsL1) {
+      if (!follower.equals(L1Source.NONE)) {
         throw new SequencerException(e.getMessage() + ": start the node without --l1-inbox", e);
       }
       builder.followL1(L1Source.NONE, Ed25519.verifier());
@@ -136,7 +160,7 @@ public final class EngineExecution implements Execution {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    meters = registry;
+
     new EngineMeters(this::status).bindTo(registry);
   }
 

@@ -7,7 +7,6 @@ import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.common.seats.ReachArgument;
 import io.hotshot4j.examples.common.seats.TableSettings;
-import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -55,11 +54,12 @@ public final class SettlementArguments {
 
   @Option(
       names = "--batch-interval",
-      defaultValue = "1m",
       paramLabel = "DURATION",
       converter = Converters.Timeout.class,
-      description = "How often to post a state to L1 and to read L1's finality. [default: 1m]")
-  private Duration interval = Duration.ZERO;
+      description =
+          "How often to post a state to L1, also on an idle chain, and to read L1's finality."
+              + " [default: 1m; with a bridge, only when something needs a state, and at least hourly]")
+  private @Nullable Duration interval;
 
   @Mixin private ReachArgument reach = new ReachArgument();
   @Mixin private GasArguments gas = new GasArguments();
@@ -86,21 +86,17 @@ public final class SettlementArguments {
   }
 
   private static Map<String, String> variables() {
-    Map<String, String> all = new HashMap<>();
+    Map<String, String> all = new HashMap<>(L1Arguments.VARIABLES);
     all.put("--light-client", "ESPRESSO_SEQUENCER_LIGHT_CLIENT");
     all.put("--finalized", "ESPRESSO_SEQUENCER_FINALIZED");
-    for (String shared :
-        List.of(
-            "--l1-provider",
-            "--sequencer-mnemonic",
-            "--sequencer-url",
-            "--stake-urls",
-            "--batch-interval",
-            "--gas-per-day",
-            "--max-gas-price")) {
-      all.put(shared, L2AdaptorProgram.variable(shared));
-    }
     return Map.copyOf(all);
+  }
+
+  /**
+   * Returns {@code --batch-interval}, which also tells a node without a payer when states are late.
+   */
+  public Optional<Duration> interval() {
+    return Optional.ofNullable(interval);
   }
 
   /** Returns the URLs from {@code --l1-provider}. */
@@ -131,17 +127,20 @@ public final class SettlementArguments {
     return Optional.of(
         new SettlementSettings(
             lightClient,
-            l1.providers(),
-            interval,
             gas.gasPerDay(),
             gas.maxGasPrice(),
             account,
             members,
             finalizes,
-            inbox,
             table
                 .filter(any -> account.isPresent())
-                .map(it -> new TableSettings(it, l1.providers(), reach.get(), interval))));
+                .map(
+                    it ->
+                        new TableSettings(
+                            it,
+                            l1.providers(),
+                            reach.get(),
+                            interval().orElse(Duration.ofMinutes(1))))));
   }
 
   private static void refuseWithoutLightClient(boolean given, String option) {

@@ -1,50 +1,45 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
 import io.hotshot4j.examples.common.seats.TableSettings;
-import io.hotshot4j.settlement.LightClient;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * The configuration of a {@link LightClient}.
+ * How a node settles on L1.
  *
  * @param mnemonic that of the account that pays for posting states; empty to only follow
  * @param members API URLs of the nodes that are asked for missing signatures
  * @param finalizes whether the execution client's finalized block follows L1
- * @param inbox the inbox whose deliveries the paying account confirms
  * @param table the stake table whose URLs are asked after the {@code members}
  */
 public record SettlementSettings(
     EthereumAddress lightClient,
-    List<URI> providers,
-    Duration interval,
     long gasPerDay,
     long maxGasPrice,
     Optional<String> mnemonic,
     List<URI> members,
     boolean finalizes,
-    Optional<String> inbox,
     Optional<TableSettings> table) {
-  /** Copies the lists. */
+  /** Copies the list. */
   public SettlementSettings {
-    providers = List.copyOf(providers);
+
     members = List.copyOf(members);
   }
 
-  /** Returns a builder with these settings. */
-  public LightClient.Builder builder() {
-    LightClient.Builder builder =
-        LightClient.builder(lightClient.toString(), providers)
-            .interval(interval)
-            .gasPerDay(gasPerDay)
-            .maxGasPrice(maxGasPrice)
-            .sequencers(members);
-    mnemonic.ifPresent(builder::payer);
-    inbox.ifPresent(builder::inbox);
-    return builder;
+  /** Applies these settings, given the current URLs of the {@link #table}. */
+  public void applyTo(Ethereum.Builder ethereum, Supplier<List<URI>> seats) {
+    ethereum.lightClient(lightClient.toString()).gasPerDay(gasPerDay).maxGasPrice(maxGasPrice);
+
+    mnemonic.ifPresent(ethereum::payer);
+    if (!members.isEmpty() || table.isPresent()) {
+      ethereum.sequencers(
+          () -> Stream.concat(members.stream(), seats.get().stream()).distinct().toList());
+    }
   }
 
   /** Omits the mnemonic and the URLs, which may hold secrets. */

@@ -5,14 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.GuideCommands;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -37,38 +35,41 @@ class SettlementOptionsTest {
     SettlementSettings settings = settings(Map.of(), CONTRACT, PROVIDER).orElseThrow();
     assertFalse(settings.finalizes());
     assertEquals(Optional.empty(), settings.mnemonic());
-    assertEquals(Duration.ofMinutes(1), settings.interval());
+    assertEquals(Optional.empty(), parsed(Map.of(), CONTRACT, PROVIDER).interval());
   }
 
   @Test
   void everyOptionHasAVariable() {
+    SettlementArguments arguments =
+        parsed(
+            Map.of(
+                "ESPRESSO_SEQUENCER_LIGHT_CLIENT",
+                ADDRESS,
+                "ESPRESSO_SEQUENCER_FINALIZED",
+                "settled",
+                "ESPRESSO_SEQUENCER_URL",
+                "http://a.example,http://b.example",
+                "ESPRESSO_ZKEVM_L1_PROVIDER",
+                "http://l1.example",
+                "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC",
+                Anvil.MNEMONIC,
+                "ESPRESSO_ZKEVM_BATCH_INTERVAL",
+                "7s",
+                "ESPRESSO_ZKEVM_GAS_PER_DAY",
+                "8",
+                "ESPRESSO_ZKEVM_MAX_GAS_PRICE",
+                "9"));
     SettlementSettings settings =
-        settings(
-                Map.of(
-                    "ESPRESSO_SEQUENCER_LIGHT_CLIENT", ADDRESS,
-                    "ESPRESSO_SEQUENCER_FINALIZED", "settled",
-                    "ESPRESSO_SEQUENCER_URL", "http://a.example,http://b.example",
-                    "ESPRESSO_ZKEVM_L1_PROVIDER", "http://l1.example",
-                    "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", Anvil.MNEMONIC,
-                    "ESPRESSO_ZKEVM_BATCH_INTERVAL", "7s",
-                    "ESPRESSO_ZKEVM_GAS_PER_DAY", "8",
-                    "ESPRESSO_ZKEVM_MAX_GAS_PRICE", "9"))
-            .orElseThrow();
+        arguments.settings(Optional.empty(), Optional.empty()).orElseThrow();
+    List<URI> providers = List.of(URI.create("http://l1.example"));
+    assertEquals(providers, arguments.providers());
     assertEquals(
-        new WriterSettings(
-            List.of(URI.create("http://l1.example")),
-            EthereumAddress.parse(ADDRESS),
-            Duration.ofSeconds(7),
-            L1Arguments.TIMEOUT,
-            8,
-            9_000_000_000L),
-        new WriterSettings(
-            settings.providers(),
-            settings.lightClient(),
-            settings.interval(),
-            L1Arguments.TIMEOUT,
-            settings.gasPerDay(),
-            settings.maxGasPrice()));
+        providers,
+        parsed(Map.of("ESPRESSO_SEQUENCER_L1_PROVIDER", "http://l1.example")).providers());
+    assertEquals(Optional.of(Duration.ofSeconds(7)), arguments.interval());
+    assertEquals(EthereumAddress.parse(ADDRESS), settings.lightClient());
+    assertEquals(8, settings.gasPerDay());
+    assertEquals(9_000_000_000L, settings.maxGasPrice());
     assertTrue(settings.finalizes());
     assertTrue(settings.mnemonic().isPresent());
     assertEquals(2, settings.members().size());
@@ -158,8 +159,12 @@ class SettlementOptionsTest {
 
   private static Optional<SettlementSettings> settings(
       Map<String, String> environment, String... options) {
+    return parsed(environment, options).settings(Optional.empty(), Optional.empty());
+  }
+
+  private static SettlementArguments parsed(Map<String, String> environment, String... options) {
     SettlementArguments arguments = new SettlementArguments();
     Programs.commandLine(arguments, SettlementArguments.VARIABLES, environment).parseArgs(options);
-    return arguments.settings(Optional.empty(), Optional.empty());
+    return arguments;
   }
 }

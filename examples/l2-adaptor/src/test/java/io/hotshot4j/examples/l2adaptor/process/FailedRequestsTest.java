@@ -7,11 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
-import io.hotshot4j.examples.sequencer.node.L1Settings;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.PaysOnce;
-import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,12 +63,7 @@ class FailedRequestsTest {
     l1.mine(70);
     for (int i = 0; i < 4; i++) {
       hotshot.follow(
-          i,
-          new L1Settings(
-              L1Follower.builder(inbox, l1.url()).pollInterval(Duration.ofMillis(250)),
-              l1.url(),
-              Optional.empty(),
-              Duration.ZERO));
+          i, Ethereum.builder(List.of(l1.url())).inbox(inbox).pollInterval(Duration.ofMillis(250)));
     }
     Eventually.until("a batch", () -> hotshot.node(0).gateway().l1Position().isPresent());
     variables.put("ESPRESSO_SEQUENCER_URL", hotshot.address(0).toString());

@@ -17,12 +17,11 @@ import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
-import io.hotshot4j.examples.sequencer.node.L1Settings;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.light.BlockProof;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -99,12 +98,7 @@ class ForcedTransactionTest {
 
     for (int i = 0; i < 4; i++) {
       hotshot.follow(
-          i,
-          new L1Settings(
-              L1Follower.builder(inbox, l1.url()).pollInterval(Duration.ofMillis(250)),
-              l1.url(),
-              Optional.empty(),
-              Duration.ZERO));
+          i, Ethereum.builder(List.of(l1.url())).inbox(inbox).pollInterval(Duration.ofMillis(250)));
     }
     Eventually.until("a batch", () -> hotshot.node(0).gateway().l1Position().isPresent());
     Eventually.retryUntil(

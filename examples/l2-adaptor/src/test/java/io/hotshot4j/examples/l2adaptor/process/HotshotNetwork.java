@@ -13,7 +13,6 @@ import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.node.EpochOptions;
-import io.hotshot4j.examples.sequencer.node.L1Settings;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
@@ -21,6 +20,7 @@ import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
@@ -81,7 +81,7 @@ final class HotshotNetwork implements AutoCloseable {
   }
 
   /** Restarts a node, on another port, with a follower of L1. */
-  void follow(int index, L1Settings follower) {
+  void follow(int index, Ethereum.Builder follower) {
     nodes.get(index).close();
     nodes.set(index, Sequencer.start(settings(index, Optional.of(follower))));
     Eventually.retryUntil("it is ready", () -> nodes.get(index).gateway().readiness().ready());
@@ -103,7 +103,7 @@ final class HotshotNetwork implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + nodes.get(index).port());
   }
 
-  private SequencerSettings settings(int index, Optional<L1Settings> follower) {
+  private SequencerSettings settings(int index, Optional<Ethereum.Builder> follower) {
     return new SequencerSettings(
         OptionalLong.of(0),
         Optional.of("127.0.0.1"),

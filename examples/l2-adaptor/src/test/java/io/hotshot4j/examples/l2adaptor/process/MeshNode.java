@@ -44,13 +44,13 @@ final class MeshNode implements AutoCloseable {
     }
 
     @Override
-    protected Optional<URI> l1Provider() {
-      return Optional.ofNullable(provider);
+    protected List<URI> l1Providers() {
+      return Optional.ofNullable(provider).stream().toList();
     }
 
     @Override
-    protected Duration l1Poll() {
-      return Duration.ofMillis(500);
+    protected Optional<Duration> l1Poll() {
+      return Optional.of(Duration.ofMillis(500));
     }
 
     Sequencer start(List<String> options) {

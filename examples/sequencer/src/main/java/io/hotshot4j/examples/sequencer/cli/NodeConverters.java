@@ -10,7 +10,6 @@ import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
@@ -160,17 +159,6 @@ public final class NodeConverters {
           ("'%s' is not 'all', a block count of at least %s, or a duration of at least 1h"
                   + " such as 30d or 12h; sizes and suffixes such as K are not supported")
               .formatted(value, LEAST_BLOCKS));
-    }
-  }
-
-  /** The URL of an L1 provider. Errors do not repeat it, since it may hold a secret. */
-  static final class Provider implements ITypeConverter<URI> {
-    @Override
-    public URI convert(String value) {
-      return Converters.httpUrl(value)
-          .filter(url -> !value.matches("(?s).*,\\s*https?://.*"))
-          .orElseThrow(
-              () -> new TypeConversionException("expected one URL such as https://HOST/PATH"));
     }
   }
 

@@ -9,16 +9,16 @@ import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.sequencer.node.EpochOptions;
-import io.hotshot4j.examples.sequencer.node.L1Settings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryServer;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -128,8 +128,8 @@ public abstract class NodeProgram extends Program {
         l1());
   }
 
-  /** Returns the URL from {@code --l1-provider}, which each program declares itself. */
-  protected abstract Optional<URI> l1Provider();
+  /** Returns the URLs from {@code --l1-provider}, which each program declares itself. */
+  protected abstract List<URI> l1Providers();
 
   /** Returns the address from {@code --l1-inbox}. */
   protected Optional<String> l1Inbox() {
@@ -141,39 +141,38 @@ public abstract class NodeProgram extends Program {
     return Optional.ofNullable(arguments.stakeTable);
   }
 
-  /** Returns the time between reads of L1, which all members should share. */
-  protected Duration l1Poll() {
+  /** Returns a fixed time between reads of L1, or empty to follow its pace. */
+  protected Optional<Duration> l1Poll() {
     // The property is for tests, whose L1 finalizes at once.
-    return Duration.ofMillis(Long.getLong("hotshot4j.test.l1PollMillis", 4000));
+    return Optional.ofNullable(Long.getLong("hotshot4j.test.l1PollMillis")).map(Duration::ofMillis);
   }
 
-  private Optional<L1Settings> l1() {
+  private Optional<Ethereum.Builder> l1() {
     if (arguments.stakeTable != null && arguments.l1Inbox == null) {
       throw new ParameterException(
           program(),
           "--stake-table requires --l1-inbox and --l1-provider: members act on a seal once the"
               + " chain has followed L1 up to it");
     }
-    return l1Inbox().map(this::following);
-  }
-
-  private L1Settings following(String inbox) {
-    URI provider =
-        l1Provider()
-            .orElseThrow(
-                () ->
-                    new ParameterException(
-                        program(),
-                        "--l1-inbox requires --l1-provider, the JSON-RPC URL of L1. A node that"
-                            + " only follows the chain needs neither"));
-    try {
-      L1Follower.Builder follower = L1Follower.builder(inbox, provider).pollInterval(l1Poll());
-      return new L1Settings(follower, provider, stakeTable(), l1Poll());
-    } catch (IllegalArgumentException e) {
-      // The value may be the provider's URL, given to the wrong option.
-      String reason = String.valueOf(e.getMessage()).replace("'" + inbox + "'", "it");
-      throw new ParameterException(program(), "Invalid value for option '--l1-inbox': " + reason);
+    if (l1Providers().isEmpty()) {
+      if (l1Inbox().isPresent()) {
+        throw new ParameterException(
+            program(),
+            "--l1-inbox requires --l1-provider, the JSON-RPC URL of L1. A node that"
+                + " only follows the chain needs neither");
+      }
+      return Optional.empty();
     }
+    Ethereum.Builder ethereum = Ethereum.builder(l1Providers());
+    l1Poll().ifPresent(ethereum::pollInterval);
+    stakeTable().map(EthereumAddress::toString).ifPresent(ethereum::stakeTable);
+    try {
+      l1Inbox().ifPresent(ethereum::inbox);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(
+          program(), "Invalid value for option '--l1-inbox': " + e.getMessage());
+    }
+    return Optional.of(ethereum);
   }
 
   private StartMode startMode() {

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import com.google.common.base.Throwables;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Sources;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
@@ -51,11 +52,11 @@ public final class SequencerProgram extends NodeProgram {
   @Option(
       names = "--l1-provider",
       paramLabel = "URL",
-      converter = NodeConverters.Provider.class,
+      converter = Converters.Provider.class,
       description =
-          "JSON-RPC URL of L1, for --l1-inbox. Members must not share a provider. If the URL holds"
-              + " a key, use the variable or --config: other users of this machine can read"
-              + " options. [default: none]")
+          "Comma-separated JSON-RPC URLs of L1, for --l1-inbox. The node fails over among them."
+              + " Members must not share a provider. If a URL holds a key, use the variable or"
+              + " --config: other users of this machine can read options. [default: none]")
   private @Nullable URI provider;
 
   private SequencerProgram(Map<String, String> environment) {
@@ -77,14 +78,14 @@ public final class SequencerProgram extends NodeProgram {
   }
 
   @Override
-  protected Optional<URI> l1Provider() {
-    return Optional.ofNullable(provider);
+  protected List<URI> l1Providers() {
+    return Optional.ofNullable(provider).stream().toList();
   }
 
   @Override
   public Integer call() throws IOException {
     SequencerSettings settings = settings();
-    if (provider != null && settings.l1().isEmpty()) {
+    if (provider != null && l1Inbox().isEmpty()) {
       throw new ParameterException(
           program(), "--l1-provider requires --l1-inbox, the address of the inbox contract");
     }

@@ -1,17 +1,14 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.sequencer.http.ExecutionApi;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
-import io.hotshot4j.l1.L1Follower;
-import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.Pruner;
-import io.hotshot4j.settlement.Settlement;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,18 +21,8 @@ import java.util.function.Function;
  * database. Implementations must be thread-safe.
  */
 public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
-  /** Adjusts the follower of a node that has {@code --l1-inbox}, before it is built. */
-  default void configure(L1Follower.Builder follower) {}
-
-  /** Provides the node's settlement, before the first run. */
-  default void settleWith(Settlement settlement) {}
-
-  /**
-   * Provides the source that each run's application must use. Called once, before the first run,
-   * also on a node without a follower, which learns the decided position through it. The node
-   * starts and stops the follower.
-   */
-  default void follow(L1Source source) {}
+  /** Returns the decided L1 position, also on a node that does not read L1. */
+  Optional<L1Position> l1Position();
 
   /**
    * Prepares for one run of the engine. A node has several runs, one after the other, if it leaves
@@ -43,7 +30,7 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
    *
    * @param rosters gives the members of an epoch, or empty if the node does not know them yet
    */
-  Run begin(Genesis genesis, Function<Epoch, Optional<Roster>> rosters);
+  Run begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters);
 
   /**
    * Provides the query database of a node with a state directory, so that what must outlast pruning
@@ -67,14 +54,6 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
      * node prunes blocks, it must be a {@code SnapshotApplication} whose snapshots are empty.
      */
     ManagedApplication application();
-
-    /**
-     * Starts the services that need the engine, once the application is attached.
-     *
-     * @param settlement the node's signer for contracts
-     * @return what must be closed before the engine
-     */
-    AutoCloseable attach(HotShotNode node, Settlement settlement);
 
     /** Logs a newly decided block. */
     void log(DecidedBlock block);

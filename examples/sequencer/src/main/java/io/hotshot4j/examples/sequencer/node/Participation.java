@@ -91,11 +91,8 @@ final class Participation implements NodeExtension {
     this.nats = settings.network().nats().map(given -> Links.natsOptions(given, identity));
     ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
     this.members = Members.create(format, this::copyOfBlock);
-    gateway.l1Follower().filter(any -> execution.isEmpty()).ifPresent(members::followL1);
-    members.keepAddresses(
-        () ->
-            execution.isPresent()
-                && (gateway.l1Follower().isPresent() || gateway.l1().position().isPresent()));
+    // A node that does not read L1 cannot tell whether the inbox is a bridge.
+    members.keepAddresses(() -> execution.flatMap(Execution::l1Position).isPresent());
     this.settlement =
         Settlement.builder().members(members).root(this::rootBelow).paths(this::path).build();
     boolean hasRelay = settings.network().cdn().isPresent() || nats.isPresent();
@@ -109,10 +106,9 @@ final class Participation implements NodeExtension {
     identity.genesis().ifPresent(node::genesis);
     gateway.submissions().guardWith(gate);
     gateway.changesWith(members);
-    execution.ifPresent(it -> it.settleWith(settlement));
+
     gateway.settlesWith(settlement, this::trustsTree);
-    gateway.l1Follower().map(NodeExtension::following).ifPresent(node::with);
-    settings.l1().flatMap(l1 -> gateway.l1().followStakes(l1, members)).ifPresent(node::with);
+    gateway.ethereum().ifPresent(node::with);
     return node.key(identity.key())
         .transport(this::connect)
         .application(this::application)
@@ -199,7 +195,7 @@ final class Participation implements NodeExtension {
     ArchiveWriter writer = run.own(database.writer(chain, settings.retrieval()));
     archive = writer;
     settings.queryServer().ifPresent(server -> gateway.state().needs(writer::trouble));
-    executing = execution.map(it -> it.begin(run.genesis(), gateway::roster));
+    executing = execution.map(it -> it.begin(run, gateway::roster));
     if (executing.isPresent()) {
       return executing.get().application();
     }
@@ -244,7 +240,7 @@ final class Participation implements NodeExtension {
   public void attach(NodeRun run, HotShotNode node) {
     hasStarted = true;
     ArchiveWriter writer = requireNonNull(archive);
-    executing.ifPresent(it -> run.own(it.attach(node, settlement)));
+
     // Added again, so that it stops reading the log before the engine closes that.
     run.own(writer);
     if (Retainer.needsSnapshots(settings, state)) {

@@ -7,6 +7,7 @@ import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import io.hotshot4j.transport.cdn.CdnRefusedException;
@@ -46,9 +47,7 @@ public final class Sequencer implements AutoCloseable {
               PoolLimits.defaults(),
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()::deriveSecret));
-      settings.l1().ifPresent(l1 -> execution.ifPresent(it -> it.configure(l1.follower())));
-      settings.l1().ifPresent(l1 -> gateway.l1().use(l1.follower().build()));
-      execution.ifPresent(it -> it.follow(gateway.l1()));
+      gateway.readsL1With(settings.l1().map(Ethereum.Builder::build), execution);
       Optional<LogPayloads> payloads =
           state
               .filter(home -> settings.queryServer().isEmpty())

@@ -26,6 +26,8 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.settlement.Ethereum;
+import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
@@ -46,11 +48,13 @@ public final class SequencerGateway implements NodeGateway {
   private final Submissions submissions;
   private final NodeMeters meters;
   private final Activity activity = new Activity(Clock.systemUTC());
-  private final FollowedL1 l1 = new FollowedL1();
+
   private final boolean retrieves;
   private final EthereumKey ethereumKey;
   private volatile BooleanSupplier trustsTree = () -> false;
   private volatile Optional<Settlement> settlement = Optional.empty();
+  private volatile Optional<Ethereum> ethereum = Optional.empty();
+  private volatile Optional<Execution> execution = Optional.empty();
   private volatile Optional<Links> links = Optional.empty();
   private volatile Optional<Members> members = Optional.empty();
   private volatile Optional<Place> place = Optional.empty();
@@ -80,23 +84,33 @@ public final class SequencerGateway implements NodeGateway {
     return submissions;
   }
 
-  FollowedL1 l1() {
-    return l1;
+  Optional<Ethereum> ethereum() {
+    return ethereum;
+  }
+
+  void readsL1With(Optional<Ethereum> connection, Optional<Execution> executor) {
+    ethereum = connection;
+    execution = executor;
+  }
+
+  @Override
+  public Optional<EthereumStatus> ethereumStatus() {
+    return ethereum.map(Ethereum::status);
   }
 
   @Override
   public Optional<L1Follower> l1Follower() {
-    return l1.follower();
+    return ethereum.flatMap(it -> it.find(L1Follower.class));
   }
 
   @Override
   public Optional<StakeStatus> stakeStatus() {
-    return l1.stakeStatus();
+    return ethereumStatus().flatMap(EthereumStatus::stakes);
   }
 
   @Override
   public Optional<L1Position> l1Position() {
-    return l1.position().or(() -> members.flatMap(Members::l1Position));
+    return execution.flatMap(Execution::l1Position).or(() -> members.flatMap(Members::l1Position));
   }
 
   Meters registry() {

@@ -7,6 +7,7 @@ import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.store.QueryServer;
+import io.hotshot4j.settlement.Ethereum;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,7 +36,7 @@ import java.util.OptionalLong;
  * @param version the program's version
  * @param queryServer an external query database; empty for one in the storage directory
  * @param epochs the settings for changes of members and protocol version
- * @param l1 the contracts and the provider of a node that reads L1
+ * @param l1 the contracts and the providers of a node that reads L1
  */
 public record SequencerSettings(
     OptionalLong chainId,
@@ -58,7 +59,7 @@ public record SequencerSettings(
     String version,
     Optional<QueryServer> queryServer,
     EpochOptions epochs,
-    Optional<L1Settings> l1) {
+    Optional<Ethereum.Builder> l1) {
 
   /** Returns a copy with this port and state directory. */
   public SequencerSettings withPlace(int port, Optional<Path> storage) {

@@ -136,9 +136,9 @@ class SequencerProgramTest {
         "'' | http://127.0.0.1:1/SECRET | --l1-provider requires --l1-inbox",
         "0x12 | http://127.0.0.1:1/SECRET | 40 hex digits",
         "http://127.0.0.1:1/SECRET | http://127.0.0.1:1 | 40 hex digits",
-        "INBOX | 127.0.0.1:1/SECRET | one URL",
-        "INBOX | ws://127.0.0.1:1/SECRET | one URL",
-        "INBOX | http://127.0.0.1:1/SECRET,http://127.0.0.1:2 | one URL",
+        "INBOX | 127.0.0.1:1/SECRET | must start with http://",
+        "INBOX | ws://127.0.0.1:1/SECRET | must start with http://",
+        "INBOX | http://127.0.0.1:1/SECRET,ws://127.0.0.1:2 | L1 provider 2",
       })
   void wrongL1OptionsAreNamedWithoutTheProvidersKey(String inbox, String url, String message) {
     Map<String, String> environment = environment();

@@ -16,10 +16,10 @@ import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.l1.L1Entry;
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.Retention;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
@@ -87,7 +87,9 @@ class ForcedTransactionsTest {
       L1Position position;
       try (Sequencer node =
           start(
-              state, server, Optional.of(L1Follower.builder(FakeL1.INBOX, l1.provider().url())))) {
+              state,
+              server,
+              Optional.of(Ethereum.builder(List.of(l1.provider().url())).inbox(FakeL1.INBOX)))) {
         requireRefusal(node);
         position =
             Eventually.value(
@@ -129,7 +131,7 @@ class ForcedTransactionsTest {
       for (String inbox : List.of(FakeL1.INBOX, FakeL1.SENDER)) {
         Path state = directory.resolve(inbox);
         SequencerChain.tools(state).restore(directory.resolve("backup"));
-        var follower = Optional.of(L1Follower.builder(inbox, lying.provider().url()));
+        var follower = Optional.of(Ethereum.builder(List.of(lying.provider().url())).inbox(inbox));
         try (Sequencer node = start(state, server, follower)) {
           var ended = node.ended().toCompletableFuture();
           Eventually.until(
@@ -149,7 +151,7 @@ class ForcedTransactionsTest {
     }
   }
 
-  private static Sequencer start(Path state, CdnServer server, Optional<L1Follower.Builder> l1) {
+  private static Sequencer start(Path state, CdnServer server, Optional<Ethereum.Builder> l1) {
     return Sequencer.start(
         SampleSettings.of(
             0,

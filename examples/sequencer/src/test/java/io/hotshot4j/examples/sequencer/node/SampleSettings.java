@@ -6,11 +6,10 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.transport.cdn.CdnAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,7 +40,7 @@ public final class SampleSettings {
       Optional<Path> genesis,
       boolean rejoin,
       Retention retention,
-      Optional<L1Follower.Builder> l1) {
+      Optional<Ethereum.Builder> l1) {
     return new SequencerSettings(
         OptionalLong.of(chainId),
         Optional.of("127.0.0.1"),
@@ -71,7 +70,6 @@ public final class SampleSettings {
             Optional.empty(),
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty()),
-        // Only a stake table uses the provider and the interval.
-        l1.map(it -> new L1Settings(it, URI.create(""), Optional.empty(), Duration.ZERO)));
+        l1);
   }
 }

@@ -76,7 +76,7 @@ public final class SigningExtension implements NodeExtension {
     SharedTransport shared = new SharedTransport(inner);
     Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
     prepared = chain -> new SignatureExchange(time, chain, own, file, shared);
-    return shared;
+    return shared.transport();
   }
 
   private static SignatureFile read(Optional<Path> file) {

@@ -4,18 +4,14 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.Claim;
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
-import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
-import io.hotshot4j.state.internal.front.Following;
 import io.hotshot4j.state.internal.front.Reads;
 import io.hotshot4j.state.request.RequestException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /**
  * Proves a node's account to the bridge. The futures fail like those of {@link
@@ -44,14 +40,8 @@ public interface BridgeAccess {
     throw new IllegalArgumentException("the node must be one that StateBuilder.start returned");
   }
 
-  /**
-   * Like {@link StateBuilder#followL1}, with a follower that may allow a bridge. Throws if the node
-   * follows L1 already, or has a settlement, which would take the rollup's signatures.
-   */
-  static void follow(
-      StateBuilder<?> node, L1Follower follower, Predicate<NodeExtension> isSettlement) {
-    node.with(new Following(follower, isSettlement));
-  }
+  /** Returns the number of withdrawals and refunds in the latest applied state. */
+  CompletableFuture<Long> withdrawals();
 
   /**
    * Proves the latest applied state, which needs no history. If the node lacks that block, or has

@@ -18,6 +18,11 @@ import java.util.function.Function;
 /** Reads the account of a node. */
 public record BridgeReads(Reads.Source node) implements BridgeAccess {
   @Override
+  public CompletableFuture<Long> withdrawals() {
+    return read(0, BridgeAccount::count);
+  }
+
+  @Override
   public CompletableFuture<Account> proveLatest() {
     return node.reads().withBlock(Optional.empty(), BridgeReads::prove);
   }

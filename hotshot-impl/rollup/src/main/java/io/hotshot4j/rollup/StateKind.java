@@ -1,0 +1,95 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.settlement.internal.l1.BridgeCheck;
+import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A state machine, whose bridge checks proofs of its state. Thread-safe. */
+final class StateKind implements ChainKind {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  final StateBridgeContract contract;
+  private final L1Client l1;
+  private final BridgeAccess node;
+  private final Members members;
+  private volatile long confirmed = -1;
+
+  /** Recognizes the nodes of a {@code StateBuilder}. Public for the service loader. */
+  public static final class Service implements ChainKind.Provider {
+    @Override
+    public Optional<ChainKind> of(Node.Builder node, L1Client l1, EthereumAddress bridge) {
+      return node.findAll(BridgeAccess.class).stream()
+          .findFirst()
+          .map(access -> new StateKind(l1, bridge, access, node.findAll(Members.class).get(0)));
+    }
+  }
+
+  private StateKind(L1Client l1, EthereumAddress bridge, BridgeAccess node, Members members) {
+    this.contract = new StateBridgeContract(l1, bridge);
+    this.l1 = l1;
+    this.node = node;
+    this.members = members;
+  }
+
+  @Override
+  public Optional<String> objectionTo(L1Bridge bridge, Optional<Epoch> trusted) {
+    try {
+      Optional<String> objection =
+          BridgeCheck.objection(contract.terms().code(), members, bridge, trusted);
+      if (objection.isEmpty() && !bridge.isActive() && contract.isOpen()) {
+        return Optional.of(
+            ("a chain has opened the bridge %s, but this node has seen no batch; unless it is"
+                    + " catching up, the chain was started again from its genesis. Create a new"
+                    + " genesis and a new bridge")
+                .formatted(contract.address()));
+      }
+      return objection;
+    } catch (IOException e) {
+      return Optional.of(Problems.text(e));
+    }
+  }
+
+  @Override
+  public void checkAtStart() {
+    try {
+      l1.within(TIMEOUT, one -> contract.terms());
+    } catch (StateBridgeContract.NotGenuineException e) {
+      throw new HotShotException(String.valueOf(e.getMessage()), e);
+    } catch (IOException e) {
+      // The bridge is checked when a provider answers.
+    }
+  }
+
+  @Override
+  public BatchWriter writer(
+      Hash genesis, StateUpdates updates, Function<Destination, BatchWriter> create) {
+    BridgeWriter calls = new BridgeWriter(contract, node, updates);
+    return create.apply(calls).confirming(calls);
+  }
+
+  @Override
+  public void poll() throws IOException, InterruptedException {
+    confirmed = contract.withdrawals();
+  }
+
+  /** Returns the number of withdrawals that the bridge had confirmed at the last poll, or -1. */
+  long confirmed() {
+    return confirmed;
+  }
+}

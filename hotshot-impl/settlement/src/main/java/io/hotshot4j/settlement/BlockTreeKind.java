@@ -1,0 +1,40 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.Confirmations;
+import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.L1Client;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A sequencer's chain or an EVM chain, whose contracts check proofs in the tree of its blocks. */
+final class BlockTreeKind implements ChainKind {
+  private final Settlement settlement;
+  private final L1Client l1;
+  private final EthereumAddress inbox;
+
+  BlockTreeKind(Settlement settlement, L1Client l1, EthereumAddress inbox) {
+    this.settlement = settlement;
+    this.l1 = l1;
+    this.inbox = inbox;
+  }
+
+  @Override
+  public Optional<String> objectionTo(L1Bridge bridge, Optional<Epoch> trusted) {
+    return settlement.objectionToBridge(bridge, trusted);
+  }
+
+  @Override
+  public BatchWriter writer(
+      Hash genesis, StateUpdates updates, Function<Destination, BatchWriter> create) {
+    return create
+        .apply(updates)
+        .confirming(new Confirmations(inbox, genesis, settlement.blocks(), l1.scheduler()));
+  }
+}

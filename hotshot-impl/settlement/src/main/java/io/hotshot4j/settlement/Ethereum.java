@@ -1,0 +1,333 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.l1.internal.FollowerAccess;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.L1Client;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Connects one node to Ethereum (L1). It reads an inbox or bridge, signs states for the light
+ * client, follows a stake table and, with a payer, posts those states. Thread-safe.
+ *
+ * <pre>{@code
+ * Ethereum ethereum = Ethereum.builder(providers).bridge(address).payer(secret).build();
+ * builder.with(ethereum); // A Node.Builder or a StateBuilder
+ * }</pre>
+ *
+ * <p>The application gets its entries from {@link NodeRun#l1Source}. The node's {@link Settlement}
+ * supplies the root to sign and the Ethereum key; a node without one gets the default. A node with
+ * a bridge or a stake table also gets {@link Members} unless it has them, so all other nodes of its
+ * network need them too. {@link #find} returns these two once the node has started, and the {@link
+ * L1Follower}. The order of the node's extensions does not matter.
+ *
+ * <p>Trouble with L1 is retried and shown in {@link #status}. It affects neither consensus nor
+ * readiness. Messages contain neither the payer's secret nor more of a URL than its host and port.
+ */
+public final class Ethereum implements NodeExtension {
+  private final L1Client l1;
+  private final Optional<EthereumAddress> inbox;
+  private final Optional<EthereumAddress> table;
+  private final Optional<Duration> pollInterval;
+  private final boolean isBridge;
+  private final Optional<Function<L1Bridge, Optional<String>>> bridgeCheck;
+  private final Optional<L1Follower> follower;
+  private final Settling settling;
+  private final List<Object> parts = new CopyOnWriteArrayList<>();
+
+  private final AtomicBoolean isUsed = new AtomicBoolean();
+
+  /** Takes over a client, in whose scheduler's time all parts run. */
+  private Ethereum(Builder builder, L1Client l1) {
+    this.l1 = l1;
+    inbox = builder.inbox;
+    table = builder.table;
+    pollInterval = builder.pollInterval;
+    isBridge = builder.isBridge;
+    bridgeCheck = builder.bridgeCheck;
+    follower = inbox.map(address -> follower(address, builder.trusted));
+    parts.addAll(List.of(this, l1, l1.scheduler()));
+    follower.ifPresent(parts::add);
+    settling = new Settling(builder.posting.settings(l1), pollInterval, follower);
+  }
+
+  private L1Follower follower(EthereumAddress address, Optional<Epoch> trusted) {
+    L1Follower.Builder builder = FollowerAccess.INSTANCE.builder(address, () -> l1);
+    pollInterval.ifPresent(builder::pollInterval);
+    Function<L1Bridge, Optional<String>> objection =
+        bridge ->
+            find(ChainKind.class)
+                .orElseThrow()
+                .objectionTo(bridge, trusted)
+                .or(() -> bridgeCheck.flatMap(check -> check.apply(bridge)));
+    if (isBridge) {
+      builder.requireBridge(objection);
+    } else if (bridgeCheck.isPresent()) {
+      builder.allowBridge(objection);
+    }
+    return builder.build();
+  }
+
+  /**
+   * Returns a builder.
+   *
+   * @param providers JSON-RPC URLs of L1, at least one, which no other member should use. The node
+   *     fails over among them
+   * @throws IllegalArgumentException if there is none, or one is malformed
+   */
+  public static Builder builder(List<URI> providers) {
+    return new Builder(providers);
+  }
+
+  @Override
+  public <T> Optional<T> find(Class<T> type) {
+    return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  @Override
+  public void prepare(Node.Builder node) {
+    check(
+        !isUsed.getAndSet(true),
+        "this Ethereum belongs to a node already; build one for each start");
+    node.own(l1);
+    check(
+        Stream.of(Ethereum.class, L1Source.class, Settlement.class)
+            .allMatch(type -> node.findAll(type).size() <= 1),
+        "a node can have only one Ethereum, one follower of L1 and one Settlement; remove followL1"
+            + " and the duplicates, because Ethereum or a Rollup adds its own");
+    boolean mayHaveBridge = isBridge || bridgeCheck.isPresent();
+    if (mayHaveBridge || table.isPresent() || !node.findAll(Members.class).isEmpty()) {
+      ensure(node, Members.class, Members::create);
+    }
+    Optional<Members> members = find(Members.class);
+    members
+        .filter(any -> mayHaveBridge && inbox.isPresent())
+        .ifPresent(it -> it.keepAddresses(() -> true));
+    Settlement.Builder signing = Settlement.builder();
+    members.ifPresent(signing::members);
+    Settlement settlement = ensure(node, Settlement.class, signing::build);
+    check(
+        settlement.members().equals(members),
+        "add Members to the node and pass them to Settlement.Builder.members, or settlement would"
+            + " stop at the first change of members");
+    inbox.ifPresent(address -> parts.add(kind(node, settlement, address)));
+    follower.map(NodeExtension::following).ifPresent(node::with);
+    table.ifPresent(
+        address ->
+            node.with(
+                new StakedMembers(
+                    address,
+                    members.orElseThrow(),
+                    follower.orElseThrow(),
+                    pollInterval,
+                    run -> l1)));
+    node.with(settling);
+  }
+
+  /** Returns the node's extension of a type, and adds one if it has none. */
+  private <T extends NodeExtension> T ensure(Node.Builder node, Class<T> type, Supplier<T> create) {
+    if (node.findAll(type).isEmpty()) {
+      node.with(create.get());
+    }
+    T found = node.findAll(type).get(0);
+    parts.add(found);
+    return found;
+  }
+
+  private ChainKind kind(Node.Builder node, Settlement settlement, EthereumAddress address) {
+    if (isBridge) {
+      for (ChainKind.Provider provider :
+          ServiceLoader.load(ChainKind.Provider.class, Ethereum.class.getClassLoader())) {
+        Optional<ChainKind> found = provider.of(node, l1, address);
+        if (found.isPresent()) {
+          check(
+              !settlement.hasRoot(),
+              "a state machine's bridge needs the default root; remove Settlement.Builder.root");
+          return found.get();
+        }
+      }
+      check(
+          bridgeCheck.isPresent(),
+          "this node could not pay out a bridge's deposits. A state machine needs hotshot-rollup"
+              + " with its META-INF/services, an EVM chain needs allowBridge, and any other chain can"
+              + " only follow an inbox");
+    }
+    return new BlockTreeKind(settlement, l1, address);
+  }
+
+  private static void check(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalStateException(message);
+    }
+  }
+
+  /** Returns the current status, also before the node has started. Does not block or ask L1. */
+  public EthereumStatus status() {
+    return settling.status();
+  }
+
+  /**
+   * Configures the extension. Addresses are {@code 0x} and 40 hexadecimal digits. A missing or
+   * malformed address or secret, or a number out of range, causes an {@link
+   * IllegalArgumentException}. Not thread-safe.
+   */
+  public static final class Builder {
+
+    private final LightClient.Builder posting;
+    private Optional<EthereumAddress> inbox = Optional.empty();
+    private Optional<EthereumAddress> table = Optional.empty();
+    private Optional<Epoch> trusted = Optional.empty();
+    private Optional<Duration> pollInterval = Optional.empty();
+    private Optional<Function<L1Bridge, Optional<String>>> bridgeCheck = Optional.empty();
+    private boolean isBridge;
+
+    private Builder(List<URI> providers) {
+
+      posting = new LightClient.Builder(providers);
+    }
+
+    /**
+     * Follows a bridge, which the first batch fixes for good. A state machine needs {@code
+     * hotshot-rollup} for this, and an EVM chain {@link #allowBridge}. A plain inbox is refused.
+     */
+    public Builder bridge(String address) {
+      inbox(EthereumAddress.parse("the bridge", address).toString());
+      isBridge = true;
+      return this;
+    }
+
+    /** Follows an inbox instead of a {@link #bridge}. The first batch fixes it for good. */
+    public Builder inbox(String address) {
+      inbox = Optional.of(EthereumAddress.parse("the inbox", address));
+      posting.inbox(address);
+      isBridge = false;
+      return this;
+    }
+
+    /**
+     * Allows the bridge of an EVM chain, also as the {@link #inbox}. The node's {@link Settlement}
+     * needs the root and the paths of the block tree.
+     *
+     * @param objection returns why a genuine bridge must not be followed, or empty. It must ask
+     *     {@code EngineClient.objectionToExit}, and should check that a bridge that is not active
+     *     yet holds enough ether for the chain's coins
+     */
+    public Builder allowBridge(Function<L1Bridge, Optional<String>> objection) {
+      bridgeCheck = Optional.of(objection);
+      return this;
+    }
+
+    /**
+     * Accepts a bridge that trusts the members from an earlier epoch on. It is needed only if the
+     * members have changed between the deployment and the first batch from L1.
+     */
+    public Builder trustedEpoch(Epoch first) {
+      trusted = Optional.of(first);
+      return this;
+    }
+
+    /**
+     * Settles on this light client from the start. The default is that of the bridge or inbox, from
+     * the chain's first batch on.
+     */
+    public Builder lightClient(String address) {
+      posting.address = Optional.of(EthereumAddress.parse("the light client", address));
+      return this;
+    }
+
+    /** Takes the members from a stake table, as {@link StakedMembers} describes. */
+    public Builder stakeTable(String address) {
+      table = Optional.of(EthereumAddress.parse("the stake table", address));
+      return this;
+    }
+
+    /**
+     * Makes this node post states and confirm deliveries. At least one node must, or a bridge never
+     * opens. Each needs its own account, from which nothing else may send.
+     *
+     * @param secret a private key in hex, or a mnemonic, whose first account is used
+     */
+    public Builder payer(String secret) {
+      posting.payer(secret);
+      return this;
+    }
+
+    /**
+     * Posts states at a fixed interval, as {@link LightClient.Builder#interval} does. Set it on
+     * nodes without a payer too, so that they know when a state is late.
+     */
+    public Builder interval(Duration period) {
+      posting.interval(period);
+      return this;
+    }
+
+    /**
+     * Sets the time between polls of L1, from 100 ms to a minute, which members should share. By
+     * default, polls follow the pace at which L1 finalizes blocks.
+     */
+    public Builder pollInterval(Duration period) {
+      pollInterval = Optional.of(StakedMembers.requirePollInterval(period));
+      return this;
+    }
+
+    /** Sets the most gas to spend in 24 hours, counted since the start (default 500,000,000). */
+    public Builder gasPerDay(long gas) {
+      posting.gasPerDay(gas);
+      return this;
+    }
+
+    /** Sets the gas price in wei above which posting waits (default 500 gwei). */
+    public Builder maxGasPrice(long wei) {
+      posting.maxGasPrice(wei);
+      return this;
+    }
+
+    /**
+     * Asks sequencers for missing signatures, as {@link LightClient.Builder#changingSequencers}
+     * does.
+     */
+    public Builder sequencers(Supplier<List<URI>> urls) {
+      posting.changingSequencers(urls);
+      return this;
+    }
+
+    /** Sets a callback for the settled height: when a run first reads it, and whenever it rises. */
+    public Builder onSettled(Consumer<BlockHeight> callback) {
+      posting.onSettled(callback);
+      return this;
+    }
+
+    /**
+     * Returns the extension, which sends no request until its node starts, and ends with it.
+     *
+     * @throws IllegalStateException if it has no contract, or a stake table without a bridge or
+     *     inbox
+     */
+    public Ethereum build() {
+      check(inbox.isPresent() || table.isEmpty(), "a stake table needs a bridge or an inbox");
+      check(
+          inbox.isPresent() || posting.address.isPresent(),
+          "set a bridge, an inbox or a light client");
+      return new Ethereum(this, posting.connect());
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.thread.Worker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a {@link LightClient} in each run of a node. Unless the operator has named the contract,
+ * that begins once the chain follows the inbox: a quorum has then checked a bridge and its light
+ * client, so the payer never pays for calls of a forged one. Thread-safe.
+ */
+final class Settling implements NodeExtension {
+  private static final Logger LOG = LoggerFactory.getLogger(Settling.class);
+  private static final Duration ROUND = Duration.ofSeconds(4);
+
+  private final LightClient.Settings settings;
+  private final Duration round;
+  private final Optional<L1Follower> follower;
+  private final Monitor monitor;
+  private volatile boolean hasStarted;
+
+  /**
+   * The constants of the inbox that the chain follows.
+   *
+   * @param lightClient empty if nothing is ever confirmed to it
+   */
+  record Terms(
+      MessageQueue queue,
+      Optional<EthereumAddress> lightClient,
+      Duration window,
+      boolean isBridge) {}
+
+  Settling(
+      LightClient.Settings settings,
+      Optional<Duration> pollInterval,
+      Optional<L1Follower> follower) {
+    this.settings = settings;
+    this.round = pollInterval.orElse(ROUND);
+    this.follower = follower;
+    monitor = new Monitor(follower);
+  }
+
+  @Override
+  public void attach(NodeRun run, HotShotNode engine) {
+    Rounds rounds = run.own(new Rounds(run));
+    // Once the chain follows the bridge, a provider that contradicts it must not stop a start.
+    if (!hasStarted && !isFollowed()) {
+      rounds.kind.ifPresent(ChainKind::checkAtStart);
+    }
+    hasStarted = true;
+    monitor.watch(run);
+    settings.address().ifPresent(rounds::start);
+    run.own(new Worker(settings.l1().scheduler(), "hotshot-l1-contracts", rounds, rounds::failed))
+        .start();
+  }
+
+  private boolean isFollowed() {
+    Optional<Bytes> followed =
+        follower.flatMap(it -> it.status().position()).map(L1Position::inbox);
+    return followed.isPresent() && followed.equals(settings.inbox().map(EthereumAddress::bytes));
+  }
+
+  EthereumStatus status() {
+    return monitor.status();
+  }
+
+  private final class Rounds implements Worker.Round, AutoCloseable {
+    private final Settlement settlement;
+    private final Optional<ChainKind> kind;
+    private volatile Optional<LightClient> client = Optional.empty();
+    private Optional<Terms> terms = Optional.empty();
+    private boolean hasFailed;
+
+    Rounds(NodeRun run) {
+      settlement = run.find(Settlement.class).orElseThrow();
+      kind = run.find(ChainKind.class);
+    }
+
+    void start(EthereumAddress address) {
+      if (client.isEmpty()) {
+        client = Optional.of(new LightClient(settings, address, settlement, kind, () -> {}));
+        monitor.watch(client.get());
+      }
+    }
+
+    @Override
+    public Duration run() throws InterruptedException {
+      try {
+        if (terms.isEmpty() && isFollowed()) {
+          terms = readTerms(follower.orElseThrow());
+        }
+        if (terms.isPresent()) {
+          terms.get().lightClient().ifPresent(this::start);
+          kind.orElseThrow().poll();
+        }
+        monitor.succeeded();
+        hasFailed = false;
+      } catch (IOException e) {
+        monitor.failed(e);
+      }
+      return round;
+    }
+
+    private Optional<Terms> readTerms(L1Follower reader) throws IOException {
+      MessageQueue queue = new MessageQueue(settings.l1(), settings.inbox().orElseThrow());
+      if (reader.exit().isEmpty()) {
+        return Optional.empty();
+      }
+      L1Bridge it = reader.bridge().orElse(null);
+      if (it == null) {
+        Optional<EthereumAddress> lightClient = queue.lightClient();
+        return Optional.of(
+            new Terms(
+                queue, lightClient, lightClient.isEmpty() ? Duration.ZERO : queue.window(), false));
+      }
+      // The bridge's address proves these constants, whatever this node's provider says.
+      L1Bridge active =
+          new L1Bridge(it.address(), it.exit(), it.lightClient(), it.step(), it.window(), true);
+      Optional<String> objection = kind.orElseThrow().objectionTo(active, Optional.empty());
+      if (objection.isPresent()) {
+        throw new IOException(objection.get());
+      }
+      return Optional.of(
+          new Terms(queue, Optional.of(new EthereumAddress(it.lightClient())), it.window(), true));
+    }
+
+    Duration failed(RuntimeException defect) {
+      if (!hasFailed) {
+        LOG.error("reading the bridge failed", defect);
+      }
+      hasFailed = true;
+      monitor.failed(defect);
+      return round;
+    }
+
+    @Override
+    public void close() {
+      client.ifPresent(LightClient::close);
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.L1Client;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** What a kind of chain supplies to the extension {@code Ethereum}, for one inbox or bridge. */
+public interface ChainKind {
+  /** A service of the module that knows both settlement and a kind of application. */
+  interface Provider {
+    /** Returns the kind of a node with a bridge, or empty if its application is of another kind. */
+    Optional<ChainKind> of(Node.Builder node, L1Client l1, EthereumAddress bridge);
+  }
+
+  /** Returns why a member must not sign a bridge's first batch, or a deposit. May ask L1. */
+  Optional<String> objectionTo(L1Bridge bridge, Optional<Epoch> trusted);
+
+  /** Throws if L1 shows that the chain can never follow the bridge. Waits a few seconds at most. */
+  default void checkAtStart() {}
+
+  /** Returns a writer that posts these updates and proves them with {@code confirm}. */
+  BatchWriter writer(Hash genesis, StateUpdates updates, Function<Destination, BatchWriter> create);
+
+  /** Called every few seconds while the chain follows the bridge. An idle chain asks nothing. */
+  default void poll() throws IOException, InterruptedException {}
+}
