@@ -18,6 +18,8 @@ import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /** A state machine, whose bridge checks proofs of its state. Thread-safe. */
@@ -85,7 +87,28 @@ final class StateKind implements ChainKind {
 
   @Override
   public void poll() throws IOException, InterruptedException {
-    confirmed = contract.withdrawals();
+    if (made() > confirmed) {
+      confirmed = contract.withdrawals();
+    }
+  }
+
+  @Override
+  public boolean isOpen() throws IOException {
+    return contract.isOpen();
+  }
+
+  @Override
+  public Withdrawals withdrawals(long posted) throws IOException, InterruptedException {
+    confirmed = contract.withdrawals(); // It falls if L1 reorganizes a confirm away.
+    return new Withdrawals(made(), confirmed);
+  }
+
+  private long made() throws IOException, InterruptedException {
+    try {
+      return l1.scheduler().await(node.withdrawals(), TIMEOUT);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("this node cannot count its withdrawals: " + Problems.text(e), e);
+    }
   }
 
   /** Returns the number of withdrawals that the bridge had confirmed at the last poll, or -1. */

@@ -5,11 +5,14 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
+import io.hotshot4j.settlement.internal.l1.Demand;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Destination;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,6 +21,8 @@ final class BlockTreeKind implements ChainKind {
   private final Settlement settlement;
   private final L1Client l1;
   private final EthereumAddress inbox;
+  private final Demand demand = new Demand(Demand::isIdleEvm);
+  private long first = Long.MAX_VALUE;
 
   BlockTreeKind(Settlement settlement, L1Client l1, EthereumAddress inbox) {
     this.settlement = settlement;
@@ -36,5 +41,19 @@ final class BlockTreeKind implements ChainKind {
     return create
         .apply(updates)
         .confirming(new Confirmations(inbox, genesis, settlement.blocks(), l1.scheduler()));
+  }
+
+  @Override
+  public boolean isOpen() throws IOException {
+    return new MessageQueue(l1, inbox).next() > 0;
+  }
+
+  /** Any transaction may be a withdrawal, which a state of its height makes claimable. */
+  @Override
+  public Withdrawals withdrawals(long posted) throws IOException {
+    long last = demand.lastActivity(settlement.exchange().requireRunning().chain());
+    // The first answer is only the height at which this node began to look.
+    first = Math.min(first, last);
+    return new Withdrawals(last > first ? last : 0, posted);
   }
 }

@@ -18,6 +18,7 @@ import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Destination;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.ParentChain;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
@@ -176,6 +177,18 @@ public final class LightClient implements AutoCloseable {
                 it.stateUpdates(),
                 it.gasUsedToday(),
                 unlessEmpty(it.problem())));
+  }
+
+  boolean isLow() {
+    return writer.filter(BatchWriter::isLow).isPresent();
+  }
+
+  Optional<L1Fault> fault() {
+    return follower.fault();
+  }
+
+  Optional<BatchWriter.Failure> failure() {
+    return writer.flatMap(BatchWriter::failure);
   }
 
   private static Optional<String> unlessEmpty(String problem) {

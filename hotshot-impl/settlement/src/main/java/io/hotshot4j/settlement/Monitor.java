@@ -3,22 +3,57 @@ package io.hotshot4j.settlement;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
+import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.text.Problems;
-import java.util.EnumMap;
-import java.util.Map;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps a node's {@link EthereumStatus} across its runs. One thread checks, and any may read. */
 final class Monitor {
+  private static final Logger LOG = LoggerFactory.getLogger(Monitor.class);
+
+  // The polls between two checks of the contracts, while all is well and otherwise.
+  private static final int QUIET_POLLS = 10;
+  private static final int ALERT_POLLS = 2;
+
+  /** Longer than a writer's first retries. */
+  private static final Duration WRITER_RETRY = Duration.ofSeconds(5);
+
+  private final LightClient.Settings settings;
+  private final Scheduler time;
+  private final Supplier<Duration> pace;
   private final Optional<L1Follower> follower;
+  private final Alarms alarms;
+  private final ContractCheck contracts;
+  private final AtomicLong settled = new AtomicLong();
   private volatile Optional<NodeRun> run = Optional.empty();
   private volatile Optional<LightClient> client = Optional.empty();
+  private volatile Optional<Settling.Terms> known = Optional.empty();
   private volatile Optional<String> unreadable = Optional.empty();
+  private long checkedNanos;
+  private int pause;
 
-  Monitor(Optional<L1Follower> follower) {
+  Monitor(LightClient.Settings settings, Supplier<Duration> pace, Optional<L1Follower> follower) {
+    this.settings = settings;
+    this.time = settings.l1().scheduler();
+    this.pace = pace;
     this.follower = follower;
+    alarms = new Alarms(time::nanoTime);
+    contracts = new ContractCheck(settings, alarms);
+    checkedNanos = time.nanoTime();
   }
 
   void watch(NodeRun started) {
@@ -29,31 +64,115 @@ final class Monitor {
     client = Optional.of(started);
   }
 
-  void succeeded() {
-    unreadable = Optional.empty();
+  /** Samples the parts, and reads the contracts if that is due. */
+  void check(Optional<Settling.Terms> terms, Optional<ChainKind> kind, long decided)
+      throws IOException, InterruptedException {
+    status();
+    if (known.isEmpty() && terms.isPresent()) {
+      known = terms;
+      pause = 0;
+      warnOfInterval(terms.get());
+    }
+    if (time.nanoTime() - checkedNanos >= pace.get().toNanos() * pause) {
+      checkedNanos = time.nanoTime();
+      pause = contracts.run(known, kind, decided) ? ALERT_POLLS : QUIET_POLLS;
+      unreadable = Optional.empty();
+    }
+  }
+
+  private void warnOfInterval(Settling.Terms terms) {
+    if (terms.isBridge()
+        && settings.interval().filter(it -> it.compareTo(terms.window()) > 0).isPresent()) {
+      LOG.warn(
+          "the interval between states, {} s, exceeds the bridge's window of {} s, so the bridge will"
+              + " refuse deposits at times; shorten the interval, or leave it unset",
+          settings.round().toSeconds(),
+          terms.window().toSeconds());
+    }
   }
 
   void failed(Exception failure) {
+    pause = 1;
     unreadable = Optional.of("cannot read the contracts on L1: " + Problems.text(failure));
+    status();
   }
 
   EthereumStatus status() {
+    Duration retry = pace.get().multipliedBy(3);
+    // An application that cannot use the batches adds that to the follower's status.
     Optional<L1Status> following = follower.map(it -> part(L1Status.class).orElseGet(it::status));
     Optional<StakeStatus> stakes = part(StakedMembers.class).map(StakedMembers::status);
-    Optional<LightClient.WriterStatus> writer = client.flatMap(LightClient::writer);
-    Map<Cause, String> all = new EnumMap<>(Cause.class);
-    following.flatMap(L1Status::problem).ifPresent(it -> all.put(Cause.FOLLOWER_FAILING, it));
-    stakes.flatMap(StakeStatus::problem).ifPresent(it -> all.put(Cause.STAKES_FAILING, it));
-    writer.flatMap(it -> it.problem()).ifPresent(it -> all.put(Cause.WRITER_FAILING, it));
-    unreadable
-        .or(() -> client.flatMap(LightClient::problem))
-        .ifPresent(it -> all.put(Cause.CONTRACTS_UNREADABLE, it));
-    OptionalLong settled = client.stream().mapToLong(LightClient::settledHeight).findAny();
+    alarms.observe(Cause.FOLLOWER_FAILING, following.flatMap(L1Status::problem), retry);
+    alarms.observe(Cause.STAKES_FAILING, stakes.flatMap(StakeStatus::problem), retry);
+    alarms.observe(
+        Cause.COMMITTEE_IGNORED,
+        part(Members.class).flatMap(Members::ignoredCommittee),
+        Duration.ZERO);
+    observeFinality(retry);
+    observeWriter(retry);
+    Optional<BigInteger> balance = settings.payer().flatMap(Sender::balance);
+    alarms.observe(
+        Cause.PAYER_LOW,
+        balance
+            .filter(any -> client.filter(LightClient::isLow).isPresent())
+            .map(
+                wei ->
+                    "the payer has "
+                        + wei
+                        + " wei, which does not cover a day at the current gas price; fund it"),
+        retry);
+    long height =
+        settled.accumulateAndGet(client.map(LightClient::settledHeight).orElse(0L), Math::max);
     return new EthereumStatus(
-        all, following, stakes, settled, Optional.empty(), writer, Optional.empty());
+        alarms.raised(),
+        following,
+        stakes,
+        client.isPresent() || settings.address().isPresent()
+            ? OptionalLong.of(height)
+            : OptionalLong.empty(),
+        contracts.stateAge(),
+        settings
+            .payer()
+            .map(
+                any ->
+                    client
+                        .flatMap(LightClient::writer)
+                        .orElse(new LightClient.WriterStatus(0, 0, 0, Optional.empty()))),
+        balance);
   }
 
   private <T> Optional<T> part(Class<T> type) {
     return run.flatMap(it -> it.find(type));
+  }
+
+  private void observeFinality(Duration retry) {
+    Optional<L1Fault> fault = client.flatMap(LightClient::fault);
+    boolean isOther = fault.filter(it -> it.kind() == L1Fault.Kind.OTHER_HISTORY).isPresent();
+    Optional<String> message = fault.map(L1Fault::getMessage);
+    Duration nextPoll = retry.plus(settings.interval().orElseGet(settings.l1()::pace));
+    alarms.observe(Cause.OTHER_CHAIN, message.filter(any -> isOther), nextPoll);
+    Optional<String> own = unreadable;
+    alarms.observe(
+        Cause.CONTRACTS_UNREADABLE,
+        own.or(() -> message.filter(any -> !isOther)),
+        own.isPresent() ? retry : nextPoll);
+  }
+
+  private void observeWriter(Duration retry) {
+    Optional<BatchWriter.Failure> failure = client.flatMap(LightClient::failure);
+    Optional<String> problem = failure.map(BatchWriter.Failure::message);
+    if (settings.payer().isPresent() && known.isPresent() && client.isEmpty()) {
+      problem =
+          Optional.of(
+              "the payer cannot post states, because the inbox has no light client; name one");
+    }
+    // These are tried again only in the next round.
+    boolean waits =
+        failure
+            .map(BatchWriter.Failure::kind)
+            .filter(it -> it == BatchWriter.Kind.CONFIRM || it == BatchWriter.Kind.REVERTED)
+            .isPresent();
+    Duration delay = ContractCheck.longer(retry, WRITER_RETRY);
+    alarms.observe(Cause.WRITER_FAILING, problem, waits ? delay.plus(settings.round()) : delay);
   }
 }

@@ -50,7 +50,7 @@ final class Settling implements NodeExtension {
     this.settings = settings;
     this.round = pollInterval.orElse(ROUND);
     this.follower = follower;
-    monitor = new Monitor(follower);
+    monitor = new Monitor(settings, () -> pollInterval.orElseGet(settings.l1()::pace), follower);
   }
 
   @Override
@@ -106,7 +106,7 @@ final class Settling implements NodeExtension {
           terms.get().lightClient().ifPresent(this::start);
           kind.orElseThrow().poll();
         }
-        monitor.succeeded();
+        monitor.check(terms, kind, settlement.exchange().chain().decidedHeight().getAsLong());
         hasFailed = false;
       } catch (IOException e) {
         monitor.failed(e);

@@ -25,6 +25,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -128,7 +129,6 @@ class EmbeddedSettlementTest {
       // The writer's node is an observer in the first epoch.
       Settlement settlement = nodes.get(4).settlement();
       Duration interval = Duration.ofMillis(200);
-      // snippet:write
       String address = LightClient.deploy(l1, PAYER, genesis);
       LightClient lightClient =
           LightClient.builder(address, List.of(l1))
@@ -136,7 +136,6 @@ class EmbeddedSettlementTest {
               .interval(interval)
               .onSettled(height -> announced.set(height.value()))
               .start(settlement);
-      // end:write
       try (lightClient) {
         settle(rpc, lightClient);
         assertTrue(lightClient.settledHeight() <= announced.get());
@@ -154,6 +153,7 @@ class EmbeddedSettlementTest {
             "the writer notices",
             () -> writer.writer().orElseThrow().problem().orElse("").contains("not running"));
       }
+      postWithDefaults(builder(all.get(4), genesis), l1, genesis);
     }
   }
 
@@ -163,6 +163,19 @@ class EmbeddedSettlementTest {
         "anvil",
         directory.resolve("anvil.log"),
         List.of(program, "--host=127.0.0.1", "--port=" + port, "--silent"));
+  }
+
+  private static void postWithDefaults(Node.Builder builder, URI l1, Genesis genesis)
+      throws Exception {
+    // snippet:connect
+    String address = LightClient.deploy(l1, PAYER, genesis);
+    Ethereum ethereum = Ethereum.builder(List.of(l1)).lightClient(address).payer(PAYER).build();
+    Node node = builder.with(Members.create()).with(ethereum).start();
+    // end:connect
+    try (node) {
+      Eventually.until(
+          "a state", () -> ethereum.status().writer().orElseThrow().states() > 0, ethereum::status);
+    }
   }
 
   /** Decides a block, and waits until it is in the contract and then in a finalized L1 block. */

@@ -159,7 +159,7 @@ public final class EvmNodeProgram extends NodeProgram {
     preparation.accept(settings);
     EngineExecution executor = new EngineExecution(blocks.connect(engine), execution, settlement);
     settings.l1().ifPresent(ethereum -> l1.interval().ifPresent(ethereum::interval));
-    settings.l1().ifPresent(ethereum -> executor.addTo(ethereum));
+    settings.l1().ifPresent(ethereum -> executor.addTo(ethereum, blocks.funding()));
     return Sequencer.start(settings, executor);
   }
 }

@@ -10,6 +10,7 @@ import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineStatus;
 import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.examples.common.seats.TableUrls;
+import io.hotshot4j.examples.evmnode.bridge.Funding;
 import io.hotshot4j.examples.evmnode.exits.ExitRoute;
 import io.hotshot4j.examples.evmnode.exits.Exits;
 import io.hotshot4j.examples.evmnode.http.BlockRoute;
@@ -17,6 +18,7 @@ import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.node.Execution;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
+import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
@@ -47,6 +49,7 @@ public final class EngineExecution implements Execution {
   /** That of the latest run, which may have ended. */
   private volatile Optional<EngineApplication> application = Optional.empty();
 
+  private volatile Optional<NodeRun> latest = Optional.empty();
   private volatile Optional<L1Position> position = Optional.empty();
   private volatile Supplier<List<URI>> seats = List::of;
   private volatile Optional<Exits> exits = Optional.empty();
@@ -64,13 +67,22 @@ public final class EngineExecution implements Execution {
   }
 
   /** Adds what an EVM chain needs to the node's connection to L1. */
-  public void addTo(Ethereum.Builder ethereum) {
-    ethereum.allowBridge(bridge -> client.objectionToExit(bridge.exit()));
+  public void addTo(Ethereum.Builder ethereum, Funding funding) {
+    ethereum.allowBridge(
+        bridge -> client.objectionToExit(bridge.exit()).or(() -> underfunding(funding, bridge)));
     settings.bridgeEpoch().ifPresent(ethereum::trustedEpoch);
     settlement.ifPresent(it -> it.applyTo(ethereum, () -> seats.get()));
     if (settlement.filter(SettlementSettings::finalizes).isPresent()) {
       ethereum.onSettled(height -> application.orElseThrow().onSettled(height));
     }
+  }
+
+  private Optional<String> underfunding(Funding funding, L1Bridge bridge) {
+    NodeRun run = latest.orElseThrow();
+    L1Client l1 = run.find(L1Client.class).orElseThrow();
+    String address = "0x" + bridge.address().toHex();
+    return funding.objection(
+        run.genesis(), bridge, () -> l1.call("eth_getBalance", address, "latest").quantity());
   }
 
   @Override
@@ -88,7 +100,7 @@ public final class EngineExecution implements Execution {
 
   @Override
   public Run begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters) {
-
+    latest = Optional.of(run);
     settlement.flatMap(SettlementSettings::table).ifPresent(table -> followSeats(run, table));
     EngineApplication.Builder builder =
         EngineApplication.builder(client, run.genesis(), settings.forks())

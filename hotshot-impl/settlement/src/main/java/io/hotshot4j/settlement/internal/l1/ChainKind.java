@@ -20,6 +20,14 @@ public interface ChainKind {
     Optional<ChainKind> of(Node.Builder node, L1Client l1, EthereumAddress bridge);
   }
 
+  /**
+   * How far withdrawals are confirmed, in a unit that only grows with them.
+   *
+   * @param made what this node has decided
+   * @param confirmed what can be claimed on L1
+   */
+  record Withdrawals(long made, long confirmed) {}
+
   /** Returns why a member must not sign a bridge's first batch, or a deposit. May ask L1. */
   Optional<String> objectionTo(L1Bridge bridge, Optional<Epoch> trusted);
 
@@ -31,4 +39,10 @@ public interface ChainKind {
 
   /** Called every few seconds while the chain follows the bridge. An idle chain asks nothing. */
   default void poll() throws IOException, InterruptedException {}
+
+  /** Reads whether the bridge has ever accepted deposits. */
+  boolean isOpen() throws IOException;
+
+  /** Reads the progress of withdrawals, given the light client's height. */
+  Withdrawals withdrawals(long posted) throws IOException, InterruptedException;
 }

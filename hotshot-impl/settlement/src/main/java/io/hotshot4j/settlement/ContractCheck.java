@@ -1,0 +1,132 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.settlement.EthereumStatus.Cause;
+import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.Demand;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds out from the contracts whether any payer does its work. One thread checks, and any may read
+ * the age.
+ */
+final class ContractCheck {
+  private static final Duration WITHDRAWAL_TIME = Duration.ofMinutes(10);
+  private static final Duration NEXT_CHECK = Duration.ofNanos(1);
+  private static final String REMEDY = "; check that a node has a payer, and that node's status";
+
+  private final LightClient.Settings settings;
+  private final Scheduler time;
+  private final Alarms alarms;
+
+  /** Three rounds of a writer. */
+  private final Duration patience;
+
+  private volatile long stateMillis;
+  private boolean hasFinding;
+
+  // The withdrawals whose wait is being timed.
+  private long awaited;
+  private long awaitedNanos;
+
+  ContractCheck(LightClient.Settings settings, Alarms alarms) {
+    this.settings = settings;
+    this.time = settings.l1().scheduler();
+    this.alarms = alarms;
+    this.patience = settings.round().multipliedBy(3);
+  }
+
+  /** Reads the contracts, and returns whether something seems wrong. */
+  boolean run(Optional<Settling.Terms> terms, Optional<ChainKind> kind, long decided)
+      throws IOException, InterruptedException {
+    hasFinding = false;
+    Optional<EthereumAddress> ofInbox = terms.flatMap(Settling.Terms::lightClient);
+    if (ofInbox.isPresent()) {
+      observe(
+          Cause.BRIDGE_OVERDUE,
+          terms.get().queue().isOverdue(),
+          NEXT_CHECK,
+          "a message to %s is overdue: its delivery was not confirmed within %d s%s"
+                  .formatted(
+                      terms.get().queue().address(),
+                      terms.get().window().toSeconds(),
+                      terms.get().isBridge() ? ", so the bridge refuses deposits" : "")
+              + REMEDY);
+    }
+    Optional<EthereumAddress> lightClient = ofInbox.or(settings::address);
+    if (lightClient.isPresent()) {
+      Optional<Duration> window =
+          terms.filter(Settling.Terms::isBridge).map(Settling.Terms::window);
+      long posted = checkLightClient(lightClient.get(), window, decided);
+      if (window.isPresent()) {
+        observe(
+            Cause.BRIDGE_CLOSED,
+            !kind.orElseThrow().isOpen(),
+            patience,
+            "the bridge refuses deposits until the chain's first batch is confirmed" + REMEDY);
+        checkWithdrawals(kind.get().withdrawals(posted), window.get());
+      }
+    }
+    return hasFinding;
+  }
+
+  /** Returns its height. Only with a bridge does a chain without new blocks need new states. */
+  private long checkLightClient(EthereumAddress address, Optional<Duration> window, long decided)
+      throws IOException {
+    LightClientContract.Newest newest =
+        new LightClientContract(settings.l1(), address)
+            .newest("latest")
+            .orElseThrow(() -> new IOException("L1 has no light client at " + address));
+    stateMillis = newest.timestampMillis();
+    Duration limit =
+        longer(
+            patience,
+            window.map(it -> Demand.heartbeat(it).multipliedBy(2)).orElse(Duration.ofHours(1)));
+    boolean isOld = stateAge().map(age -> age.compareTo(limit) > 0).orElse(true);
+    observe(
+        Cause.LIGHT_CLIENT_STALE,
+        isOld && (window.isPresent() || decided > newest.height()),
+        patience,
+        "the light client %s has no state of the last %d s: it is at height %d, and this node at %d"
+                .formatted(address, limit.toSeconds(), newest.height(), decided)
+            + REMEDY);
+    return newest.height();
+  }
+
+  /** A busy chain always has unconfirmed withdrawals, so this times one at a time. */
+  private void checkWithdrawals(ChainKind.Withdrawals now, Duration window) {
+    if (now.confirmed() >= awaited) {
+      awaited = now.made();
+      awaitedNanos = time.nanoTime();
+    }
+    Duration limit = longer(patience, Collections.min(List.of(WITHDRAWAL_TIME, window)));
+    observe(
+        Cause.WITHDRAWALS_UNCONFIRMED,
+        Duration.ofNanos(time.nanoTime() - awaitedNanos).compareTo(limit) > 0,
+        NEXT_CHECK,
+        "withdrawals cannot be claimed, because what the chain decided more than %d s ago is not confirmed on L1"
+                .formatted(limit.toSeconds())
+            + REMEDY);
+  }
+
+  private void observe(Cause cause, boolean isPresent, Duration delay, String message) {
+    hasFinding |= isPresent;
+    alarms.observe(cause, Optional.of(message).filter(any -> isPresent), delay);
+  }
+
+  static Duration longer(Duration one, Duration other) {
+    return Collections.max(List.of(one, other));
+  }
+
+  Optional<Duration> stateAge() {
+    return Optional.of(stateMillis)
+        .filter(at -> at > 0)
+        .map(at -> Duration.ofMillis(Math.max(0, time.currentTimeMillis() - at)));
+  }
+}
