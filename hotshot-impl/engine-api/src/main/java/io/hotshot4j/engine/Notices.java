@@ -3,7 +3,7 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.support.internal.transport.SideChannel;
+import io.hotshot4j.support.internal.transport.SideChannels;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Broadcasts this member's notice, and keeps the latest one of each other member. Time is counted
  * in ticks of a second. Thread-safe.
  */
-final class Notices extends SideChannel {
+final class Notices {
   private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
   private static final Topic TOPIC = new Topic("evm-notices");
   private static final int REPEAT_TICKS = 10;
@@ -28,6 +28,7 @@ final class Notices extends SideChannel {
 
   private record Heard(Notice notice, long tick) {}
 
+  final Transport router;
   private final PeerId self;
   private final Notice own;
 
@@ -38,13 +39,12 @@ final class Notices extends SideChannel {
   private long nextBroadcast;
 
   Notices(Transport transport, PeerId self, Notice own) {
-    super(transport, TOPIC, Notice.MARK);
     this.self = self;
     this.own = own;
+    this.router = SideChannels.register(transport, TOPIC, Notice.MARK, this::receive);
   }
 
-  @Override
-  protected synchronized void receive(PeerId from, ByteBuffer frame) {
+  synchronized void receive(PeerId from, ByteBuffer frame) {
     if (!members.contains(from)) {
       return;
     }
@@ -84,7 +84,7 @@ final class Notices extends SideChannel {
                   .toList());
     }
     if (isDue) {
-      broadcast(TOPIC, own.encoded().toFrame());
+      router.broadcast(TOPIC, own.encoded().toFrame());
     }
     return survey;
   }

@@ -33,7 +33,7 @@ final class Peers {
   Transport wrap(PeerId self, Transport transport) {
     Notices wrapped = new Notices(transport, self, own);
     notices = wrapped;
-    return wrapped;
+    return wrapped.router;
   }
 
   /** Does nothing unless the node's transport is wrapped. */

@@ -7,11 +7,10 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
-import io.hotshot4j.support.internal.transport.SideChannel;
+import io.hotshot4j.support.internal.transport.SideChannels;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
-import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +20,7 @@ import java.util.function.Function;
  * Carries the frames of an {@link Agreement} over the engine's transport. It also names the sealed
  * keys to that transport, which then lets them connect and catch up before any change is due.
  */
-public final class SeatChannel extends SideChannel {
+public final class SeatChannel {
   /** Nodes without a stake table do not subscribe to it. */
   private static final Topic TOPIC = new Topic("staked-members");
 
@@ -29,14 +28,16 @@ public final class SeatChannel extends SideChannel {
   private static final long HANDOVER_MILLIS = 600_000;
 
   private final Mail mail = new Mail();
-
-  // Guarded by this.
-  private Set<PeerId> named = Set.of();
-  private Set<PeerId> admitted = Set.of();
+  private final SideChannels router;
 
   /** Wraps a transport. */
   public SeatChannel(Transport transport) {
-    super(transport, TOPIC, Frame.MARK);
+    router = SideChannels.register(transport, TOPIC, Frame.MARK, mail::offer);
+  }
+
+  /** Returns the transport for the engine. */
+  public Transport transport() {
+    return router;
   }
 
   /** Returns the agreement that uses this channel. Call it once. */
@@ -45,12 +46,12 @@ public final class SeatChannel extends SideChannel {
         new Agreement.Peers() {
           @Override
           public void send(PublicKey to, Frame frame) {
-            SeatChannel.this.send(to.toPeerId(), frame.encoded());
+            router.send(to.toPeerId(), frame.encoded());
           }
 
           @Override
           public void broadcast(Frame frame) {
-            SeatChannel.this.broadcast(TOPIC, frame.encoded());
+            router.broadcast(TOPIC, frame.encoded());
           }
         };
     return new Agreement(table, crypto, in, host, mail, peers);
@@ -62,7 +63,7 @@ public final class SeatChannel extends SideChannel {
    *
    * @param history finds the members of an earlier epoch
    */
-  public synchronized void admit(
+  public void admit(
       Optional<Sealed> seal,
       Membership latest,
       Function<Epoch, Optional<Membership>> history,
@@ -80,22 +81,6 @@ public final class SeatChannel extends SideChannel {
       }
     }
     seal.ifPresent(it -> it.keys().forEach(key -> peers.add(key.toPeerId())));
-    if (!peers.equals(admitted)) {
-      admitted = peers;
-      onMembersNamed(named);
-    }
-  }
-
-  @Override
-  public synchronized void onMembersNamed(Set<PeerId> members) {
-    named = Set.copyOf(members);
-    Set<PeerId> all = new HashSet<>(members);
-    all.addAll(admitted);
-    super.onMembersNamed(all);
-  }
-
-  @Override
-  protected void receive(PeerId from, ByteBuffer frame) {
-    mail.offer(from, frame);
+    router.admit(peers);
   }
 }

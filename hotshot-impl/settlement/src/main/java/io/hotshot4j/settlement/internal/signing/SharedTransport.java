@@ -1,21 +1,26 @@
 package io.hotshot4j.settlement.internal.signing;
 
-import io.hotshot4j.support.internal.transport.SideChannel;
+import io.hotshot4j.support.internal.transport.SideChannels;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
-import java.nio.ByteBuffer;
 
 /** Carries {@link Message}s over the engine's transport, and hides them from the engine. */
-public final class SharedTransport extends SideChannel {
+public final class SharedTransport {
   /** Nodes that do not know these messages do not subscribe to it. */
   static final Topic TOPIC = new Topic("sequencer-ends");
 
   private final Inbox inbox = new Inbox();
+  private final SideChannels router;
 
   /** Wraps a transport. */
   public SharedTransport(Transport transport) {
-    super(transport, TOPIC, Message.MARK);
+    router = SideChannels.register(transport, TOPIC, Message.MARK, inbox::offer);
+  }
+
+  /** Returns the transport for the engine. */
+  public Transport transport() {
+    return router;
   }
 
   Inbox inbox() {
@@ -26,18 +31,13 @@ public final class SharedTransport extends SideChannel {
     return new Peers() {
       @Override
       public void send(PeerId to, Message message) {
-        SharedTransport.this.send(to, message.encoded().toFrame());
+        router.send(to, message.encoded().toFrame());
       }
 
       @Override
       public void broadcast(Message message) {
-        SharedTransport.this.broadcast(TOPIC, message.encoded().toFrame());
+        router.broadcast(TOPIC, message.encoded().toFrame());
       }
     };
-  }
-
-  @Override
-  protected void receive(PeerId from, ByteBuffer frame) {
-    inbox.offer(from, frame);
   }
 }

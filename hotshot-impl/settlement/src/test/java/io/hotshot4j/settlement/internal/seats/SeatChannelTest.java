@@ -34,7 +34,7 @@ class SeatChannelTest {
 
   @AfterEach
   void close() {
-    channel.close();
+    channel.transport().close();
   }
 
   private static Set<PeerId> peers(int... keys) {
@@ -51,12 +51,12 @@ class SeatChannelTest {
   void sealedKeysStayAdmittedWhateverTheEngineNames() {
     chain.seal(1, 1);
     admit(0);
-    channel.onMembersNamed(peers(9));
+    channel.transport().onMembersNamed(peers(9));
     assertEquals(peers(4, 5, 9), named);
     chain.seal(0, 1);
     admit(0);
     assertEquals(peers(5, 9), named);
-    channel.onMembersNamed(Set.of());
+    channel.transport().onMembersNamed(Set.of());
     assertEquals(peers(5), named);
   }
 

@@ -41,8 +41,8 @@ class SharedTransportTest {
 
   @Test
   void theEngineGetsOnlyItsOwnFramesAndCannotUnsubscribeTheOthers() {
-    shared.start(Set.of(ENGINE), recording(InboundHandler.class));
-    shared.subscribe(Set.of());
+    shared.transport().start(Set.of(ENGINE), recording(InboundHandler.class));
+    shared.transport().subscribe(Set.of());
     assertEquals(Set.of(ENGINE, SharedTransport.TOPIC), argument("start", 0));
     assertEquals(Set.of(SharedTransport.TOPIC), argument("subscribe", 0));
 

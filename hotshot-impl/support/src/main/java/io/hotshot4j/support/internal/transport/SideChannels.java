@@ -1,0 +1,111 @@
+package io.hotshot4j.support.internal.transport;
+
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.ForwardingTransport;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.Transport;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Routes marked frames on the engine's transport to their channels, and hides them from the engine.
+ */
+public final class SideChannels extends ForwardingTransport {
+  private record Channel(Topic topic, BiConsumer<PeerId, ByteBuffer> receiver) {}
+
+  private final Map<Byte, Channel> channels = new ConcurrentHashMap<>();
+  private volatile Set<PeerId> denied = Set.of();
+
+  // Guarded by this.
+  private Set<PeerId> named = Set.of();
+  private Set<PeerId> admitted = Set.of();
+
+  private SideChannels(Transport transport) {
+    super(transport);
+  }
+
+  /**
+   * Adds a channel before the start, and returns the transport for the engine. That is the given
+   * one, if it is a router already.
+   *
+   * @param topic that of the broadcasts, to which nodes without this channel do not subscribe
+   * @param mark the first byte of each frame; the engine's frames start with a version number
+   * @param receiver must neither block nor throw
+   */
+  public static SideChannels register(
+      Transport transport, Topic topic, int mark, BiConsumer<PeerId, ByteBuffer> receiver) {
+    SideChannels router = transport instanceof SideChannels it ? it : new SideChannels(transport);
+    Channel taken = router.channels.putIfAbsent((byte) mark, new Channel(topic, receiver));
+    if (taken != null) {
+      throw new IllegalStateException(
+          "the transport already has the channel %s; add each extension to a node only once"
+              .formatted(taken.topic()));
+    }
+    return router;
+  }
+
+  @Override
+  public CompletionStage<Void> start(Set<Topic> topics, InboundHandler engine) {
+    return super.start(
+        withOwn(topics),
+        new InboundHandler() {
+          @Override
+          public Admission onFrame(PeerId from, ByteBuffer frame) {
+            Channel channel =
+                frame.hasRemaining() ? channels.get(frame.get(frame.position())) : null;
+            if (channel == null || denied.contains(from)) {
+              return engine.onFrame(from, frame);
+            }
+            // Any other answer could hold up the same peer's votes.
+            channel.receiver().accept(from, frame);
+            return Admission.ACCEPTED;
+          }
+
+          @Override
+          public void onPeer(PeerId peer, boolean present) {
+            engine.onPeer(peer, present);
+          }
+        });
+  }
+
+  /** Lets these peers connect as if the engine had named them, in place of the previous ones. */
+  public synchronized void admit(Set<PeerId> peers) {
+    if (!peers.equals(admitted)) {
+      admitted = Set.copyOf(peers);
+      onMembersNamed(named);
+    }
+  }
+
+  @Override
+  public synchronized void onMembersNamed(Set<PeerId> members) {
+    named = Set.copyOf(members);
+    Set<PeerId> all = new HashSet<>(members);
+    all.addAll(admitted);
+    super.onMembersNamed(all);
+  }
+
+  /** All frames of these peers go to the engine, which refuses them. */
+  @Override
+  public void deny(Set<PeerId> peers) {
+    denied = Set.copyOf(peers);
+    super.deny(peers);
+  }
+
+  @Override
+  public void subscribe(Set<Topic> topics) {
+    super.subscribe(withOwn(topics));
+  }
+
+  private Set<Topic> withOwn(Set<Topic> topics) {
+    Set<Topic> all = new HashSet<>(topics);
+    channels.values().forEach(channel -> all.add(channel.topic()));
+    return all;
+  }
+}
