@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.contracts;
 
 import static io.hotshot4j.examples.contracts.SettledChain.GENESIS;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +16,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
@@ -28,10 +30,12 @@ import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Batches.Batch;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Deployer;
 import io.hotshot4j.support.internal.l1.Destination;
 import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -43,7 +47,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -138,7 +141,7 @@ class InboxContractTest {
     Block expected = chain.deliver(inbox, 1);
     chain.idle(20);
     chain.settle();
-    AtomicLong seconds = new AtomicLong();
+    VirtualTime time = new VirtualTime(0);
     AtomicBoolean isFaulty = new AtomicBoolean();
     Confirmations.Chain nodes =
         new Confirmations.Chain() {
@@ -147,7 +150,7 @@ class InboxContractTest {
             if (fault.equals("pruned") && height < 10) {
               throw new IOException("pruned");
             }
-            seconds.addAndGet(isFaulty.get() ? 4 : 1);
+            assertDoesNotThrow(() -> time.sleep(Duration.ofSeconds(isFaulty.get() ? 4 : 1)));
             boolean lies = fault.equals("top") || (fault.equals("parent") && height < 21);
             return chain.block(isFaulty.get() && lies ? 0 : height);
           }
@@ -157,12 +160,11 @@ class InboxContractTest {
             return isFaulty.get() && fault.equals("path") ? List.of() : chain.path(height, until);
           }
         };
-    Confirmations calls =
-        new Confirmations(inbox, GENESIS, nodes, () -> seconds.get() * 1_000_000_000L);
+    Confirmations calls = new Confirmations(inbox, GENESIS, nodes, time);
     for (int round = 0; ; round++) {
       assertTrue(round < 40, "the search does not end");
       isFaulty.set(round < 8);
-      seconds.set(0);
+      long began = time.nanoTime();
       try {
         assertEquals(
             Optional.of(InboxContract.confirm(chain.prove(expected))), calls.next(l1.rpc()));
@@ -174,7 +176,9 @@ class InboxContractTest {
         chain.idle(fault.equals("pruned") ? 1 : 20);
         chain.settle();
       } finally {
-        assertTrue(seconds.get() <= 16, "a round took " + seconds + " s");
+        assertTrue(
+            Duration.ofNanos(time.nanoTime() - began).toSeconds() <= 16,
+            "a round took " + Duration.ofNanos(time.nanoTime() - began));
       }
     }
   }
@@ -265,7 +269,7 @@ class InboxContractTest {
           }
         };
     return new BatchWriter(settings, settings.account(PAYER), upToDate)
-        .confirming(new Confirmations(inbox, GENESIS, chain));
+        .confirming(new Confirmations(inbox, GENESIS, chain, Scheduler.SYSTEM));
   }
 
   private static void round(BatchWriter writer, String problem) throws InterruptedException {

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * Builds the calls of an inbox's {@code confirm}: for message 0 at once, and otherwise when the
@@ -37,7 +36,7 @@ public final class Confirmations implements ConfirmCalls {
   private final EthereumAddress address;
   private final Hash genesis;
   private final Chain chain;
-  private final LongSupplier nanos;
+  private final Scheduler scheduler;
 
   /** The verified block that an unfinished search has reached, and the height where it must end. */
   private Optional<Block> reached = Optional.empty();
@@ -47,9 +46,6 @@ public final class Confirmations implements ConfirmCalls {
 
   /** The decided blocks, from a source that may lie or be slow. */
   public interface Chain {
-    /** Announces the requests for one proof, which should go to one source. */
-    default void begin() {}
-
     /** Returns the block at a height. */
     Block block(long height) throws IOException;
 
@@ -58,18 +54,8 @@ public final class Confirmations implements ConfirmCalls {
   }
 
   /** Creates the confirmations of the inbox at an address. */
-  public Confirmations(EthereumAddress address, Hash genesis, Chain chain) {
-    this(address, genesis, chain, System::nanoTime);
-  }
-
-  /** Creates confirmations whose searches are timed by a scheduler. */
   public Confirmations(EthereumAddress address, Hash genesis, Chain chain, Scheduler scheduler) {
-    this(address, genesis, chain, scheduler::nanoTime);
-  }
-
-  /** Creates confirmations whose searches are timed by this clock. */
-  public Confirmations(EthereumAddress address, Hash genesis, Chain chain, LongSupplier nanos) {
-    this.nanos = nanos;
+    this.scheduler = scheduler;
     this.address = address;
     this.genesis = genesis;
     this.chain = chain;
@@ -98,7 +84,6 @@ public final class Confirmations implements ConfirmCalls {
     Optional<AcceptedState> state = AcceptedState.read(provider, lightClient.get(), genesis, head);
     Optional<SettledBlock> proof = Optional.empty();
     if (state.isPresent()) {
-      chain.begin();
       Block top = chain.block(state.get().height());
       if (!new LightClientContract(provider, lightClient.get())
           .has(state.get().state(top), state.get().slot(), head)) {
@@ -151,7 +136,7 @@ public final class Confirmations implements ConfirmCalls {
     if (reached.isEmpty()) {
       lowest = top.height().value() - MAX_SEARCHED;
     }
-    long began = nanos.getAsLong();
+    long began = scheduler.nanoTime();
     return PositionSearch.from(reached.orElse(top), block -> verifiedParent(block, began));
   }
 
@@ -159,7 +144,7 @@ public final class Confirmations implements ConfirmCalls {
     if (block.height().value() <= lowest || positionOf(block).isPresent()) {
       return Optional.empty();
     }
-    if (nanos.getAsLong() - began > SEARCH_TIME.toNanos()) {
+    if (scheduler.nanoTime() - began > SEARCH_TIME.toNanos()) {
       reached = Optional.of(block);
       resumed = 0;
       throw new IOException("the search for the last L1 position goes on in the next round");
