@@ -32,8 +32,10 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Batches.Batch;
 import io.hotshot4j.support.internal.l1.Contract;
-import io.hotshot4j.support.internal.l1.Deployer;
 import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -225,7 +227,7 @@ class InboxContractTest {
     SettledChain chain = new SettledChain(l1);
     InboxContract bridge = bridge(chain);
     Bytes creation = InboxContract.inbox(GENESIS, EthereumAddress.ZERO, 1, Duration.ofSeconds(1));
-    EthereumAddress plain = new Deployer(l1.rpc(), PAYER).create(creation, BigInteger.ZERO);
+    EthereumAddress plain = wallet().pay(payment -> payment.create(creation, BigInteger.ZERO));
     send(
         new InboxContract(l1.rpc(), plain),
         InboxContract.send(7, creation.slice(0, 9)),
@@ -249,7 +251,7 @@ class InboxContractTest {
   private InboxContract bridge(SettledChain chain) throws Exception {
     l1.rpc().call("evm_setAutomine", true);
     Bytes creation = InboxContract.bridge(GENESIS, chain.lightClient, 1, InboxContract.WINDOW);
-    return new InboxContract(l1.rpc(), new Deployer(l1.rpc(), PAYER).create(creation, ETHER));
+    return new InboxContract(l1.rpc(), wallet().pay(payment -> payment.create(creation, ETHER)));
   }
 
   private BatchWriter writer(SettledChain chain, EthereumAddress inbox) {
@@ -284,7 +286,11 @@ class InboxContractTest {
   }
 
   private Json send(InboxContract inbox, Bytes call, BigInteger wei) throws Exception {
-    return new Deployer(l1.rpc(), PAYER).transact(Optional.of(inbox.address()), call, wei);
+    return wallet().pay(payment -> payment.send(inbox.address(), call, wei));
+  }
+
+  private Sender wallet() {
+    return Sender.wallet(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM), Payer.of(PAYER));
   }
 
   private void row(String name, Json receipt) throws IOException {
@@ -315,16 +321,20 @@ class InboxContractTest {
   @Test
   void theProxyCreatesTheContractsAtTheirComputedAddressesOnce() throws Exception {
     l1.rpc().call("evm_setAutomine", true);
-    Deployer deployer = new Deployer(l1.rpc(), PAYER);
+
     BridgeCreation contracts =
         new BridgeCreation(GENESIS, Epoch.FIRST, GENESIS, 1, InboxContract.WINDOW);
 
-    for (int run = 0; run < 2; run++) {
-      contracts.create(deployer);
-      contracts.fund(deployer, ETHER.multiply(BigInteger.valueOf(run)), ETHER);
-    }
-    // Another run had read the same balance.
-    assertThrows(IOException.class, () -> contracts.fund(deployer, ETHER, ETHER));
+    wallet()
+        .pay(
+            payment -> {
+              for (int run = 0; run < 2; run++) {
+                contracts.create(payment);
+                contracts.fund(payment, ETHER.multiply(BigInteger.valueOf(run)), ETHER);
+              }
+              // Another run had read the same balance.
+              return assertThrows(IOException.class, () -> contracts.fund(payment, ETHER, ETHER));
+            });
 
     InboxContract bridge = new InboxContract(l1.rpc(), contracts.bridge());
     assertEquals(Optional.of(contracts.lightClient()), bridge.lightClient());

@@ -31,9 +31,11 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.l1.Account;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.math.BigInteger;
@@ -164,7 +166,10 @@ class StakedStateTest {
   void aMachineWithAPlainInboxFollowsAnOpenTable() throws Exception {
     String client = LightClient.deploy(provider, WRITER, genesis);
     Bytes code = InboxContract.inbox(genesis.hash(), EthereumAddress.ZERO, 4, InboxContract.WINDOW);
-    String inbox = new Deployer(l1, Account.key(WRITER)).create(code, BigInteger.ZERO).toString();
+    String inbox =
+        Sender.wallet(new L1Client(List.of(l1), Scheduler.SYSTEM), Payer.of(WRITER))
+            .pay(payment -> payment.create(code, BigInteger.ZERO))
+            .toString();
     String table = StakeTable.deploy(provider, STAKER, client, StakeTerms.open(ETHER, ETHER));
     registerAll(parts.add(StakeTable.builder(table, provider).payer(STAKER).connect()));
     List<StakedMembers> all = new ArrayList<>();

@@ -49,7 +49,7 @@ import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
-import io.hotshot4j.support.internal.l1.Account;
+import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -161,7 +161,10 @@ class StateRollupTest {
   /** Returns the secret of an account that has 100 ether. */
   private String funded(int number) throws IOException {
     String secret = "%064x".formatted(number);
-    rpc.call("anvil_setBalance", Account.key(secret).address().toString(), "0x56bc75e2d63100000");
+    rpc.call(
+        "anvil_setBalance",
+        Payer.of(secret).requireKey().address().toString(),
+        "0x56bc75e2d63100000");
     return secret;
   }
 

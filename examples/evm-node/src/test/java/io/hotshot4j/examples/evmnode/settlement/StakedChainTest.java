@@ -18,10 +18,13 @@ import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.l1.Account;
-import io.hotshot4j.support.internal.l1.Deployer;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -46,7 +49,7 @@ class StakedChainTest {
       Bytes code =
           InboxContract.inbox(
               chain.genesis().hash(), EthereumAddress.ZERO, 1, InboxContract.WINDOW);
-      EthereumAddress inbox = deployer(l1).create(code, BigInteger.ZERO);
+      EthereumAddress inbox = wallet(l1).pay(payment -> payment.create(code, BigInteger.ZERO));
       String table = StakeTable.deploy(l1.url(), PAYER, client, StakeTerms.open(ETHER, 4 * ETHER));
       Node newcomer = chain.add();
       try (StakeTable stakes = StakeTable.builder(table, l1.url()).payer(PAYER).connect()) {
@@ -93,8 +96,13 @@ class StakedChainTest {
         LocalChain chain = new LocalChain(directory, 1)) {
       l1.fund(StakeTable.accountOf(PAYER));
       BridgeCreation contracts = LocalChain.bridgeOf(chain.genesis());
-      contracts.create(deployer(l1));
-      String bridge = contracts.bridge().toString();
+      String bridge =
+          wallet(l1)
+              .pay(
+                  payment -> {
+                    contracts.create(payment);
+                    return contracts.bridge().toString();
+                  });
       String table = StakeTable.deploy(l1.url(), PAYER, bridge, StakeTerms.open(ETHER, ETHER));
 
       var ended = chain.node(0).start(options(l1, contracts.bridge(), table)).ended();
@@ -108,8 +116,8 @@ class StakedChainTest {
     }
   }
 
-  private static Deployer deployer(Anvil l1) {
-    return new Deployer(l1.rpc(), Account.key(PAYER));
+  private static Sender wallet(Anvil l1) {
+    return Sender.wallet(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM), Payer.of(PAYER));
   }
 
   private static String[] options(Anvil l1, EthereumAddress inbox, String table, String... more) {

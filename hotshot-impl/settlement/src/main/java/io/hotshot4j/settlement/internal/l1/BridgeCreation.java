@@ -9,13 +9,11 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.Contract;
-import io.hotshot4j.support.internal.l1.Deployer;
 import io.hotshot4j.support.internal.l1.ParentChain;
 import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * The creation of a bridge and its light client. Both are made with CREATE2 (EIP-1014), so their
@@ -118,47 +116,12 @@ public record BridgeCreation(
     }
   }
 
-  /** Creates those of the contracts that do not exist yet, without funds. */
-  public void create(Deployer deployer) throws IOException, InterruptedException {
-    create(deployer, lightClientCode());
-    create(deployer, bridgeCode());
-  }
-
-  /**
-   * Adds ether to the existing bridge, which mints nothing. The bridge refuses plain transfers, so
-   * the ether comes from a contract that destroys itself while it is created.
-   *
-   * @param balance what the bridge had; nothing is paid if that has changed
-   */
-  public void fund(Deployer deployer, BigInteger balance, BigInteger wei)
-      throws IOException, InterruptedException {
-    try {
-      deployer.create(Bytes.ofHex(FUNDING.formatted(bridge().bytes().toHex(), balance)), wei);
-    } catch (IOException e) {
-      throw new IOException(
-          "cannot fund the bridge, whose balance may have changed; repeat the command: "
-              + e.getMessage(),
-          e);
-    }
-  }
-
   private Bytes lightClientCode() throws IOException {
     return ContractCode.lightClient(genesis, epoch, committee);
   }
 
   private Bytes bridgeCode() throws IOException {
     return kind.creation(genesis, lightClient(), step, window);
-  }
-
-  static void create(Deployer deployer, Bytes code) throws IOException, InterruptedException {
-    if (!exists(deployer.provider(), addressOf(code))) {
-      CanonicalWriter input = new CanonicalWriter(Hash.LENGTH + code.length());
-      deployer.transact(Optional.of(PROXY), input.hash(SALT).raw(code).toBytes());
-    }
-    if (!exists(deployer.provider(), addressOf(code))) {
-      throw new IOException(
-          "the proxy %s has not created %s; check the provider".formatted(PROXY, addressOf(code)));
-    }
   }
 
   static EthereumAddress addressOf(Bytes code) {

@@ -3,11 +3,8 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
-import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.l1.Deployer;
 import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,13 +32,5 @@ public final class ContractCode {
   public static Bytes lightClient(Hash genesis, Epoch epoch, Hash committee) throws IOException {
     return Payment.creation(
         lightClientCode(), new AbiWriter().word(genesis).number(epoch.value()).word(committee));
-  }
-
-  /** Deploys a light client that starts in an epoch, with the committee that has this hash. */
-  public static EthereumAddress lightClient(Deployer deployer, Membership first, Hash committee)
-      throws IOException, InterruptedException {
-    return deployer.create(
-        lightClientCode(),
-        new AbiWriter().word(first.genesis().hash()).number(first.epoch().value()).word(committee));
   }
 }

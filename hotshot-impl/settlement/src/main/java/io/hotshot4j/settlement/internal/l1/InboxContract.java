@@ -9,14 +9,14 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.Contract;
-import io.hotshot4j.support.internal.l1.Deployer;
 import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.time.Duration;
 
 /**
  * Reads an {@code Inbox} or {@code Bridge} contract in the latest L1 block, and builds the data of
- * transactions for {@link Deployer#transact}.
+ * transactions for {@link Payment#send}.
  */
 public final class InboxContract extends MessageQueue {
   /** Creates a reader for the contract at an address. */
@@ -39,7 +39,7 @@ public final class InboxContract extends MessageQueue {
   private static Bytes creation(
       String name, Hash genesis, EthereumAddress lightClient, long step, Duration window)
       throws IOException {
-    return Deployer.creation(
+    return Payment.creation(
         ContractCode.code(name),
         new AbiWriter().word(genesis).address(lightClient).number(step).number(window.toSeconds()));
   }
