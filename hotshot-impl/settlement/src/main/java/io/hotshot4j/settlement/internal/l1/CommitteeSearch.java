@@ -116,7 +116,8 @@ public record CommitteeSearch(
 
   /** An epoch in which no state has been posted often has exactly the seats of a recent seal. */
   private Optional<Bytes> sealed(Hash hash) throws IOException {
-    Optional<Seal> seal = table.lastSeal(table.terms().genesis());
+    Hash genesis = table.terms().genesis();
+    Optional<Seal> seal = table.lastSeal(genesis);
     for (int i = 0; i < MAX_SEALS && seal.isPresent(); i++) {
       Optional<EthereumCommittee> same =
           Optional.of(seal.get().seats().stream().map(StakedSeat::seat).toList())
@@ -126,7 +127,7 @@ public record CommitteeSearch(
       if (same.isPresent()) {
         return same.map(EthereumCommittee::encoded);
       }
-      seal = table.sealed(Math.max(0, seal.get().l1Block() - 1));
+      seal = table.sealed(Math.max(0, seal.get().l1Block() - 1), genesis);
     }
     return Optional.empty();
   }

@@ -172,11 +172,6 @@ public final class StakeTableContract {
     return sealed(Json.quantity(head), head, genesis);
   }
 
-  /** Like the other {@code sealed}, for a caller that has not read the terms. */
-  public Optional<Seal> sealed(long untilL1Block) throws IOException {
-    return sealed(untilL1Block, terms().genesis());
-  }
-
   /**
    * Returns the latest seal in the L1 blocks up to a number, if there is one.
    *

@@ -69,12 +69,12 @@ class StakeTableContractTest {
   void readsTheLatestSealUpToABlockThatTheProviderHas() throws IOException {
     long first = l1.seal(List.of(seat(1, 1, 10, "")));
     long second = l1.seal(List.of(seat(1, 1, 11, "")));
-    assertEquals(Optional.empty(), table.sealed(first - 1));
+    assertEquals(Optional.empty(), sealed(first - 1));
     assertEquals(List.of(11L), stakes(second));
     assertEquals(List.of(10L), stakes(first));
-    assertEquals(1, table.sealed(first).orElseThrow().number());
+    assertEquals(1, sealed(first).orElseThrow().number());
     provider.lag(1);
-    assertThrows(IOException.class, () -> table.sealed(second));
+    assertThrows(IOException.class, () -> sealed(second));
   }
 
   @Test
@@ -147,10 +147,10 @@ class StakeTableContractTest {
             List.of(seat(1, 1, 0, "")),
             List.of(seat(1, 1, Registration.MAX_STAKE + 1, "")))) {
       long block = l1.seal(seats);
-      assertThrows(IOException.class, () -> table.sealed(block));
+      assertThrows(IOException.class, () -> sealed(block));
     }
     provider.behave(FakeL1Provider.Behavior.MALFORMED);
-    assertThrows(IOException.class, () -> table.sealed(0));
+    assertThrows(IOException.class, () -> sealed(0));
     provider.behave(FakeL1Provider.Behavior.REFUSING);
     IOException refusal = assertThrows(IOException.class, table::genuineTerms);
     assertFalse(refusal.toString().contains(FakeL1Provider.SECRET));
@@ -158,11 +158,11 @@ class StakeTableContractTest {
 
   private String urlOf(String registered) throws IOException {
     long block = l1.seal(List.of(seat(1, 1, 10, registered)));
-    return table.sealed(block).orElseThrow().seats().get(0).url();
+    return sealed(block).orElseThrow().seats().get(0).url();
   }
 
   private List<Long> stakes(long block) throws IOException {
-    return table.sealed(block).orElseThrow().seats().stream()
+    return sealed(block).orElseThrow().seats().stream()
         .map(it -> it.seat().member().stake())
         .toList();
   }
@@ -183,5 +183,9 @@ class StakeTableContractTest {
 
   private static byte[] bytes(Registration seat) {
     return seat.encoded().toByteArray();
+  }
+
+  private Optional<Seal> sealed(long block) throws IOException {
+    return table.sealed(block, table.terms().genesis());
   }
 }

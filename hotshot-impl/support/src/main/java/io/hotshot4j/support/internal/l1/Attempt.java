@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
-import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
@@ -30,7 +29,7 @@ final class Attempt {
   final Call call;
   final long nonce;
   final long gas;
-  private final Rpc l1;
+  private final L1Client l1;
   private final EthereumKey key;
 
   /** The transactions that were offered, newest first. */
@@ -42,7 +41,7 @@ final class Attempt {
   private String refusal = "";
 
   /** Creates an attempt, given the fees of an earlier transaction with the nonce. */
-  Attempt(Rpc l1, EthereumKey key, Call call, long nonce, long gas, Optional<Fees> pooled) {
+  Attempt(L1Client l1, EthereumKey key, Call call, long nonce, long gas, Optional<Fees> pooled) {
     this.l1 = l1;
     this.key = key;
     this.call = call;
@@ -138,7 +137,7 @@ final class Attempt {
    * nothing, because it may come from a back end that lags.
    */
   Optional<Hash> rival() throws IOException {
-    long head = l1.call("eth_blockNumber").counter();
+    long head = l1.head();
     for (long number = head; number > Math.max(0, head - SEARCHED_BLOCKS); number--) {
       Json block = l1.call("eth_getBlockByNumber", Json.quantity(number), true);
       for (Json mined : block.isNull() ? List.<Json>of() : block.field("transactions").items()) {

@@ -38,12 +38,6 @@ public final class Payment {
     return sender.address();
   }
 
-  /** Deploys a contract and returns its address. */
-  public EthereumAddress create(Bytes code, AbiWriter arguments)
-      throws IOException, InterruptedException {
-    return create(creation(code, arguments), BigInteger.ZERO);
-  }
-
   /** Deploys a contract from its code and arguments, funds it, and returns its address. */
   public EthereumAddress create(Bytes creation, BigInteger wei)
       throws IOException, InterruptedException {
