@@ -84,19 +84,15 @@ final class StateBridgeContract {
   Terms terms() throws IOException {
     Terms known = verified;
     if (known == null) {
-      known = readTerms();
+      try {
+        known = provider().fromOne(one -> readConstants());
+      } catch (Contract.Refused e) {
+        // The genuine contract's getters never revert, but a back end may not have it yet.
+        throw e.hasNoCode() ? e : new NotGenuineException(address());
+      }
       verified = known;
     }
     return known;
-  }
-
-  private Terms readTerms() throws IOException {
-    try {
-      return provider().fromOne(one -> readConstants());
-    } catch (Contract.Refused e) {
-      // The genuine contract's getters never revert, but a back end may not have it yet.
-      throw e.hasNoCode() ? e : new NotGenuineException(address());
-    }
   }
 
   private Terms readConstants() throws IOException {
@@ -113,11 +109,7 @@ final class StateBridgeContract {
 
   void requireCode() throws IOException {
     if (!BridgeCreation.exists(provider(), address())) {
-      throw new L1Fault(
-          L1Fault.Kind.CONTRACT,
-          ("%s has no contract at %s; check the bridge's address, and that the provider serves the"
-                  + " right L1 and is in sync")
-              .formatted(provider(), address()));
+      throw contract.noCode("genesis()");
     }
   }
 

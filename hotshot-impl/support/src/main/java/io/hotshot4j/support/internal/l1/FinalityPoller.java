@@ -6,9 +6,7 @@ import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -47,11 +45,6 @@ public final class FinalityPoller implements AutoCloseable {
   private long finalizedBlock = -1;
   private long dueNanos;
   private int turn;
-
-  /** Creates a poller with a client of its own. */
-  public FinalityPoller(List<URI> providers, Duration interval, Reader reader) {
-    this(L1Client.open(providers), Optional.of(interval), reader);
-  }
 
   /** Creates a poller, which does not close the client. Without an interval, L1 sets the pace. */
   public FinalityPoller(L1Client l1, Optional<Duration> interval, Reader reader) {
