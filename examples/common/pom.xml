@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-tcp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-client</artifactId>
     </dependency>
     <dependency>

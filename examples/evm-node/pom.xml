@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-l2-adaptor</artifactId>
+      <artifactId>hotshot-contracts</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -44,6 +44,11 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-process</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-state</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

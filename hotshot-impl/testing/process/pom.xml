@@ -35,7 +35,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Only for NodeApi and ProcessNetwork. -->
+      <!-- Only for the classes that return JSON trees. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <optional>true</optional>

@@ -9,4 +9,9 @@ module io.hotshot4j.l1 {
   requires org.slf4j;
 
   exports io.hotshot4j.l1;
+  exports io.hotshot4j.l1.internal to
+      io.hotshot4j.engine,
+      io.hotshot4j.node,
+      io.hotshot4j.settlement,
+      io.hotshot4j.state;
 }

@@ -15,4 +15,6 @@ module io.hotshot4j.settlement {
       io.hotshot4j.rollup;
   exports io.hotshot4j.settlement.internal.signing to
       io.hotshot4j.rollup;
+
+  uses io.hotshot4j.settlement.internal.l1.ChainKind.Provider;
 }

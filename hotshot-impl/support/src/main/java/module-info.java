@@ -52,10 +52,15 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.text to
       io.hotshot4j.crypto,
       io.hotshot4j.engine,
+      io.hotshot4j.l1,
       io.hotshot4j.node,
+      io.hotshot4j.query,
       io.hotshot4j.rollup,
+      io.hotshot4j.runtime,
       io.hotshot4j.settlement,
       io.hotshot4j.storage,
+      io.hotshot4j.transport.cdn,
+      io.hotshot4j.transport.nats,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.time to
       io.hotshot4j.client,
@@ -86,4 +91,8 @@ module io.hotshot4j.support {
       io.hotshot4j.storage,
       io.hotshot4j.transport.nats,
       io.hotshot4j.transport.tcp;
+  exports io.hotshot4j.support.internal.chain to
+      io.hotshot4j.engine,
+      io.hotshot4j.node,
+      io.hotshot4j.settlement;
 }

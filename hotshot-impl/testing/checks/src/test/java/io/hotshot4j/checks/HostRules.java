@@ -135,7 +135,7 @@ final class HostRules {
             settlement + "l1.Registration",
             // L1 transactions, with the payer's key.
             ethereum + "EthereumTransaction",
-            settlement + "l1.Account");
+            root + ".support.internal.l1.Attempt");
     return classes()
         .that()
         .resideInAPackage(root + "..")

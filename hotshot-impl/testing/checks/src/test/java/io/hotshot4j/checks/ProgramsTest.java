@@ -21,7 +21,7 @@ class ProgramsTest {
   private static final Pattern SIGN = Pattern.compile("\\.sign\\(|(?<!this)::sign\\b");
 
   @ParameterizedTest
-  @ValueSource(strings = {"sequencer", "evm-node"})
+  @ValueSource(strings = {"sequencer", "evm-node", "l2-adaptor", "common", "contracts"})
   void usesNoInternalPackageButThoseOfSupport(String program) {
     Path sources = SourceTree.root().resolve("examples/" + program + "/src/main/java");
     List<Path> files = SourceTree.files(sources, ".java");
