@@ -1,0 +1,155 @@
+package io.hotshot4j.rollup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.settlement.Ethereum;
+import io.hotshot4j.settlement.EthereumStatus;
+import io.hotshot4j.settlement.EthereumStatus.Cause;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The cost and the status of {@link Ethereum} with its defaults, in virtual time. */
+class EthereumStatusTest {
+  private static final String PAYER = "%064x".formatted(1);
+  private static final long SEED = Objects.hashCode(System.getenv("HOTSHOT4J_SEED"));
+
+  private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable part : open) {
+      part.close();
+    }
+  }
+
+  private ModelChain chain(Duration window) throws IOException {
+    System.out.println("seed " + SEED);
+    ModelChain chain = new ModelChain(ModelChain.Kind.STATE_MACHINE, SEED, window);
+    open.push(chain);
+    return chain;
+  }
+
+  private ModelNode node(ModelChain chain, UnaryOperator<Ethereum.Builder> settings) {
+    ModelNode node = new ModelNode(chain, settings);
+    open.push(node);
+    return node;
+  }
+
+  private static void assertAfter(ModelChain chain, long minutes, ModelNode node, Cause... causes)
+      throws InterruptedException {
+    chain.time.sleep(Duration.ofMinutes(minutes));
+    assertEquals(Set.of(causes), node.causes(), () -> node.ethereum.status().toString());
+  }
+
+  @Test
+  @Tag("slow")
+  void anIdleDayIsCheap() throws Exception {
+    ModelChain chain = chain(FakeBridge.WINDOW);
+    // The payer does all that the other members do.
+    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    for (int minute = 0; minute < 24 * 60; minute++) {
+      assertAfter(chain, 1, payer);
+    }
+    System.out.printf("an idle day: %d requests, %d gas%n", payer.requests, chain.l1.gas);
+    assertTrue(payer.requests <= 22_400);
+    assertTrue(chain.l1.gas <= 11_500_000);
+    EthereumStatus status = payer.ethereum.status();
+    assertTrue(status.settledHeight().orElseThrow() > chain.height() * 9 / 10);
+    assertTrue(status.follower().orElseThrow().position().orElseThrow().block().number() > 7_000);
+
+    assertTrue(chain.withdraw() <= 100);
+    StateKind claims = payer.ethereum.find(StateKind.class).orElseThrow();
+    assertTrue(chain.secondsUntil(() -> claims.confirmed() == 1) <= 4);
+  }
+
+  @Test
+  void aNodeWithoutAPayerReportsThatNobodyPays() throws Exception {
+    ModelChain chain = chain(Duration.ofHours(1));
+    ModelNode member = node(chain, it -> it);
+    assertAfter(chain, 5, member, Cause.BRIDGE_CLOSED, Cause.LIGHT_CLIENT_STALE);
+    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    assertAfter(chain, 2, member);
+
+    payer.close();
+    chain.withdrawals++;
+    chain.deposit();
+    assertAfter(chain, 9, member);
+    assertAfter(chain, 9, member, Cause.WITHDRAWALS_UNCONFIRMED);
+    assertAfter(chain, 20, member, Cause.WITHDRAWALS_UNCONFIRMED, Cause.LIGHT_CLIENT_STALE);
+    assertAfter(
+        chain,
+        25,
+        member,
+        Cause.WITHDRAWALS_UNCONFIRMED,
+        Cause.LIGHT_CLIENT_STALE,
+        Cause.BRIDGE_OVERDUE);
+    node(chain, it -> it.payer(PAYER));
+    assertAfter(chain, 3, member);
+  }
+
+  @Test
+  void anEmptyAccountIsReportedUntilItIsFunded() throws Exception {
+    ModelChain chain = chain(FakeBridge.WINDOW);
+    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    assertAfter(chain, 2, payer);
+    chain.l1.balance = 1;
+    assertAfter(chain, 10, payer, Cause.PAYER_LOW);
+    assertEquals(Optional.of(BigInteger.ONE), payer.ethereum.status().payerBalance());
+    chain.transact();
+    assertAfter(chain, 3, payer, Cause.PAYER_LOW, Cause.WRITER_FAILING);
+    chain.l1.balance = Long.MAX_VALUE;
+    assertAfter(chain, 3, payer);
+  }
+
+  @Test
+  void lostAndLateAnswersAreNoProblemButAnOutageIs() throws Exception {
+    ModelChain chain = chain(FakeBridge.WINDOW);
+    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    chain.l1.lateShare = 0.3;
+    payer.losesRequest = () -> payer.requests % 10 == 0;
+    for (int i = 0; i < 300; i++) {
+      chain.withdrawals++;
+      chain.transact();
+      chain.time.sleep(Duration.ofSeconds(4));
+      assertAfter(chain, 0, payer);
+    }
+    payer.losesRequest = () -> true;
+    assertAfter(
+        chain, 8, payer, Cause.FOLLOWER_FAILING, Cause.CONTRACTS_UNREADABLE, Cause.WRITER_FAILING);
+    payer.losesRequest = () -> false;
+    assertAfter(chain, 4, payer);
+  }
+
+  @Test
+  void anotherChainOnL1IsReported() throws Exception {
+    ModelChain chain = chain(FakeBridge.WINDOW);
+    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    assertAfter(chain, 2, payer);
+    ModelL1.Storage was = chain.l1.latest();
+    byte[] state = was.newest().toByteArray();
+    state[96] ^= 1; // The root.
+    chain.l1.replace(
+        new ModelL1.Storage(List.of(Bytes.wrap(state)), was.senders(), true, 0, was.next()));
+    assertAfter(chain, 25, payer, Cause.OTHER_CHAIN);
+  }
+
+  @Test
+  void anExplicitIntervalPostsOnAnIdleChain() throws Exception {
+    ModelChain chain = chain(FakeBridge.WINDOW);
+    assertAfter(chain, 10, node(chain, it -> it.payer(PAYER).interval(Duration.ofMinutes(1))));
+    assertTrue(chain.l1.latest().states().size() >= 7);
+  }
+}

@@ -1,0 +1,96 @@
+package io.hotshot4j.rollup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.settlement.Ethereum;
+import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How {@link Ethereum} joins a node. */
+class EthereumTest {
+  private static final List<URI> UNUSED = List.of(URI.create("http://127.0.0.1:1"));
+
+  private static void assertFails(Class<? extends Exception> type, String text, Executable call) {
+    String message = String.valueOf(assertThrows(type, call).getMessage());
+    assertTrue(message.contains(text), message);
+  }
+
+  @Test
+  void aStateMachineFollowsItsBridgeThroughTheSecondProvider(@TempDir Path home) throws Exception {
+    Genesis genesis = OneMember.genesis(home);
+    try (FakeBridge dead = new FakeBridge(FakeBridge.genuine(genesis));
+        FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis))) {
+      dead.behave(FakeL1Provider.Behavior.DEAD);
+      Ethereum ethereum =
+          Ethereum.builder(List.of(dead.url(), bridge.url()))
+              .bridge(bridge.address.toString())
+              .build();
+      assertEquals(Map.of(), ethereum.status().problems());
+      try (ReplicatedState<Long> node = OneMember.node(home, genesis).with(ethereum).start()) {
+        Eventually.until("a batch", () -> node.l1Status().position().isPresent(), ethereum::status);
+        assertTrue(ethereum.find(Members.class).orElseThrow().committee().isPresent());
+      }
+      assertFails(
+          IllegalStateException.class,
+          "build one for each start",
+          OneMember.node(home, genesis).with(ethereum)::start);
+    }
+  }
+
+  @Test
+  void refusesANodeThatWouldLockTheFunds(@TempDir Path home) {
+    Genesis genesis = OneMember.genesis(home);
+    Ethereum.Builder ethereum = Ethereum.builder(UNUSED).bridge(OneMember.BOB);
+    Class<IllegalStateException> bad = IllegalStateException.class;
+    assertFails(
+        bad,
+        "Settlement.Builder.members",
+        OneMember.node(home, genesis).with(ethereum.build()).with(Settlement.builder().build())
+            ::start);
+    Members members = Members.create();
+    Settlement rooted = Settlement.builder().members(members).root(any -> Optional.empty()).build();
+    assertFails(
+        bad,
+        "the default root",
+        OneMember.node(home, genesis).with(members).with(rooted).with(ethereum.build())::start);
+    Node.Builder plain =
+        Node.builder(NodeHome.of(home))
+            .genesis(genesis)
+            .transport(run -> MemoryNetwork.create().endpoint(run.id()))
+            .application(run -> new ModelNode.Accepting());
+    assertFails(bad, "could not pay out", plain.with(ethereum.build())::start);
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // As from an environment variable that is not set.
+  void namesWhatIsMissing() {
+    Class<IllegalArgumentException> bad = IllegalArgumentException.class;
+    Ethereum.Builder builder = Ethereum.builder(UNUSED);
+    assertFails(bad, "provider", () -> Ethereum.builder(null));
+    assertFails(bad, "provider", () -> Ethereum.builder(Collections.singletonList(null)));
+    assertFails(bad, "the bridge", () -> builder.bridge(null));
+    assertFails(bad, "the stake table", () -> builder.stakeTable(null));
+    assertFails(bad, "payer", () -> builder.payer(null));
+    assertFails(IllegalStateException.class, "set a bridge", builder::build);
+    assertFails(
+        IllegalStateException.class, "needs a bridge", builder.stakeTable(OneMember.BOB)::build);
+  }
+}
