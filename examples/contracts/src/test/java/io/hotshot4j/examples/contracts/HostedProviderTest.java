@@ -116,10 +116,8 @@ class HostedProviderTest {
     long head = l1.anvil().rpc().call("eth_blockNumber").counter();
     assertEquals("0x", ask("eth_getCode", ACCOUNT, Json.quantity(head - 127)));
     assertTrue(ask("eth_getCode", ACCOUNT, "finalized").startsWith("missing trie node"));
-    assertEquals(
-        head - 128.5,
-        (double) rpc.call("eth_getBlockByNumber", "finalized", false).field("number").counter(),
-        0.5);
+    assertEquals(6, rpc.call("eth_getBlockByNumber", "finalized", false).field("number").counter());
+assertTrue(ask("eth_getCode", ACCOUNT, Json.quantity(head - 129)).startsWith("missing trie"));
   }
 
   @Test

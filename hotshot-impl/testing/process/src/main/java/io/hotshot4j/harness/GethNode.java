@@ -24,15 +24,15 @@ import java.util.function.Consumer;
  * finality are kept here. Not thread-safe.
  */
 final class GethNode {
-  static final int STATES = 128;
-
+private static final int STATES = 128;
+private static final int EPOCH = 6;
   private static final long GWEI = 1_000_000_000;
 
   private final Anvil anvil;
   private final Consumer<Trouble> troubles;
   private final Map<String, GethPool> pools = new TreeMap<>();
   private long head;
-  private long finalityDepth = 2;
+  private long finalityDepth = 1;
   private long baseFee = GWEI;
 
   GethNode(Anvil anvil, Consumer<Trouble> troubles) {
@@ -63,8 +63,8 @@ final class GethNode {
 
   void finalizeBeyondStates() throws IOException {
     finalityDepth = STATES;
-    anvil.mine(STATES);
-    head += STATES;
+    anvil.mine(STATES + EPOCH);
+    head += STATES + EPOCH;
     // Empty blocks have lowered anvil's base fee, which a late answer must not show either.
     mine();
     mine();
@@ -102,7 +102,7 @@ final class GethNode {
   private long number(String tag, long known) {
     return switch (tag) {
       case "", "latest", "pending" -> known;
-      case "safe", "finalized" -> Math.max(0, known - finalityDepth);
+      case "safe", "finalized" -> Math.max(0, known - finalityDepth) / EPOCH * EPOCH;
       case "earliest" -> 0;
       default -> Long.decode(tag);
     };

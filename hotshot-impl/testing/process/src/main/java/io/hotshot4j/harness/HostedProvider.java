@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 
 /**
- * An L1 with a block each second, behind a provider that limits, lags, prunes and loses answers.
+ * An L1 with a block each second and finality for every sixth, behind a provider that limits, lags, prunes and loses answers.
  * doc/contributing/testing.md lists its rules and their sources. Thread-safe.
  */
 public final class HostedProvider implements AutoCloseable {
@@ -88,8 +88,7 @@ public final class HostedProvider implements AutoCloseable {
   }
 
   /**
-   * Mines until all present blocks are final. From then on finality is 128 blocks behind instead of
-   * 2, so that the finalized block has no state.
+   * Mines until all present blocks are final. From then on finality is at least 128 blocks behind, so that the finalized block has no state.
    */
   public synchronized void finalizeBeyondStates() throws IOException {
     node.finalizeBeyondStates();

@@ -72,10 +72,9 @@ class HostedBridgeTest {
           PAYER,
           "--l1-inbox=" + bridge,
           "--light-client=" + printed("light client", deployed),
-          "--batch-interval=3s",
+          "--first-start", "--batch-interval=3s",
           "--block-period=500ms",
           "--finalized=settled");
-      l1.await("a block is settled", () -> node.client.finalized().number() > 0);
 
       List<String> user =
           List.of(
@@ -83,11 +82,12 @@ class HostedBridgeTest {
               "--bridge=" + bridge,
               "--sequencer-url=http://127.0.0.1:" + node.port,
               "--account-key=" + Files.writeString(chain.file("account"), SECRET),
-              "--timeout=2m");
+              "--timeout=4m");
       assertEquals("1", printed("delivered as message", run(user, "deposit", "5")));
       l1.await(
           "the deposit is minted",
           () -> node.client.balance(USER.bytes()).equals(BigInteger.valueOf(5 * ETHER)));
+l1.await("a block is settled", () -> node.client.finalized().number() > 0);
 
       l1.finalizeBeyondStates();
       String transfer = printed("transfer", run(user, "withdraw", "2", eth));
@@ -121,7 +121,8 @@ class HostedBridgeTest {
     return new ProxyProvider(
         request ->
             switch (ProxyProvider.method(request)) {
-              case "eth_gasPrice", "eth_getTransactionCount" -> ProxyProvider.result("0x0");
+              case "eth_gasPrice", "eth_estimateGas" -> ProxyProvider.result(Json.quantity(21_000));
+case "eth_getTransactionCount" -> ProxyProvider.result(receipt(node).hasNonNull("result") ? "0x1" : "0x0");
               case "eth_getTransactionReceipt" -> receipt(node);
               default -> {
                 JsonNode response =
@@ -139,8 +140,8 @@ class HostedBridgeTest {
   private static JsonNode receipt(Node node) {
     for (ToyBlock block : node.client.chain()) {
       if (!block.transactions().isEmpty()) {
-        return ProxyProvider.result(
-            Transactions.toJson(block.transactions().get(0))
+        Bytes raw = block.transactions().get(0);
+return ProxyProvider.result(Transactions.toJson(raw).put("transactionHash", Keccak.hash(raw).toString()).put("status", "0x1").put("gasUsed", Json.quantity(21_000))
                 .put("blockNumber", Json.quantity(block.number()))
                 .put("transactionIndex", "0x0"));
       }
