@@ -117,7 +117,7 @@ class HostedProviderTest {
     assertEquals("0x", ask("eth_getCode", ACCOUNT, Json.quantity(head - 127)));
     assertTrue(ask("eth_getCode", ACCOUNT, "finalized").startsWith("missing trie node"));
     assertEquals(6, rpc.call("eth_getBlockByNumber", "finalized", false).field("number").counter());
-assertTrue(ask("eth_getCode", ACCOUNT, Json.quantity(head - 129)).startsWith("missing trie"));
+    assertTrue(ask("eth_getCode", ACCOUNT, Json.quantity(head - 129)).startsWith("missing trie"));
   }
 
   @Test

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  * finality are kept here. Not thread-safe.
  */
 final class GethNode {
-private static final int STATES = 128;
-private static final int EPOCH = 6;
+  private static final int STATES = 128;
+  private static final int EPOCH = 6;
   private static final long GWEI = 1_000_000_000;
 
   private final Anvil anvil;

@@ -16,15 +16,15 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 
 /**
- * An L1 with a block each second and finality for every sixth, behind a provider that limits, lags, prunes and loses answers.
- * doc/contributing/testing.md lists its rules and their sources. Thread-safe.
+ * An L1 with a block each second and finality for every sixth, behind a provider that limits, lags,
+ * prunes and loses answers. doc/contributing/testing.md lists its rules and their sources.
+ * Thread-safe.
  */
 public final class HostedProvider implements AutoCloseable {
   private static final int CALLS_PER_SECOND = 6;
   private static final int LATE_PERCENT = 30;
   private static final int LOST_PERCENT = 3;
   private static final int SPIKE = 20;
-  private static final int TRACE_LINES = 60;
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   /** A fault that a client has met. */
@@ -49,7 +49,6 @@ public final class HostedProvider implements AutoCloseable {
   private final Scheduler.Task miner;
   private final Map<Trouble, Integer> troubles = new EnumMap<>(Trouble.class);
   private final Deque<Long> admitted = new ArrayDeque<>();
-  private final Deque<String> trace = new ArrayDeque<>();
   private int readsUntilLoss;
   private long transactions;
   private boolean isSpikeDue;
@@ -88,7 +87,8 @@ public final class HostedProvider implements AutoCloseable {
   }
 
   /**
-   * Mines until all present blocks are final. From then on finality is at least 128 blocks behind, so that the finalized block has no state.
+   * Mines until all present blocks are final. From then on finality is at least 128 blocks behind,
+   * so that the finalized block has no state.
    */
   public synchronized void finalizeBeyondStates() throws IOException {
     node.finalizeBeyondStates();
@@ -136,10 +136,8 @@ public final class HostedProvider implements AutoCloseable {
       return response;
     } finally {
       String line = "%s %s %s %s".formatted(millis(), method, request.get("params"), outcome);
-      trace.add("%.180s".formatted(line.replaceAll("(0x\\w{8})\\w{12,}(\\w{4})", "$1..$2")));
-      if (trace.size() > TRACE_LINES) {
-        trace.remove();
-      }
+      System.out.println(
+          "%.140s".formatted(line.replaceAll("(0x\\w{8})\\w{12,}(\\w{4})", "$1..$2")));
     }
   }
 
@@ -198,14 +196,13 @@ public final class HostedProvider implements AutoCloseable {
     return (time.nanoTime() - began) / 1_000_000;
   }
 
-  /** Stops everything, and prints the last calls and the counts. */
+  /** Stops everything, and prints the counts. */
   @Override
   public void close() {
     miner.stop();
     proxy.close();
     anvil.close();
     synchronized (this) {
-      trace.forEach(System.out::println);
       System.out.printf("%s calls in %s ms: %s%n", proxy.calls(), millis(), troubles);
     }
   }

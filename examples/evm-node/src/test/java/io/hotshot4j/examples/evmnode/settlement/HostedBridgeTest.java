@@ -72,7 +72,8 @@ class HostedBridgeTest {
           PAYER,
           "--l1-inbox=" + bridge,
           "--light-client=" + printed("light client", deployed),
-          "--first-start", "--batch-interval=3s",
+          "--first-start",
+          "--batch-interval=3s",
           "--block-period=500ms",
           "--finalized=settled");
 
@@ -87,7 +88,7 @@ class HostedBridgeTest {
       l1.await(
           "the deposit is minted",
           () -> node.client.balance(USER.bytes()).equals(BigInteger.valueOf(5 * ETHER)));
-l1.await("a block is settled", () -> node.client.finalized().number() > 0);
+      l1.await("a block is settled", () -> node.client.finalized().number() > 0);
 
       l1.finalizeBeyondStates();
       String transfer = printed("transfer", run(user, "withdraw", "2", eth));
@@ -122,7 +123,8 @@ l1.await("a block is settled", () -> node.client.finalized().number() > 0);
         request ->
             switch (ProxyProvider.method(request)) {
               case "eth_gasPrice", "eth_estimateGas" -> ProxyProvider.result(Json.quantity(21_000));
-case "eth_getTransactionCount" -> ProxyProvider.result(receipt(node).hasNonNull("result") ? "0x1" : "0x0");
+              case "eth_getTransactionCount" ->
+                  ProxyProvider.result(receipt(node).hasNonNull("result") ? "0x1" : "0x0");
               case "eth_getTransactionReceipt" -> receipt(node);
               default -> {
                 JsonNode response =
@@ -141,7 +143,11 @@ case "eth_getTransactionCount" -> ProxyProvider.result(receipt(node).hasNonNull(
     for (ToyBlock block : node.client.chain()) {
       if (!block.transactions().isEmpty()) {
         Bytes raw = block.transactions().get(0);
-return ProxyProvider.result(Transactions.toJson(raw).put("transactionHash", Keccak.hash(raw).toString()).put("status", "0x1").put("gasUsed", Json.quantity(21_000))
+        return ProxyProvider.result(
+            Transactions.toJson(raw)
+                .put("transactionHash", Keccak.hash(raw).toString())
+                .put("status", "0x1")
+                .put("gasUsed", Json.quantity(21_000))
                 .put("blockNumber", Json.quantity(block.number()))
                 .put("transactionIndex", "0x0"));
       }
