@@ -18,8 +18,6 @@ import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.SigningExtension;
-import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
@@ -33,7 +31,6 @@ import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.SharedClient;
-import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -64,7 +61,7 @@ public final class Rollup<R> implements AutoCloseable {
 
   private final Members members = Members.create();
   private final Settlement settlement;
-  private final Ethereum ethereum;
+  final Ethereum ethereum;
   private final ReplicatedState<R> state;
   private final StateKind kind;
 
@@ -74,14 +71,6 @@ public final class Rollup<R> implements AutoCloseable {
     ethereum = builder.ethereum.build();
     state = builder.node.with(ethereum).start();
     kind = ethereum.find(StateKind.class).orElseThrow();
-  }
-
-  BridgeWriter newWriter(BridgeAccess proofs) {
-    SigningExtension signing = settlement.find(SigningExtension.class).orElseThrow();
-    return new BridgeWriter(
-        kind.contract,
-        proofs,
-        new StateUpdates(Scheduler.SYSTEM, signing::exchange, Optional.empty(), Optional.empty()));
   }
 
   /**

@@ -10,6 +10,9 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.Http;
@@ -65,8 +68,17 @@ class BridgeWriterTest {
     http.close();
   }
 
+  private BridgeWriter newWriter(BridgeAccess proofs) {
+    Settlement settlement = rollup.ethereum.find(Settlement.class).orElseThrow();
+    SignatureExchange run = settlement.find(SignatureExchange.class).orElseThrow();
+    return new BridgeWriter(
+        rollup.ethereum.find(StateKind.class).orElseThrow().contract,
+        proofs,
+        new StateUpdates(Scheduler.SYSTEM, () -> run, Optional.empty(), Optional.empty()));
+  }
+
   private BridgeWriter newWriter() {
-    return rollup.newWriter(BridgeAccess.of(rollup.state()));
+    return newWriter(BridgeAccess.of(rollup.state()));
   }
 
   private void execute(Transaction transaction) {
@@ -175,7 +187,7 @@ class BridgeWriterTest {
                 isMigrating.get()
                     ? CompletableFuture.failedFuture(refusal)
                     : method.invoke(node, arguments));
-    writer = rollup.newWriter((BridgeAccess) proofs);
+    writer = newWriter((BridgeAccess) proofs);
     post(writer, OneMember.WITHDRAW);
     assertTrue(assertThrows(IOException.class, this::confirm).toString().contains("migrating"));
     isMigrating.set(false);

@@ -1,6 +1,7 @@
 package io.hotshot4j.settlement;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -8,8 +9,10 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
@@ -19,17 +22,28 @@ import io.hotshot4j.settlement.internal.l1.BridgeCheck;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
-import io.hotshot4j.settlement.internal.l1.SigningExtension;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
+import io.hotshot4j.settlement.internal.signing.SharedTransport;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
+import io.hotshot4j.settlement.internal.signing.SignatureFile;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a node sign {@linkplain FinalizedState finalized states} for contracts, and keep each
@@ -38,15 +52,23 @@ import java.util.function.Function;
  * them. In a network with a DA committee it signs nothing. Thread-safe.
  */
 public final class Settlement implements NodeExtension {
-  private final Optional<Members> members;
-  private final SigningExtension signing;
+
   private final BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths;
   private final boolean hasRoot;
   private final boolean hasPaths;
+  private final Optional<Members> members;
+  private final Optional<KeyPair> key;
+  private final Function<Block, Optional<Hash>> roots;
+  private final Map<Epoch, EthereumCommittee> committees = new ConcurrentHashMap<>();
+  private volatile @Nullable Function<OwnChain, SignatureExchange> prepared;
+
+  /** That of the latest run, which may have ended. */
+  private volatile Optional<SignatureExchange> exchange = Optional.empty();
 
   private Settlement(Builder builder) {
     members = builder.members;
-    signing = new SigningExtension(members, builder.key, builder.roots);
+    key = builder.key;
+    roots = builder.roots;
     paths = builder.paths;
     hasRoot = builder.hasRoot;
     hasPaths = builder.hasPaths;
@@ -70,27 +92,79 @@ public final class Settlement implements NodeExtension {
 
   /** Returns the seat of a member whose Ethereum key is derived from {@link Builder#key}. */
   public static Seat seat(Member member, KeyPair source) {
-    return new Seat(member, Optional.of(SigningExtension.address(member.key(), source)));
+    return new Seat(member, Optional.of(address(member.key(), source)));
   }
 
   @Override
   public <T> Optional<T> find(Class<T> type) {
-    return NodeExtension.super.find(type).or(() -> signing.find(type));
+    return NodeExtension.super
+        .find(type)
+        .or(() -> exchange.filter(type::isInstance).map(type::cast));
+  }
+
+  /** Returns a member's Ethereum address with its proof. */
+  private static Bytes address(PublicKey member, KeyPair source) {
+    return MemberAddress.of(member, source::deriveSecret).encoded();
   }
 
   @Override
   public Bytes memberData(NodeRun run) {
-    return signing.memberData(run);
+    return address(run.crypto().signer().publicKey(), key(run));
   }
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport inner) {
-    return signing.wrapTransport(run, inner);
+    // The key and the file are read now, so that a failure comes before the engine starts.
+    EthereumKey own = EthereumKey.ofMember(key(run)::deriveSecret);
+    SignatureFile file = read(run.file("end-signatures"));
+    SharedTransport shared = new SharedTransport(inner);
+    Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
+    prepared = chain -> new SignatureExchange(time, chain, own, file, shared);
+    return shared.transport();
+  }
+
+  private static SignatureFile read(Optional<Path> file) {
+    try {
+      return new SignatureFile(file);
+    } catch (IOException e) {
+      throw new NodeException("cannot read " + file.orElseThrow() + ": " + Problems.describe(e), e);
+    }
   }
 
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
-    signing.attach(run, engine);
+    if (run.genesis().availability().isDispersed()) {
+      return;
+    }
+    OwnChain chain =
+        new OwnChain(
+            engine.epochs(),
+            () -> engine.status().decidedHeight().value(),
+            height -> engine.decided(new BlockHeight(height)).map(DecidedBlock::block),
+            epoch -> committee(run.genesis(), epoch),
+            roots,
+            height -> engine.decided(new BlockHeight(height)).map(DecidedBlock::payload));
+    exchange = Optional.of(run.own(Objects.requireNonNull(prepared).apply(chain)));
+  }
+
+  private KeyPair key(NodeRun run) {
+    return key.or(run::key)
+        .orElseThrow(
+            () ->
+                new NodeException(
+                    "Settlement derives its Ethereum key from the node's key, but this node has a"
+                        + " CryptoSuite instead; set Settlement.Builder.key"));
+  }
+
+  private Optional<EthereumCommittee> committee(Genesis genesis, Epoch epoch) {
+    if (!committees.containsKey(epoch)) {
+      Optional<Roster> roster =
+          epoch.equals(Epoch.FIRST)
+              ? Optional.of(Roster.of(genesis))
+              : members.flatMap(it -> it.roster(epoch));
+      roster.ifPresent(known -> committees.put(epoch, Committees.of(known)));
+    }
+    return Optional.ofNullable(committees.get(epoch));
   }
 
   /**
@@ -126,7 +200,7 @@ public final class Settlement implements NodeExtension {
 
   /** Returns the signatures that this node has for the end of an epoch. */
   public Optional<EndSignatures> endSignatures(Epoch epoch) {
-    return signing.latest().flatMap(it -> it.signatures(epoch));
+    return exchange.flatMap(it -> it.signatures(epoch));
   }
 
   /**
@@ -135,7 +209,7 @@ public final class Settlement implements NodeExtension {
    * is still a member, so first wait for {@link io.hotshot4j.api.EpochStatus#mayLeave}.
    */
   public Optional<String> reasonToStay() {
-    return signing.latest().flatMap(SignatureExchange::obstacle);
+    return exchange.flatMap(SignatureExchange::obstacle);
   }
 
   Optional<Members> members() {
@@ -174,14 +248,18 @@ public final class Settlement implements NodeExtension {
 
   /** Returns the latest run, which may have ended. */
   SignatureExchange exchange() {
-    return signing.exchange();
+    return exchange.orElseThrow(
+        () ->
+            new IllegalStateException(
+                "Start the node with this Settlement first. Its network must have no DA committee"));
   }
 
   /** Configures the extension. Not thread-safe. */
   public static final class Builder {
     private Optional<Members> members = Optional.empty();
     private Optional<KeyPair> key = Optional.empty();
-    private Function<Block, Optional<Hash>> roots = SigningExtension::stateCommitment;
+    private Function<Block, Optional<Hash>> roots =
+        block -> Optional.of(block.header().stateCommitment());
 
     private BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths =
         (height, until) -> Optional.empty();

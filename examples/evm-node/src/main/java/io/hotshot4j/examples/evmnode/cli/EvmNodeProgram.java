@@ -9,7 +9,6 @@ import io.hotshot4j.examples.evmnode.node.EngineExecution;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
 import io.hotshot4j.examples.evmnode.settlement.ProveProgram;
 import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
-import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.cli.MemberKey;
 import io.hotshot4j.examples.sequencer.cli.NodeProgram;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
@@ -154,12 +153,11 @@ public final class EvmNodeProgram extends NodeProgram {
     NodeOptions.PROGRAM.requireNoRefusedOption(program());
     SequencerSettings settings = settings();
     ExecutionSettings execution = blocks.get();
-    Optional<SettlementSettings> settlement = l1.settings(l1Inbox(), stakeTable());
+    l1.check(l1Inbox().isPresent());
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
-    EngineExecution executor = new EngineExecution(blocks.connect(engine), execution, settlement);
-    settings.l1().ifPresent(ethereum -> l1.interval().ifPresent(ethereum::interval));
-    settings.l1().ifPresent(ethereum -> executor.addTo(ethereum, blocks.funding()));
+    EngineExecution executor = new EngineExecution(blocks.connect(engine), execution, l1);
+    settings.l1().ifPresent(ethereum -> executor.addTo(ethereum, stakeTable(), blocks.funding()));
     return Sequencer.start(settings, executor);
   }
 }

@@ -1,20 +1,23 @@
 package io.hotshot4j.examples.evmnode.node;
 
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineStatus;
+import io.hotshot4j.engine.ExecutionBlock;
 import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.examples.common.seats.TableUrls;
 import io.hotshot4j.examples.evmnode.bridge.Funding;
 import io.hotshot4j.examples.evmnode.exits.ExitRoute;
 import io.hotshot4j.examples.evmnode.exits.Exits;
 import io.hotshot4j.examples.evmnode.http.BlockRoute;
-import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
+import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.node.Execution;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
@@ -29,6 +32,7 @@ import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.L1Contracts;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.SharedClient;
 import io.javalin.config.RoutesConfig;
@@ -39,40 +43,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Executes a node's blocks on an execution client, with a new application for each run. */
 public final class EngineExecution implements Execution {
+  private static final Logger LOG = LoggerFactory.getLogger(EngineExecution.class);
+
   private final EngineClient client;
   private final ExecutionSettings settings;
-  private final Optional<SettlementSettings> settlement;
+  private final SettlementArguments settlement;
 
   /** That of the latest run, which may have ended. */
   private volatile Optional<EngineApplication> application = Optional.empty();
 
   private volatile Optional<NodeRun> latest = Optional.empty();
   private volatile Optional<L1Position> position = Optional.empty();
+  private volatile Optional<TableSettings> table = Optional.empty();
   private volatile Supplier<List<URI>> seats = List::of;
   private volatile Optional<Exits> exits = Optional.empty();
 
-  /**
-   * Creates an execution, which takes over the client.
-   *
-   * @param settlement empty if the node does not use L1
-   */
+  /** Creates an execution, which takes over the client. */
   public EngineExecution(
-      EngineClient client, ExecutionSettings settings, Optional<SettlementSettings> settlement) {
+      EngineClient client, ExecutionSettings settings, SettlementArguments settlement) {
     this.client = client;
     this.settings = settings;
     this.settlement = settlement;
   }
 
   /** Adds what an EVM chain needs to the node's connection to L1. */
-  public void addTo(Ethereum.Builder ethereum, Funding funding) {
+  public void addTo(
+      Ethereum.Builder ethereum, Optional<EthereumAddress> stakeTable, Funding funding) {
     ethereum.allowBridge(
         bridge -> client.objectionToExit(bridge.exit()).or(() -> underfunding(funding, bridge)));
     settings.bridgeEpoch().ifPresent(ethereum::trustedEpoch);
-    settlement.ifPresent(it -> it.applyTo(ethereum, () -> seats.get()));
-    if (settlement.filter(SettlementSettings::finalizes).isPresent()) {
+    table = stakeTable.flatMap(settlement::seats);
+    settlement.applyTo(ethereum, table.map(any -> () -> seats.get()));
+    if (settlement.finalizes()) {
       ethereum.onSettled(height -> application.orElseThrow().onSettled(height));
     }
   }
@@ -99,23 +107,23 @@ public final class EngineExecution implements Execution {
   }
 
   @Override
-  public Run begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters) {
+  public EngineApplication begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters) {
     latest = Optional.of(run);
-    settlement.flatMap(SettlementSettings::table).ifPresent(table -> followSeats(run, table));
+    table.ifPresent(it -> followSeats(run, it));
     EngineApplication.Builder builder =
         EngineApplication.builder(client, run.genesis(), settings.forks())
             .snapshots(true) // The engine sees them only if the node prunes.
             .blockPeriod(settings.blockPeriod())
             .idlePeriod(settings.idlePeriod())
             .approveFeeAddresses(settings.approvesFeeAddresses())
-            .finalizeOnSettlement(settlement.filter(SettlementSettings::finalizes).isPresent())
+            .finalizeOnSettlement(settlement.finalizes())
             .feeRecipients((epoch, proposer) -> feeRecipient(rosters, epoch, proposer));
     settings.buildTime().ifPresent(builder::buildTime);
     settings.feeAddress().ifPresent(builder::feeAddress);
     followL1(builder, run.l1Source());
     EngineApplication begun = builder.build();
     application = Optional.of(begun);
-    return new EngineRun(begun);
+    return begun;
   }
 
   private void followSeats(NodeRun run, TableSettings table) {
@@ -159,6 +167,39 @@ public final class EngineExecution implements Execution {
             () -> new IllegalStateException("the members of epoch " + epoch + " are not known yet"))
         .addresses()
         .get(proposer.index());
+  }
+
+  /** Execution blocks without transactions are logged at DEBUG level. */
+  @Override
+  public void log(DecidedBlock decided) {
+    try {
+      ExecutionBlock.of(decided.payload()).ifPresent(block -> log(decided, block));
+    } catch (DecodeException e) {
+      // The application reports that and stops the node.
+    }
+  }
+
+  private static void log(DecidedBlock decided, ExecutionBlock block) {
+    block
+        .l1Entry()
+        .map(L1Entry::batch)
+        .filter(batch -> !batch.messages().isEmpty())
+        .ifPresent(
+            batch ->
+                LOG.info(
+                    "execution block {} delivers the messages {} to {} from L1",
+                    block.number(),
+                    batch.first(),
+                    batch.position().next() - 1));
+    int count = block.transactions().size();
+    LOG.atLevel(count > 0 ? Level.INFO : Level.DEBUG)
+        .log(
+            "decided execution block {} at height {} in view {}: {} transactions, hash {}",
+            block.number(),
+            decided.height(),
+            decided.view(),
+            count,
+            block.hash());
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.common.seats.ReachArgument;
 import io.hotshot4j.examples.common.seats.TableSettings;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -14,7 +15,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -38,9 +42,9 @@ public final class SettlementArguments {
       description =
           "Address of the light client on L1, from 'evm-node deploy'. The node follows it, and "
               + "with --sequencer-mnemonic also posts finalized states to it. [default: none]")
-  private @Nullable EthereumAddress lightClient;
+  @Nullable EthereumAddress lightClient;
 
-  @Mixin private L1Arguments l1 = new L1Arguments();
+  @Mixin L1Arguments l1 = new L1Arguments();
 
   @Option(
       names = "--sequencer-url",
@@ -50,7 +54,7 @@ public final class SettlementArguments {
       description =
           "Comma-separated API URLs of members, which are asked for the signatures that do not "
               + "arrive from peers. Earlier releases sign only there. [default: none]")
-  private List<URI> members = new ArrayList<>();
+  List<URI> members = new ArrayList<>();
 
   @Option(
       names = "--batch-interval",
@@ -59,10 +63,10 @@ public final class SettlementArguments {
       description =
           "How often to post a state to L1, also on an idle chain, and to read L1's finality."
               + " [default: 1m; with a bridge, only when something needs a state, and at least hourly]")
-  private @Nullable Duration interval;
+  @Nullable Duration interval;
 
   @Mixin private ReachArgument reach = new ReachArgument();
-  @Mixin private GasArguments gas = new GasArguments();
+  @Mixin GasArguments gas = new GasArguments();
 
   @Option(
       names = "--finalized",
@@ -92,55 +96,47 @@ public final class SettlementArguments {
     return Map.copyOf(all);
   }
 
-  /**
-   * Returns {@code --batch-interval}, which also tells a node without a payer when states are late.
-   */
-  public Optional<Duration> interval() {
-    return Optional.ofNullable(interval);
-  }
-
   /** Returns the URLs from {@code --l1-provider}. */
   public List<URI> providers() {
     return l1.providers();
   }
 
-  /**
-   * Returns the settings, or empty if the node does not settle on L1.
-   *
-   * @param inbox the inbox that the node follows, which also needs a provider
-   * @param table the stake table that it follows, whose URLs a node that posts states uses
-   * @throws ProgramException if an option lacks another that it needs
-   */
-  public Optional<SettlementSettings> settings(
-      Optional<String> inbox, Optional<EthereumAddress> table) {
-    Optional<String> account = l1.mnemonic();
-    boolean finalizes = finalized == Finalized.SETTLED;
+  /** Returns whether the execution client's finalized block follows L1. */
+  public boolean finalizes() {
+    return finalized == Finalized.SETTLED;
+  }
+
+  /** Throws a {@link ProgramException} if an option lacks another that it needs. */
+  public void check(boolean hasInbox) {
+    boolean hasPayer = l1.mnemonic().isPresent();
     if (lightClient == null) {
-      refuseWithoutLightClient(finalizes, "--finalized settled");
-      refuseWithoutLightClient(account.isPresent(), "--sequencer-mnemonic");
-      refuseWithoutLightClient(inbox.isEmpty() && !l1.providers().isEmpty(), "--l1-provider");
-      return Optional.empty();
-    }
-    if (l1.providers().isEmpty()) {
+      refuseWithoutLightClient(finalizes(), "--finalized settled");
+      refuseWithoutLightClient(hasPayer, "--sequencer-mnemonic");
+      refuseWithoutLightClient(!hasInbox && !l1.providers().isEmpty(), "--l1-provider");
+    } else if (l1.providers().isEmpty()) {
       throw new ProgramException("--light-client requires --l1-provider, the JSON-RPC URL of L1");
     }
-    return Optional.of(
-        new SettlementSettings(
-            lightClient,
-            gas.gasPerDay(),
-            gas.maxGasPrice(),
-            account,
-            members,
-            finalizes,
-            table
-                .filter(any -> account.isPresent())
-                .map(
-                    it ->
-                        new TableSettings(
-                            it,
-                            l1.providers(),
-                            reach.get(),
-                            interval().orElse(Duration.ofMinutes(1))))));
+  }
+
+  /** Returns how to find the URLs in a stake table, which only a node that posts states needs. */
+  public Optional<TableSettings> seats(EthereumAddress table) {
+    Duration poll = Objects.requireNonNullElse(interval, Duration.ofMinutes(1));
+    return l1.mnemonic().map(any -> new TableSettings(table, l1.providers(), reach.get(), poll));
+  }
+
+  /**
+   * Applies the options. The seats are asked for missing signatures after {@code --sequencer-url}.
+   */
+  public void applyTo(Ethereum.Builder ethereum, Optional<Supplier<List<URI>>> seats) {
+    ethereum.gasPerDay(gas.gasPerDay()).maxGasPrice(gas.maxGasPrice());
+    Optional.ofNullable(lightClient).ifPresent(it -> ethereum.lightClient(it.toString()));
+    Optional.ofNullable(interval).ifPresent(ethereum::interval);
+    l1.mnemonic().ifPresent(ethereum::payer);
+    if (!members.isEmpty() || seats.isPresent()) {
+      Supplier<List<URI>> more = seats.orElse(List::of);
+      ethereum.sequencers(
+          () -> Stream.concat(members.stream(), more.get().stream()).distinct().toList());
+    }
   }
 
   private static void refuseWithoutLightClient(boolean given, String option) {

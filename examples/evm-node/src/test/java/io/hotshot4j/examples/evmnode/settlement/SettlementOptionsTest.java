@@ -2,6 +2,7 @@ package io.hotshot4j.examples.evmnode.settlement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,16 +32,16 @@ class SettlementOptionsTest {
 
   @Test
   void byDefaultANodeNeitherPostsNorWaitsForL1() {
-    assertEquals(Optional.empty(), settings(Map.of()));
-    SettlementSettings settings = settings(Map.of(), CONTRACT, PROVIDER).orElseThrow();
+    assertNull(parsed(Map.of()).lightClient);
+    SettlementArguments settings = parsed(Map.of(), CONTRACT, PROVIDER);
     assertFalse(settings.finalizes());
-    assertEquals(Optional.empty(), settings.mnemonic());
-    assertEquals(Optional.empty(), parsed(Map.of(), CONTRACT, PROVIDER).interval());
+    assertEquals(Optional.empty(), settings.l1.mnemonic());
+    assertNull(settings.interval);
   }
 
   @Test
   void everyOptionHasAVariable() {
-    SettlementArguments arguments =
+    SettlementArguments settings =
         parsed(
             Map.of(
                 "ESPRESSO_SEQUENCER_LIGHT_CLIENT",
@@ -59,23 +60,22 @@ class SettlementOptionsTest {
                 "8",
                 "ESPRESSO_ZKEVM_MAX_GAS_PRICE",
                 "9"));
-    SettlementSettings settings =
-        arguments.settings(Optional.empty(), Optional.empty()).orElseThrow();
     List<URI> providers = List.of(URI.create("http://l1.example"));
-    assertEquals(providers, arguments.providers());
+    assertEquals(providers, settings.providers());
     assertEquals(
         providers,
-        parsed(Map.of("ESPRESSO_SEQUENCER_L1_PROVIDER", "http://l1.example")).providers());
-    assertEquals(Optional.of(Duration.ofSeconds(7)), arguments.interval());
-    assertEquals(EthereumAddress.parse(ADDRESS), settings.lightClient());
-    assertEquals(8, settings.gasPerDay());
-    assertEquals(9_000_000_000L, settings.maxGasPrice());
+        parsed(Map.of("ESPRESSO_SEQUENCER_L1_PROVIDER", "http://l1.example"), CONTRACT)
+            .providers());
+    assertEquals(Duration.ofSeconds(7), settings.interval);
+    assertEquals(EthereumAddress.parse(ADDRESS), settings.lightClient);
+    assertEquals(8, settings.gas.gasPerDay());
+    assertEquals(9_000_000_000L, settings.gas.maxGasPrice());
     assertTrue(settings.finalizes());
-    assertTrue(settings.mnemonic().isPresent());
-    assertEquals(2, settings.members().size());
-    assertFalse(settings.toString().contains("example"), settings.toString());
+    assertTrue(settings.l1.mnemonic().isPresent());
+    assertEquals(2, settings.members.size());
+    assertFalse(settings.toString().contains(".example"), settings.toString());
     assertFalse(settings.toString().contains("junk"), settings.toString());
-    assertEquals(List.of(), settings(Map.of(), CONTRACT, PROVIDER, PAYER).orElseThrow().members());
+    assertEquals(List.of(), parsed(Map.of(), CONTRACT, PROVIDER, PAYER).members);
   }
 
   @Test
@@ -149,7 +149,7 @@ class SettlementOptionsTest {
 
   private static void assertRefused(String reason, String... options) {
     assertExplains(
-        reason, assertThrows(RuntimeException.class, () -> settings(Map.of(), options)).toString());
+        reason, assertThrows(RuntimeException.class, () -> parsed(Map.of(), options)).toString());
   }
 
   private static void assertExplains(String reason, String message) {
@@ -157,14 +157,10 @@ class SettlementOptionsTest {
     assertFalse(message.contains(Server.API_KEY), message);
   }
 
-  private static Optional<SettlementSettings> settings(
-      Map<String, String> environment, String... options) {
-    return parsed(environment, options).settings(Optional.empty(), Optional.empty());
-  }
-
   private static SettlementArguments parsed(Map<String, String> environment, String... options) {
     SettlementArguments arguments = new SettlementArguments();
     Programs.commandLine(arguments, SettlementArguments.VARIABLES, environment).parseArgs(options);
+    arguments.check(false);
     return arguments;
   }
 }

@@ -25,7 +25,7 @@ final class DecideLog implements BlockArchive {
   private final LongSupplier floor;
   private final Activity activity;
   private final Consumer<String> waitingFor;
-  private final Optional<Execution.Run> run;
+  private final Optional<Execution> execution;
 
   // By the thread of the application.
   private final CatchUp catchUp = new CatchUp();
@@ -36,15 +36,15 @@ final class DecideLog implements BlockArchive {
    *
    * @param floor the height from which the log is kept, so that the database can be rebuilt
    * @param waitingFor told what a node that is starting waits for
-   * @param run logs the blocks instead, on a node that executes them
+   * @param execution logs the blocks instead, on a node that executes them
    */
   DecideLog(
       BlockArchive archive,
       LongSupplier floor,
       Activity activity,
       Consumer<String> waitingFor,
-      Optional<Execution.Run> run) {
-    this.run = run;
+      Optional<Execution> execution) {
+    this.execution = execution;
     this.archive = archive;
     this.floor = floor;
     this.activity = activity;
@@ -95,9 +95,9 @@ final class DecideLog implements BlockArchive {
 
   @Override
   public CompletionStage<Void> add(DecidedBlock block) {
-    if (run.isPresent() && block.height().value() > stored) {
-      run.get().log(block);
-    } else if (run.isEmpty() || block.height().value() < stored) {
+    if (execution.isPresent() && block.height().value() > stored) {
+      execution.get().log(block);
+    } else if (execution.isEmpty() || block.height().value() < stored) {
       log(block.block());
     }
     activity.decided(block.block(), block.proof());

@@ -25,12 +25,15 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   Optional<L1Position> l1Position();
 
   /**
-   * Prepares for one run of the engine. A node has several runs, one after the other, if it leaves
-   * the network and returns.
+   * Returns the application for one run of the engine. It must commit to payloads as a sequencer
+   * does, change its state commitment in exactly the blocks that have a payload, validate the L1
+   * position in headers and ignore the rest of their application's part, and resume at the last
+   * decided block. If the node prunes blocks, it must be a {@code SnapshotApplication} whose
+   * snapshots are empty.
    *
    * @param rosters gives the members of an epoch, or empty if the node does not know them yet
    */
-  Run begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters);
+  ManagedApplication begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters);
 
   /**
    * Provides the query database of a node with a state directory, so that what must outlast pruning
@@ -38,24 +41,13 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
    */
   default void keepIn(Path directory, Pruner pruner, NodeGateway node) {}
 
+  /** Logs a newly decided block. */
+  void log(DecidedBlock block);
+
   /** Returns why blocks cannot be executed now, which makes the node unready. */
   Optional<String> trouble();
 
   /** Called after the last run has been closed. */
   @Override
   void close();
-
-  /** The execution during one run of the engine. */
-  interface Run {
-    /**
-     * Returns the application. It must commit to payloads as a sequencer does, change its state
-     * commitment in exactly the blocks that have a payload, validate the L1 position in headers and
-     * ignore the rest of their application's part, and resume at the last decided block. If the
-     * node prunes blocks, it must be a {@code SnapshotApplication} whose snapshots are empty.
-     */
-    ManagedApplication application();
-
-    /** Logs a newly decided block. */
-    void log(DecidedBlock block);
-  }
 }

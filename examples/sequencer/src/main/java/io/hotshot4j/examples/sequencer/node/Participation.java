@@ -67,7 +67,6 @@ final class Participation implements NodeExtension {
   private @Nullable ArchiveWriter archive;
   private volatile Optional<TreeCheck> treeCheck = Optional.empty();
   private Duration spacing = Duration.ZERO;
-  private Optional<Execution.Run> executing = Optional.empty();
 
   Participation(
       SequencerSettings settings,
@@ -195,9 +194,8 @@ final class Participation implements NodeExtension {
     ArchiveWriter writer = run.own(database.writer(chain, settings.retrieval()));
     archive = writer;
     settings.queryServer().ifPresent(server -> gateway.state().needs(writer::trouble));
-    executing = execution.map(it -> it.begin(run, gateway::roster));
-    if (executing.isPresent()) {
-      return executing.get().application();
+    if (execution.isPresent()) {
+      return execution.get().begin(run, gateway::roster);
     }
     return Retainer.needsSnapshots(settings, state)
         ? new ForgettingSequencer(decideLog()).ignoreHeaderData()
@@ -210,12 +208,12 @@ final class Participation implements NodeExtension {
         requireNonNull(retainer)::floor,
         gateway.activity(),
         gateway.state()::waitingFor,
-        executing);
+        execution);
   }
 
   @Override
   public Application wrapApplication(NodeRun run, Application application) {
-    if (executing.isEmpty()) {
+    if (execution.isEmpty()) {
       return application;
     }
     if (Retainer.needsSnapshots(settings, state)
