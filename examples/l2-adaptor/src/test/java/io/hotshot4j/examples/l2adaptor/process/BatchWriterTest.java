@@ -95,7 +95,7 @@ class BatchWriterTest {
     RollupId id =
         new RollupId(hotshot.genesis().hash(), Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(rollup));
     Rules rules = new Rules(Wallet.CHAIN);
-    L1Client l1 = closing(L1Client.open(List.of(providers)));
+    L1Client l1 = closing(L1Client.open(List.of(providers), Duration.ofSeconds(2)));
     return RollupPhases.startWriter(
         l1,
         new WriterSettings(

@@ -302,7 +302,11 @@ public final class BatchWriter implements AutoCloseable {
 
   private boolean isAnotherPending() {
     try {
-      long height = heightAt(l1.providers().get(turn), "pending");
+      // A refusal must not cause a failover, and a provider that is down must not be waited for.
+      URI inUse = l1.server();
+      Rpc provider =
+          l1.providers().stream().filter(it -> it.server().equals(inUse)).findFirst().orElse(l1);
+      long height = heightAt(provider, "pending");
       return height > Math.max(writtenUntil, standby.own());
     } catch (IOException e) {
       return false; // Not every provider has a pending block.
