@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
-import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.internal.wire.EntryForm;
@@ -26,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -65,10 +63,6 @@ final class BridgeWriter implements Destination, ConfirmCalls {
 
   /** The last such height that has left the history. */
   private long dropped = -1;
-
-  BridgeWriter(StateBridgeContract bridge, BridgeAccess node, Supplier<SignatureExchange> run) {
-    this(bridge, node, new StateUpdates(run, Optional.empty()));
-  }
 
   BridgeWriter(StateBridgeContract bridge, BridgeAccess node, StateUpdates updates) {
     this.bridge = bridge;

@@ -210,7 +210,9 @@ class BridgeWriterTest {
           }
         };
     Duration time = Duration.ofSeconds(20);
-    var settings = new WriterSettings(List.of(), bridge.lightClient, time, time, 0, 0);
+    var settings =
+        new WriterSettings(
+            bridge.lightClient, time, time, 0, 0, time.multipliedBy(5), Optional.empty());
     L1Client l1 = new L1Client(List.of(provider), Scheduler.SYSTEM);
     try (BatchWriter rounds =
         settings.writer(l1, Payer.of("%064x".formatted(1)), unsigned).confirming(writer)) {

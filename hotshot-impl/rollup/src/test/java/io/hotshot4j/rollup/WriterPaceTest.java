@@ -242,7 +242,7 @@ class WriterPaceTest {
     assertFailure(BatchWriter.Kind.FUNDS, payer);
     chain.l1.balance = Long.MAX_VALUE;
     chain.l1.revertsAll = true;
-    chain.secondsUntil(() -> payer.reverts() == 2);
+    chain.secondsUntil(() -> chain.l1.reverts == 2);
     assertFailure(BatchWriter.Kind.REVERTED, payer);
     chain.l1.revertsAll = false;
     assertEquals(1, minutes(chain, 2));
@@ -307,13 +307,15 @@ class WriterPaceTest {
       assertAtMost(payers.size() - 1, Math.max(chain.l1.reverts, chain.l1.repeats));
       chain.l1.reverts = 0;
       chain.l1.repeats = 0;
+      List<Long> posted = payers.stream().map(BatchWriter::stateUpdates).toList();
       for (int i = 0; i < 4; i++) {
         chain.time.sleep(Duration.ofSeconds(chain.time.random().nextInt(90)));
         assertAtMost(ROUND + 36, chain.withdraw());
       }
       assertEquals(0, chain.l1.reverts + chain.l1.repeats);
       payers.forEach(it -> assertEquals("", it.problem()));
-      List<BatchWriter> active = payers.stream().filter(it -> !it.isStandby()).toList();
+      List<BatchWriter> active =
+          payers.stream().filter(it -> it.stateUpdates() > posted.get(payers.indexOf(it))).toList();
       assertEquals(1, active.size());
       active.get(0).close();
       payers.removeAll(active);

@@ -257,7 +257,13 @@ class InboxContractTest {
   private BatchWriter writer(SettledChain chain, EthereumAddress inbox) {
     WriterSettings settings =
         new WriterSettings(
-            List.of(l1.url()), chain.lightClient, INTERVAL, INTERVAL, 1L << 40, 1L << 40);
+            chain.lightClient,
+            INTERVAL,
+            INTERVAL,
+            1L << 40,
+            1L << 40,
+            INTERVAL.multipliedBy(5),
+            Optional.empty());
     Destination upToDate =
         new Destination() {
           @Override
@@ -270,7 +276,8 @@ class InboxContractTest {
             return Optional.empty();
           }
         };
-    return new BatchWriter(settings, settings.account(PAYER), upToDate)
+    return settings
+        .writer(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM), Payer.of(PAYER), upToDate)
         .confirming(new Confirmations(inbox, GENESIS, chain, Scheduler.SYSTEM));
   }
 

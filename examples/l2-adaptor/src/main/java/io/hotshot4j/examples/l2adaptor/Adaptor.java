@@ -8,7 +8,6 @@ import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
-import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.examples.l2adaptor.rpc.Backend;
@@ -23,14 +22,13 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClientCalls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.SharedClient;
-import io.hotshot4j.support.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import java.io.IOException;
 import java.net.URI;
@@ -77,8 +75,10 @@ public final class Adaptor implements AutoCloseable {
       Rules rules = new Rules(chainId(rollup));
       long namespace = settings.namespace().orElse(rules.chainId());
       Optional<EthereumAddress> contract = settings.contract().map(ContractSettings::address);
+      List<Rpc> providers = l1.map(L1Client::providers).orElse(List.of());
+      var expected = new KnownContract.Expected(genesis, namespace, settings.firstHeight());
       Optional<ContractFacts> facts =
-          settings.contract().flatMap(where -> check(l1, where, settings, genesis, namespace));
+          contract.flatMap(at -> KnownContract.check(providers, at, settings.storage(), expected));
       long firstHeight = facts.map(ContractFacts::start).or(settings::firstHeight).orElse(1L);
       RollupId id = new RollupId(genesis, namespace, rules.chainId(), firstHeight, contract);
       Optional<Terms> opening =
@@ -90,26 +90,23 @@ public final class Adaptor implements AutoCloseable {
       boolean release2 = facts.filter(ContractFacts::isOfRelease2).isPresent();
       Supplier<TransactionBatches> phase1 =
           () -> TransactionBatches.of(hotshot, id, feed::reached, feed::stage, release2);
-      Optional<BatchWriter> writer =
-          settings
-              .writer()
-              .map(
-                  how ->
-                      parts.add(
-                          write(
-                              l1.orElseThrow(),
-                              how,
-                              settings,
-                              seats,
-                              hotshot,
-                              id,
-                              feed,
-                              phase1.get())));
-      Optional<FinalityPoller> settlement =
-          settings
-              .contract()
-              .filter(where -> !where.providers().isEmpty())
-              .map(where -> parts.add(follow(l1.orElseThrow(), where, phase1.get())));
+      Optional<BatchWriter> writer = Optional.empty();
+      Optional<FinalityPoller> settlement = Optional.empty();
+      if (settings.writer().isPresent()) {
+        L1Client client = l1.orElseThrow();
+        Payer payer = Payer.of(settings.key().orElseThrow());
+        LightClientCalls calls =
+            calls(client, hotshot, () -> KnownNetwork.all(settings.sequencers(), seats));
+        BatchWriter started =
+            RollupPhases.startWriter(
+                client, settings.writer().get(), payer, hotshot, id, feed, phase1.get(), calls);
+        writer = Optional.of(parts.add(started));
+      }
+      if (contract.isPresent() && l1.isPresent()) {
+        Optional<Duration> interval = settings.contract().map(ContractSettings::interval);
+        RollupReader reader = new RollupReader(contract.get(), phase1.get()::parts);
+        settlement = Optional.of(parts.add(new FinalityPoller(l1.get(), interval, reader)).start());
+      }
       if (contract.isPresent() && writer.isEmpty()) {
         LOG.info("following {} without writing batches: no --sequencer-mnemonic", contract.get());
       }
@@ -154,26 +151,6 @@ public final class Adaptor implements AutoCloseable {
     return urls.start();
   }
 
-  private static Optional<ContractFacts> check(
-      Optional<L1Client> l1,
-      ContractSettings where,
-      AdaptorSettings settings,
-      Hash genesis,
-      long namespace) {
-    return KnownContract.check(
-        l1.map(L1Client::providers).orElse(List.of()),
-        where.address(),
-        settings.storage(),
-        new KnownContract.Expected(genesis, namespace, settings.firstHeight()));
-  }
-
-  private static FinalityPoller follow(
-      L1Client l1, ContractSettings where, TransactionBatches phase1) {
-    return new FinalityPoller(
-            l1, Optional.of(where.interval()), new RollupReader(where.address(), phase1::parts))
-        .start();
-  }
-
   /**
    * Returns a rollup node's chain id.
    *
@@ -188,33 +165,11 @@ public final class Adaptor implements AutoCloseable {
     }
   }
 
-  private BatchWriter write(
-      L1Client l1,
-      WriterSettings how,
-      AdaptorSettings settings,
-      Supplier<List<URI>> seats,
-      HotShotClient hotshot,
-      RollupId id,
-      Progress progress,
-      TransactionBatches phase1) {
-    EthereumKey key =
-        settings
-            .key()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "writing to L1 requires a funded account: set --sequencer-mnemonic"));
-    Supplier<List<URI>> nodes = () -> KnownNetwork.all(settings.sequencers(), seats);
-    LightClientCalls calls =
-        parts.add(
-            new LightClientCalls(
-                hotshot.genesis(),
-                hotshot::epochs,
-                hotshot::block,
-                hotshot::auditPath,
-                nodes,
-                new SharedClient(l1)));
-    return RollupPhases.startWriter(l1, how, Payer.of(key), hotshot, id, progress, phase1, calls);
+  private LightClientCalls calls(L1Client l1, HotShotClient hotshot, Supplier<List<URI>> nodes) {
+    List<URI> shared = new SharedClient(l1);
+    return parts.add(
+        new LightClientCalls(
+            hotshot.genesis(), hotshot::epochs, hotshot::block, hotshot::auditPath, nodes, shared));
   }
 
   @Override

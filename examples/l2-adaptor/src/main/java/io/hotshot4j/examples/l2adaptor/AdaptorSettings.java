@@ -47,8 +47,12 @@ public record AdaptorSettings(
     Optional<Long> firstHeight,
     Terms opening,
     Optional<TableSettings> table) {
-  /** Copies the list. */
+  /** Copies the list, and checks that a writer has an account. */
   public AdaptorSettings {
     sequencers = List.copyOf(sequencers);
+    if (writer.isPresent() && key.isEmpty()) {
+      throw new IllegalArgumentException(
+          "writing to L1 requires a funded account: set --sequencer-mnemonic");
+    }
   }
 }

@@ -158,14 +158,12 @@ public final class L2AdaptorProgram extends Program {
     }
     return Optional.of(
         new WriterSettings(
-            l1.providers(),
             arguments.contract,
             arguments.interval,
             L1Arguments.TIMEOUT,
             arguments.gas.gasPerDay(),
             arguments.gas.maxGasPrice(),
-            Objects.requireNonNullElse(
-                arguments.maxStateAge, WriterSettings.defaultMaxStateAge(arguments.interval)),
+            Objects.requireNonNullElse(arguments.maxStateAge, arguments.interval.multipliedBy(5)),
             Optional.ofNullable(arguments.inbox)));
   }
 }

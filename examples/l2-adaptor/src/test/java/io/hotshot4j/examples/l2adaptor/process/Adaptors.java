@@ -27,7 +27,8 @@ final class Adaptors {
       List<URI> sequencers,
       Anvil rollup,
       Optional<WriterSettings> writer,
-      Optional<EthereumKey> key) {
+      Optional<EthereumKey> key,
+      URI... providers) {
     EthereumAddress recipient = key.map(EthereumKey::address).orElse(EthereumAddress.ZERO);
     return new Adaptor(
         new AdaptorSettings(
@@ -42,7 +43,8 @@ final class Adaptors {
             Optional.empty(),
             writer,
             key,
-            writer.map(it -> new ContractSettings(it.contract(), it.providers(), it.interval())),
+            writer.map(
+                it -> new ContractSettings(it.contract(), List.of(providers), it.interval())),
             Optional.empty(),
             new Terms(recipient, Terms.DEFAULT_BLOCK_SECONDS),
             Optional.empty()),

@@ -99,7 +99,6 @@ class BatchWriterTest {
     return RollupPhases.startWriter(
         l1,
         new WriterSettings(
-            List.of(providers),
             rollup,
             Duration.ofMillis(100),
             Duration.ofSeconds(2),

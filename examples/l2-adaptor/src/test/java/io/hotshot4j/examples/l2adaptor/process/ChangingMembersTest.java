@@ -154,7 +154,6 @@ class ChangingMembersTest {
         l2,
         Optional.of(
             new WriterSettings(
-                List.of(l1.url()),
                 rollup,
                 INTERVAL,
                 Duration.ofSeconds(20),
@@ -162,7 +161,8 @@ class ChangingMembersTest {
                 1L << 40,
                 Duration.ZERO,
                 Optional.empty())),
-        Optional.of(PAYER));
+        Optional.of(PAYER),
+        l1.url());
   }
 
   /** Runs {@code deploy} and returns the light client's address. */

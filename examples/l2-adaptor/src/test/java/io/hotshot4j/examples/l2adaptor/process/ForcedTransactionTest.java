@@ -164,14 +164,7 @@ class ForcedTransactionTest {
     Duration second = Duration.ofSeconds(1);
     WriterSettings writer =
         new WriterSettings(
-            List.of(l1.url()),
-            rollupContract,
-            second,
-            Duration.ofSeconds(20),
-            1L << 30,
-            1L << 40,
-            second,
-            address);
+            rollupContract, second, Duration.ofSeconds(20), 1L << 30, 1L << 40, second, address);
     try (Anvil node = Anvils.rollup(Wallet.CHAIN);
         Adaptor adaptor =
             Adaptors.start(
@@ -179,7 +172,8 @@ class ForcedTransactionTest {
                 hotshot.addresses(0),
                 node,
                 Optional.of(writer),
-                Optional.of(payer))) {
+                Optional.of(payer),
+                l1.url())) {
       answering(adaptor.port());
       Eventually.retryUntil("it is confirmed", () -> contract.next() > 0);
     }

@@ -359,14 +359,7 @@ class SetupTest {
     List<URI> providers = key.isPresent() ? List.of(l1.url()) : List.of();
     WriterSettings writer =
         new WriterSettings(
-            providers,
-            rollup,
-            INTERVAL,
-            TIMEOUT,
-            1L << 30,
-            1L << 40,
-            Duration.ZERO,
-            Optional.empty());
+            rollup, INTERVAL, TIMEOUT, 1L << 30, 1L << 40, Duration.ZERO, Optional.empty());
     return closing(
         own,
         new Adaptor(

@@ -37,11 +37,6 @@ public final class StateUpdates implements Destination {
   private long settled;
   private long readMillis;
 
-  /** Creates a destination that posts in each round. */
-  public StateUpdates(Supplier<SignatureExchange> node, Optional<HttpCertificates> sequencers) {
-    this(Scheduler.SYSTEM, node, sequencers, Optional.empty());
-  }
-
   /**
    * Creates the destination of a node.
    *

@@ -28,15 +28,6 @@ public record OwnChain(
     Function<Epoch, Optional<EthereumCommittee>> committees,
     Function<Block, Optional<Hash>> roots,
     LongFunction<Optional<Payload>> payloads) {
-  /** Creates a chain whose payloads are unknown. */
-  public OwnChain(
-      EpochHistory epochs,
-      LongSupplier decidedHeight,
-      LongFunction<Optional<Block>> blocks,
-      Function<Epoch, Optional<EthereumCommittee>> committees,
-      Function<Block, Optional<Hash>> roots) {
-    this(epochs, decidedHeight, blocks, committees, roots, height -> Optional.empty());
-  }
 
   /** Returns the hash of the genesis. */
   public Hash genesis() {

@@ -108,7 +108,8 @@ class SettledHeightsTest {
                       () -> 9,
                       height -> block,
                       epoch -> Optional.empty(),
-                      any -> root),
+                      any -> root,
+                      unknown -> Optional.empty()),
               height -> settled.add(height.value()))
           .read(new JsonRpc(http, url, Duration.ofSeconds(30)), known, found::add);
     } finally {

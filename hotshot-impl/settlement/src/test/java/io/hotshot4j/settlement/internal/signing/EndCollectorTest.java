@@ -75,7 +75,8 @@ class EndCollectorTest {
                   epoch -> Optional.ofNullable(committees.get(epoch)),
                   block ->
                       Optional.of(block.header().stateCommitment())
-                          .filter(root -> !pruned.contains(number))),
+                          .filter(root -> !pruned.contains(number)),
+                  unknown -> Optional.empty()),
               key(number),
               new SignatureFile(Optional.of(file(number))),
               inbox,

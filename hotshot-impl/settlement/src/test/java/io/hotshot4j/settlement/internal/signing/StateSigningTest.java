@@ -56,7 +56,8 @@ class StateSigningTest implements Peers {
           () -> 1,
           this::read,
           epoch -> Optional.of(committee).filter(any -> epoch.value() <= 2),
-          block -> Optional.of(block.header().stateCommitment()));
+          block -> Optional.of(block.header().stateCommitment()),
+          unknown -> Optional.empty());
   private final PeerCertificates writer =
       new PeerCertificates(Scheduler.SYSTEM, chain, epoch -> Optional.empty(), key(0), this);
   private final List<Message> sent = new ArrayList<>();

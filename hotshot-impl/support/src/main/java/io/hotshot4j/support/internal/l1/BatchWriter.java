@@ -65,7 +65,6 @@ public final class BatchWriter implements AutoCloseable {
   private final Destination destination;
   private final Standby standby;
   private final Worker worker;
-  private final AtomicLong reverts = new AtomicLong();
   private final AtomicLong batches = new AtomicLong();
   private final AtomicLong stateUpdates = new AtomicLong();
   private volatile long writtenUntil;
@@ -101,20 +100,6 @@ public final class BatchWriter implements AutoCloseable {
     worker = new Worker(l1.scheduler(), "hotshot-l1-writer", this::round, this::failed);
   }
 
-  /** Creates a writer with a client of its own. */
-  public BatchWriter(WriterSettings settings, Payer payer, Destination destination) {
-    this(L1Client.open(settings.providers()), settings, payer, destination);
-  }
-
-  private BatchWriter(L1Client l1, WriterSettings how, Payer payer, Destination destination) {
-    this(
-        l1,
-        how.contract(),
-        how.interval(),
-        Sender.writer(l1, payer, how.patience(), how.maxGasPrice(), how.gasPerDay()),
-        destination);
-  }
-
   /** Makes this writer confirm an inbox after each round in which L1 answers, and returns it. */
   public BatchWriter confirming(ConfirmCalls confirmations) {
     confirms = Optional.of(confirmations);
@@ -136,16 +121,6 @@ public final class BatchWriter implements AutoCloseable {
   /** Returns why the writer cannot write, for as long as that is so. */
   public Optional<Failure> failure() {
     return posting.failure.or(() -> confirming.failure);
-  }
-
-  /** Returns whether this writer leaves the work to another, which has written last. */
-  public boolean isStandby() {
-    return standby.isStandby();
-  }
-
-  /** Returns the number of this writer's transactions that have reverted. */
-  public long reverts() {
-    return reverts.get();
   }
 
   /** Returns the payer's balance in wei, as last read. */
@@ -389,7 +364,6 @@ public final class BatchWriter implements AutoCloseable {
     Hash hash = receipt.field("transactionHash").hash();
     if (receipt.field("status").quantity().signum() == 0) {
       LOG.warn("L1 transaction {} reverted and used {} gas", hash, used);
-      reverts.incrementAndGet();
       alarm.failure =
           Optional.of(new Failure(Kind.REVERTED, "L1 transaction " + hash + " reverted"));
       return false;

@@ -43,7 +43,7 @@ final class Standby {
   /** If the contract is above this height, another writer has written last. */
   private OptionalLong own = OptionalLong.empty();
 
-  private volatile boolean isStandby;
+  private boolean isStandby;
   private int provider;
 
   Standby(L1Client l1, Duration interval) {
@@ -51,7 +51,6 @@ final class Standby {
     this.interval = interval;
   }
 
-  /** Any thread may call this. */
   boolean isStandby() {
     return isStandby;
   }
