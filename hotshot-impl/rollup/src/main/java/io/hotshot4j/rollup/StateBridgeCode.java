@@ -2,10 +2,7 @@ package io.hotshot4j.rollup;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
-import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -27,12 +24,6 @@ record StateBridgeCode(long chainId) implements BridgeKind {
     AbiWriter arguments = new AbiWriter().word(genesis).address(lightClient).number(step);
     return Payment.creation(
         ContractCode.code("StateBridge"), arguments.number(window.toSeconds()).number(chainId));
-  }
-
-  /** Returns the contracts whose light client starts with these members. */
-  BridgeCreation startingWith(Membership first, long step, Duration window) {
-    Hash committee = Committees.hashOf(first);
-    return new BridgeCreation(this, first.genesis().hash(), first.epoch(), committee, step, window);
   }
 
   @Override

@@ -24,6 +24,7 @@ import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -114,7 +115,8 @@ class ActivationTest {
     Hash committee = FakeBridge.genuine(genesis).committee();
     try (FakeBridge bridge =
         new FakeBridge(
-            new BridgeCreation(genesis.hash(), Epoch.FIRST, committee, 1, FakeBridge.WINDOW))) {
+            new BridgeCreation(
+                BridgeKind.EVM, genesis.hash(), Epoch.FIRST, committee, 1, FakeBridge.WINDOW))) {
       assertForged(bridge);
     }
   }

@@ -12,6 +12,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeDeployment;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.BridgeOpening;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
@@ -192,7 +193,7 @@ public final class L1Contracts implements AutoCloseable {
    */
   public void deployBridge(L1Bridge plan, Membership first, BigInteger funding)
       throws IOException, InterruptedException {
-    BridgeCreation contracts = BridgeDeployment.creation(first, plan.step(), plan.window());
+    BridgeCreation contracts = BridgeKind.EVM.startingWith(first, plan.step(), plan.window());
     if (!contracts.bridge().bytes().equals(plan.address())) {
       throw new IllegalArgumentException(
           "the bridge was not planned for these members of epoch " + first.epoch());
@@ -247,17 +248,12 @@ public final class L1Contracts implements AutoCloseable {
    */
   public boolean isOpen(L1Position position, boolean finalized) throws IOException {
     // A contract can have the same address on every L1.
-    long number = position.block().number();
+    L1Block reached = position.block();
     l1.fromOne(
         provider -> {
-          Json block = provider.call("eth_getBlockByNumber", Json.quantity(number), false);
-          if (block.isNull() || !block.field("hash").hash().equals(position.block().hash())) {
-            throw new IOException(
-                ("%s does not have the L1 block %d that the chain has reached; check that it is up"
-                        + " to date and serves the right L1")
-                    .formatted(provider.server(), number));
-          }
-          return block;
+          Hash found = L1Header.read(provider, reached.number()).hash();
+          L1Header.requireSame(reached.number(), reached.hash(), found);
+          return found;
         });
     Contract bridge = new Contract(l1, new EthereumAddress(position.inbox()));
     return finalized ? BridgeOpening.isFinal(l1, bridge) : BridgeOpening.isOpen(bridge, "latest");

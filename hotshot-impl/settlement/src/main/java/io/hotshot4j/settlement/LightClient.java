@@ -1,7 +1,6 @@
 package io.hotshot4j.settlement;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -19,13 +18,11 @@ import io.hotshot4j.support.internal.l1.Destination;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.L1Fault;
-import io.hotshot4j.support.internal.l1.ParentChain;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -137,13 +134,12 @@ public final class LightClient implements AutoCloseable {
 
   private static String deploy(URI provider, String payer, Membership first, Hash committee)
       throws IOException, InterruptedException {
-    Payer account = Payer.of(payer);
-    try (L1Client l1 = L1Client.open(Collections.singletonList(provider))) {
-      ParentChain.requireEvm(l1);
-      Bytes code = ContractCode.lightClient(first.genesis().hash(), first.epoch(), committee);
-      return Sender.wallet(l1, account)
-          .pay(payment -> payment.create(code, BigInteger.ZERO))
-          .toString();
+    try (L1Contracts l1 =
+        L1Contracts.connect(
+            Collections.singletonList(provider),
+            payer,
+            LoggerFactory.getLogger(LightClient.class)::info)) {
+      return l1.deploy(ContractCode.lightClient(first.genesis().hash(), first.epoch(), committee));
     }
   }
 

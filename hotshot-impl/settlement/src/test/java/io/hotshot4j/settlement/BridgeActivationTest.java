@@ -37,7 +37,13 @@ class BridgeActivationTest {
 
   private static L1Bridge bridge(Epoch epoch, Roster roster) throws IOException {
     BridgeCreation creation =
-        new BridgeCreation(Hash.ZERO, epoch, Committees.of(roster).hash(), 1, InboxContract.WINDOW);
+        new BridgeCreation(
+            BridgeKind.EVM,
+            Hash.ZERO,
+            epoch,
+            Committees.of(roster).hash(),
+            1,
+            InboxContract.WINDOW);
     return new L1Bridge(
         creation.bridge().bytes(),
         EthereumAddress.ZERO.bytes(),

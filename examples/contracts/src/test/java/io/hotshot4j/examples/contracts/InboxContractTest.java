@@ -19,6 +19,7 @@ import io.hotshot4j.harness.Program;
 import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
@@ -330,7 +331,7 @@ class InboxContractTest {
     l1.rpc().call("evm_setAutomine", true);
 
     BridgeCreation contracts =
-        new BridgeCreation(GENESIS, Epoch.FIRST, GENESIS, 1, InboxContract.WINDOW);
+        new BridgeCreation(BridgeKind.EVM, GENESIS, Epoch.FIRST, GENESIS, 1, InboxContract.WINDOW);
 
     wallet()
         .pay(

@@ -22,6 +22,7 @@ import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.settlement.StakeTerms;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.Registration;
@@ -209,7 +210,8 @@ class StakeTableTest {
     for (int epoch = 1; epoch <= 2; epoch++) {
       Hash committee = committee(seats(0, 1)).hash();
       var bridge =
-          new BridgeCreation(GENESIS.hash(), new Epoch(epoch), committee, 1, Duration.ofHours(1));
+          new BridgeCreation(
+              BridgeKind.EVM, GENESIS.hash(), new Epoch(epoch), committee, 1, Duration.ofHours(1));
       Sender.wallet(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM), Payer.of(PAYER))
           .pay(
               payment -> {

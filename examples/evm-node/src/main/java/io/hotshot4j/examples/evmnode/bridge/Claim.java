@@ -16,36 +16,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Builds the call that has the bridge pay a transfer to its exit address. */
-final class Claim {
-  private final L1Contracts contracts;
-  private final String bridge;
-  private final EthereumAddress exit;
-  private final Nodes nodes;
-  private final Rpc client;
-  private final Hash hash;
-  private final Consumer<Place> onPlace;
-  private Optional<Place> seen = Optional.empty();
+record Claim(
+    L1Contracts contracts,
+    String bridge,
+    EthereumAddress exit,
+    Nodes nodes,
+    Rpc client,
+    Hash hash) {
 
   /** The number of an execution block, and the index of a transaction in it. */
   record Place(long number, long index) {}
-
-  /** Creates a claim that reports each new place that the transfer's receipt names. */
-  Claim(
-      L1Contracts contracts,
-      String bridge,
-      EthereumAddress exit,
-      Nodes nodes,
-      Rpc client,
-      Hash hash,
-      Consumer<Place> onPlace) {
-    this.onPlace = onPlace;
-    this.contracts = contracts;
-    this.bridge = bridge;
-    this.exit = exit;
-    this.nodes = nodes;
-    this.client = client;
-    this.hash = hash;
-  }
 
   /** Throws if the client has never seen the transaction. */
   void requireKnown() throws IOException {
@@ -60,18 +40,19 @@ final class Claim {
    * Returns a call that the bridge accepts now, or empty if it has paid already.
    *
    * @param given where the transfer is, if the client is not to be asked
+   * @param onFound receives the place that the transfer's receipt names
    * @throws IOException if there is none yet
    * @throws ProgramException if waiting would not help
    */
-  Optional<Bytes> call(Optional<Place> given) throws IOException {
+  Optional<Bytes> call(Optional<Place> given, Consumer<Place> onFound) throws IOException {
     if (contracts.isPaid(bridge, hash)) {
       return Optional.empty();
     }
-    Place place = given.isPresent() ? given.get() : find();
+    Place place = given.isPresent() ? given.get() : find(onFound);
     return Optional.of(nodes.ask(node -> call(node, place.number(), place.index())));
   }
 
-  private Place find() throws IOException {
+  private Place find(Consumer<Place> onFound) throws IOException {
     Json receipt = client.call("eth_getTransactionReceipt", hash.toString());
     if (receipt.isNull()) {
       throw new IOException("the transfer is not in a block yet");
@@ -85,10 +66,7 @@ final class Claim {
     Place place =
         new Place(
             receipt.field("blockNumber").counter(), receipt.field("transactionIndex").counter());
-    if (!seen.equals(Optional.of(place))) {
-      seen = Optional.of(place);
-      onPlace.accept(place);
-    }
+    onFound.accept(place);
     return place;
   }
 

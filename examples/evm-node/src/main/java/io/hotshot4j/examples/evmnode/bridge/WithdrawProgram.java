@@ -16,11 +16,12 @@ import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,7 +51,7 @@ public final class WithdrawProgram extends BridgeCommand {
   @Option(
       names = "--block",
       paramLabel = "NUMBER",
-      converter = Count.class,
+      converter = Converters.Height.class,
       description =
           "With HASH and --index: the transfer's execution block, for a transfer that the client no"
               + " longer finds by its hash.")
@@ -59,14 +60,15 @@ public final class WithdrawProgram extends BridgeCommand {
   @Option(
       names = "--index",
       paramLabel = "NUMBER",
-      converter = Count.class,
+      converter = Converters.Height.class,
       description = "The transfer's index in --block, from 0.")
   private @Nullable Long index;
 
-  private static final class Count implements ITypeConverter<Long> {
-    @Override
-    public Long convert(String value) {
-      return Converters.number(value, 0, Long.MAX_VALUE - 1);
+  private final Set<Claim.Place> reported = new HashSet<>();
+
+  private void report(Hash hash, Claim.Place at) {
+    if (reported.add(at)) {
+      tell("Keep this for a late claim: " + command(hash, Optional.of(at)));
     }
   }
 
@@ -101,20 +103,13 @@ public final class WithdrawProgram extends BridgeCommand {
     EthereumAddress exit = requireBridge(contracts);
     Hash hash =
         what.hash().isPresent() ? what.hash().get() : send(contracts, client, exit, progress);
-    Claim claim =
-        new Claim(
-            contracts,
-            bridge(),
-            exit,
-            nodes(),
-            client,
-            hash,
-            at -> tell("Keep this for a late claim: " + command(hash, Optional.of(at))));
+    Claim claim = new Claim(contracts, bridge(), exit, nodes(), client, hash);
     if (what.hash().isPresent() && place.isEmpty() && !contracts.isPaid(bridge(), hash)) {
       claim.requireKnown();
     }
     String next = "To claim the transfer, run: " + command(hash, place);
-    Optional<Bytes> call = progress.await("settlement", next, () -> claim.call(place));
+    Optional<Bytes> call =
+        progress.await("settlement", next, () -> claim.call(place, at -> report(hash, at)));
     if (call.isEmpty()) {
       say("already paid");
       return;

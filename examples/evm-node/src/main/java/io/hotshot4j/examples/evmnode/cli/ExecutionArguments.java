@@ -7,6 +7,7 @@ import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
 import io.hotshot4j.examples.evmnode.bridge.Funding;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
@@ -80,11 +81,11 @@ final class ExecutionArguments {
   @Option(
       names = "--fee-address",
       paramLabel = "ADDRESS",
-      converter = ToAddress.class,
+      converter = Values.Address.class,
       description =
           "Account or contract that receives the fees of this member's blocks, if the chain allows"
               + " fee addresses. [default: the address of the member's key]")
-  private @Nullable String feeAddress;
+  private @Nullable EthereumAddress feeAddress;
 
   @Option(
       names = "--approve-fee-addresses",
@@ -124,7 +125,7 @@ final class ExecutionArguments {
         blockPeriod,
         Optional.ofNullable(buildTime),
         idlePeriod == null ? blockPeriod : idlePeriod,
-        Optional.ofNullable(feeAddress),
+        Optional.ofNullable(feeAddress).map(EthereumAddress::toString),
         approvesFeeAddresses,
         Optional.ofNullable(bridgeEpoch));
   }
@@ -145,17 +146,6 @@ final class ExecutionArguments {
     return new ParameterException(
         Objects.requireNonNull(spec).commandLine(),
         message.formatted(Durations.format(value), Durations.format(blockPeriod)));
-  }
-
-  static final class ToAddress implements ITypeConverter<String> {
-    @Override
-    public String convert(String value) {
-      try {
-        return EthereumAddress.parse(value).toString();
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
-    }
   }
 
   static final class ToPeriod implements ITypeConverter<Duration> {

@@ -74,8 +74,8 @@ class BridgeCommandsTest extends WithWorld {
   void nothingIsSentUnlessTheChainFollowsThisOpenBridge(String command) {
     world.l1.put(World.call("next()"), World.word(0));
     assertRefused("first message is not confirmed", run(command, "1"));
-    world.l1.put("eth_getBlockByNumber", Map.of("hash", HASH));
-    assertRefused("serves the right L1", run(command, "1"));
+    world.l1.put("eth_getBlockByNumber", Map.of("hash", HASH, "number", "0x8", "timestamp", "0x9"));
+    assertRefused("but the provider has " + HASH, run(command, "1"));
     world.followed = Optional.of(OTHER);
     assertRefused("will never follow " + World.BRIDGE, run(command, "1"));
     world.endsEpoch = true;

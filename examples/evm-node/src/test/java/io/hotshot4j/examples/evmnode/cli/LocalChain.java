@@ -21,6 +21,7 @@ import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -239,6 +240,7 @@ public final class LocalChain implements AutoCloseable {
   /** Returns a chain's bridge with step 1 and the default window. */
   public static BridgeCreation bridgeOf(Genesis genesis) throws IOException {
     Hash committee = Committees.hashOf(Membership.of(genesis));
-    return new BridgeCreation(genesis.hash(), Epoch.FIRST, committee, 1, InboxContract.WINDOW);
+    return new BridgeCreation(
+        BridgeKind.EVM, genesis.hash(), Epoch.FIRST, committee, 1, InboxContract.WINDOW);
   }
 }

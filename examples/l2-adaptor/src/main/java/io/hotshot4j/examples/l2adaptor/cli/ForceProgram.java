@@ -122,7 +122,10 @@ final class ForceProgram extends Subcommand {
     }
     if (l2.isPresent()) {
       tell("Waiting for the rollup to execute it...");
-      say("executed in L2 block " + forced.awaitExecution(l2.get(), time()));
+      String state = "Transaction " + forced.hash() + " was delivered";
+      Progress quiet = new Progress(line -> {}, Duration.ofMinutes(1), time());
+      long block = quiet.await("its receipt", state, () -> forced.executedIn(l2.get()));
+      say("executed in L2 block " + block);
     }
   }
 

@@ -83,11 +83,6 @@ public final class L2AdaptorProgram extends Program {
             : commandLine(System.getenv()).execute(arguments));
   }
 
-  /** Returns the environment variable of an option, for programs that share it. */
-  public static String variable(String option) {
-    return Objects.requireNonNull(AdaptorArguments.VARIABLES.get(option), option);
-  }
-
   /** Returns the subcommand with this name. */
   public static Optional<CommandLine> subcommand(String name, Map<String, String> environment) {
     return Optional.ofNullable(SUBCOMMANDS.get(name))

@@ -3,26 +3,22 @@ package io.hotshot4j.examples.l2adaptor.force;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.Optional;
 
 /** A rollup transaction that fits in a message from L1. Errors are written for its sender. */
 public final class ForcedTransaction {
   private static final int MAX_BYTES =
       L1Message.MAX_DATA_BYTES - new Envelope(0, Bytes.EMPTY).encoded().length();
-  private static final Duration EXECUTION_TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration POLL = Duration.ofMillis(250);
 
   private final SignedTransaction signed;
 
@@ -106,33 +102,17 @@ public final class ForcedTransaction {
                 .formatted(next, content.nonce()));
   }
 
-  /** Waits for the receipt of the delivered transaction, and returns its block's number. */
-  public long awaitExecution(Rpc rollup, Scheduler time) throws IOException, InterruptedException {
-    long begin = time.nanoTime();
-    String reason = "";
-    while (time.nanoTime() - begin < EXECUTION_TIMEOUT.toNanos()) {
-      try {
-        Json receipt = rollup.call("eth_getTransactionReceipt", hash().toString());
-        if (receipt.isObject()) {
-          return blockOf(receipt);
-        }
-        reason =
-            "the rollup node lags, --namespace is wrong, or the rollup skipped it for its nonce,"
-                + " gas limit, fee cap or balance";
-      } catch (RpcException e) {
-        reason = String.valueOf(e.getMessage());
-      }
-      time.sleep(POLL);
+  /** Returns the number of the block that has executed the transaction, or throws if none has. */
+  public long executedIn(Rpc rollup) throws IOException {
+    Json receipt = rollup.call("eth_getTransactionReceipt", hash().toString());
+    if (!receipt.isObject()) {
+      throw new IOException(
+          "the rollup node lags, --namespace is wrong, or the rollup skipped it for its nonce,"
+              + " gas limit, fee cap or balance");
     }
-    throw new IOException(
-        "transaction %s was delivered, but has no receipt after %d s: %s"
-            .formatted(hash(), EXECUTION_TIMEOUT.toSeconds(), reason));
-  }
-
-  private long blockOf(Json receipt) throws IOException {
     long block = receipt.field("blockNumber").counter();
     if (receipt.field("status").counter() != 1) {
-      throw new IOException(
+      throw new ProgramException(
           "transaction %s was executed in L2 block %d, and reverted".formatted(hash(), block));
     }
     return block;

@@ -19,27 +19,19 @@ public record Deployment(L1Contracts contracts) {
     return EthereumAddress.parse(contracts.deployLightClient(first, nodes));
   }
 
-  /** Deploys a rollup of phase 2, to which anyone may post finalized states. */
-  public EthereumAddress rollup(
-      long namespace, EthereumAddress lightClient, long firstHeight, Hash genesis)
-      throws IOException, InterruptedException {
-    return rollup(namespace, lightClient, EthereumAddress.ZERO, firstHeight, genesis);
-  }
-
   /** Deploys a rollup of phase 1, whose transactions this account posts. */
   public EthereumAddress operatedRollup(long namespace, long firstHeight, Hash genesis)
       throws IOException, InterruptedException {
-    EthereumAddress payer = EthereumAddress.parse(contracts.payer());
-    return rollup(namespace, EthereumAddress.ZERO, payer, firstHeight, genesis);
+    return rollup(namespace, EthereumAddress.ZERO, firstHeight, genesis);
   }
 
-  private EthereumAddress rollup(
-      long namespace,
-      EthereumAddress lightClient,
-      EthereumAddress operator,
-      long firstHeight,
-      Hash genesis)
+  /** Deploys a rollup. With a light client it is of phase 2: anyone may post finalized states. */
+  public EthereumAddress rollup(
+      long namespace, EthereumAddress lightClient, long firstHeight, Hash genesis)
       throws IOException, InterruptedException {
+    EthereumAddress none = EthereumAddress.ZERO;
+    EthereumAddress operator =
+        lightClient.equals(none) ? EthereumAddress.parse(contracts.payer()) : none;
     AbiWriter arguments =
         new AbiWriter()
             .number(namespace)

@@ -36,14 +36,9 @@ public record BridgeCreation(
    */
   private static final String FUNDING = "73%s80317f%064x14604057600080fd5bff";
 
-  /** Describes the bridge of an EVM chain. */
-  public BridgeCreation(Hash genesis, Epoch epoch, Hash committee, long step, Duration window) {
-    this(BridgeKind.EVM, genesis, epoch, committee, step, window);
-  }
-
   /** Returns the light client's address. */
   public EthereumAddress lightClient() throws IOException {
-    return addressOf(lightClientCode());
+    return addressOf(ContractCode.lightClient(genesis, epoch, committee));
   }
 
   /** Returns the bridge's address. */
@@ -76,7 +71,7 @@ public record BridgeCreation(
 
   /** Creates those of the contracts that do not exist yet, without funds. */
   public void create(Payment payment) throws IOException, InterruptedException {
-    create(payment, lightClientCode(), bridgeCode());
+    create(payment, ContractCode.lightClient(genesis, epoch, committee), bridgeCode());
   }
 
   /** Creates each contract that does not exist yet, if members could follow it on this L1. */
@@ -114,10 +109,6 @@ public record BridgeCreation(
               + e.getMessage(),
           e);
     }
-  }
-
-  private Bytes lightClientCode() throws IOException {
-    return ContractCode.lightClient(genesis, epoch, committee);
   }
 
   private Bytes bridgeCode() throws IOException {

@@ -51,7 +51,7 @@ public final class BridgeDeployment {
         }
       }
     }
-    BridgeCreation contracts = creation(trusted.get(0), step, window);
+    BridgeCreation contracts = BridgeKind.EVM.startingWith(trusted.get(0), step, window);
     BridgeCreation.requireProxy(l1);
     ParentChain.requireFollowable(l1);
     EthereumAddress bridge = contracts.bridge();
@@ -103,7 +103,7 @@ public final class BridgeDeployment {
     for (Membership earlier : epochs.subList(0, epochs.size() - 1)) {
       EthereumAddress bridge;
       try {
-        bridge = creation(earlier, step, window).bridge();
+        bridge = BridgeKind.EVM.startingWith(earlier, step, window).bridge();
       } catch (IllegalArgumentException e) {
         continue; // That epoch lacked the addresses for a bridge.
       }
@@ -114,11 +114,5 @@ public final class BridgeDeployment {
                 .formatted(bridge, earlier.epoch(), epochs.size()));
       }
     }
-  }
-
-  /** Returns the contracts whose light client starts with these members. */
-  public static BridgeCreation creation(Membership first, long step, Duration window) {
-    return new BridgeCreation(
-        first.genesis().hash(), first.epoch(), Committees.hashOf(first), step, window);
   }
 }

@@ -2,6 +2,7 @@ package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,6 +32,12 @@ public interface BridgeKind {
   /** Returns the contract's creation code with its arguments. */
   Bytes creation(Hash genesis, EthereumAddress lightClient, long step, Duration window)
       throws IOException;
+
+  /** Returns the contracts whose light client starts with these members. */
+  default BridgeCreation startingWith(Membership first, long step, Duration window) {
+    Hash committee = Committees.hashOf(first);
+    return new BridgeCreation(this, first.genesis().hash(), first.epoch(), committee, step, window);
+  }
 
   /** Names what deploys such a bridge, for messages. */
   String deployCommand();

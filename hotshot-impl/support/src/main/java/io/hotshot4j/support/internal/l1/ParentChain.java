@@ -3,7 +3,9 @@ package io.hotshot4j.support.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.util.Map;
 
@@ -37,15 +39,21 @@ public final class ParentChain {
     Bytes seen = probe(l1, Json.quantity(head));
     requireSame("block number", Contract.number(seen, 1), head);
     requireSame("chain id", Contract.number(seen, 0), l1.call("eth_chainId").counter());
-    String need = "a finalized block";
-    if (!ask(l1, need, "eth_getBlockByNumber", "finalized", false).isObject()) {
-      throw unconfirmed(need, l1.server() + " returned none");
+    try {
+      L1Header.read(l1, L1Header.FINALIZED);
+    } catch (RpcException e) {
+      throw unconfirmed("a finalized block", Problems.text(e));
     }
   }
 
   private static Bytes probe(Rpc l1, String block) throws IOException {
     String need = "the EVM of Cancun or later, with SHA-256";
-    Bytes words = ask(l1, need, "eth_call", Map.of("data", PROBE), block).bytes();
+    Bytes words;
+    try {
+      words = l1.call("eth_call", Map.of("data", PROBE), block).bytes();
+    } catch (RpcErrorException e) {
+      throw unconfirmed(need, Problems.text(e));
+    }
     if (words.length() != 96 || !words.slice(64, 32).equals(EMPTY_SHA_256)) {
       throw unconfirmed(need, l1.server() + " returned a wrong result for a test program");
     }
@@ -58,15 +66,6 @@ public final class ParentChain {
           ("contracts on this L1 see the %s %d where JSON-RPC reports %d, so members could never"
                   + " follow them; use a chain on which the two agree, which excludes Arbitrum chains")
               .formatted(what, inContracts, reported));
-    }
-  }
-
-  private static Json ask(Rpc l1, String need, String method, Object... parameters)
-      throws IOException {
-    try {
-      return l1.call(method, parameters);
-    } catch (RpcErrorException e) {
-      throw unconfirmed(need, String.valueOf(e.getMessage()));
     }
   }
 
