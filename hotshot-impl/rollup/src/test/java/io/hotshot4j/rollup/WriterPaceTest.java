@@ -9,6 +9,7 @@ import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.tiers.Matrix;
 import java.io.IOException;
 import java.net.URI;
@@ -72,9 +73,8 @@ class WriterPaceTest {
     assertTrue(actual <= limit, actual + " is more than " + limit);
   }
 
-  private static void assertFailure(BatchWriter.Kind kind, BatchWriter writer) {
-    assertEquals(
-        Optional.of(kind), writer.failure().map(BatchWriter.Failure::kind), writer::problem);
+  private static void assertFailure(L1Fault.Kind kind, BatchWriter writer) {
+    assertEquals(Optional.of(kind), writer.failure().map(L1Fault::kind), writer::problem);
   }
 
   @ParameterizedTest
@@ -239,11 +239,11 @@ class WriterPaceTest {
     assertTrue(payer.isLow(), "also while it is idle");
     chain.transact();
     minutes(chain, 2);
-    assertFailure(BatchWriter.Kind.FUNDS, payer);
+    assertFailure(L1Fault.Kind.NO_FUNDS, payer);
     chain.l1.balance = Long.MAX_VALUE;
     chain.l1.revertsAll = true;
     chain.secondsUntil(() -> chain.l1.reverts == 2);
-    assertFailure(BatchWriter.Kind.REVERTED, payer);
+    assertFailure(L1Fault.Kind.REVERTED, payer);
     chain.l1.revertsAll = false;
     assertEquals(1, minutes(chain, 2));
     assertEquals("", payer.problem());

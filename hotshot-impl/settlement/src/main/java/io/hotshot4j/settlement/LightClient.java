@@ -183,7 +183,7 @@ public final class LightClient implements AutoCloseable {
     return follower.fault();
   }
 
-  Optional<BatchWriter.Failure> failure() {
+  Optional<L1Fault> failure() {
     return writer.flatMap(BatchWriter::failure);
   }
 

@@ -6,7 +6,6 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
-import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.text.Problems;
@@ -159,8 +158,8 @@ final class Monitor {
   }
 
   private void observeWriter(Duration retry) {
-    Optional<BatchWriter.Failure> failure = client.flatMap(LightClient::failure);
-    Optional<String> problem = failure.map(BatchWriter.Failure::message);
+    Optional<L1Fault> failure = client.flatMap(LightClient::failure);
+    Optional<String> problem = failure.map(L1Fault::getMessage);
     if (settings.payer().isPresent() && known.isPresent() && client.isEmpty()) {
       problem =
           Optional.of(
@@ -169,8 +168,8 @@ final class Monitor {
     // These are tried again only in the next round.
     boolean waits =
         failure
-            .map(BatchWriter.Failure::kind)
-            .filter(it -> it == BatchWriter.Kind.CONFIRM || it == BatchWriter.Kind.REVERTED)
+            .map(L1Fault::kind)
+            .filter(it -> it == L1Fault.Kind.CONFIRM || it == L1Fault.Kind.REVERTED)
             .isPresent();
     Duration delay = ContractCheck.longer(retry, WRITER_RETRY);
     alarms.observe(Cause.WRITER_FAILING, problem, waits ? delay.plus(settings.round()) : delay);

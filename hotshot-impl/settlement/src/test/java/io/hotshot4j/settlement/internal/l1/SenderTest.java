@@ -14,9 +14,9 @@ import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.l1.L1Fault.Kind;
 import io.hotshot4j.support.internal.l1.Payer;
-import io.hotshot4j.support.internal.l1.SendException;
-import io.hotshot4j.support.internal.l1.SendException.Kind;
 import io.hotshot4j.support.internal.l1.Sender;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -61,7 +61,7 @@ class SenderTest {
   }
 
   private Kind failedPost() {
-    return assertThrows(SendException.class, this::post).kind();
+    return assertThrows(L1Fault.class, this::post).kind();
   }
 
   /** Puts a payment of 99 wei into the pool, from another program. */

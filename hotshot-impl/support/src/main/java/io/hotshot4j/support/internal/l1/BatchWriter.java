@@ -6,6 +6,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.L1Fault.Kind;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
@@ -36,27 +37,6 @@ public final class BatchWriter implements AutoCloseable {
 
   /** About a day of heartbeats. */
   private static final long MIN_DAILY_GAS = 2_500_000;
-
-  /** Why a writer cannot write. */
-  public enum Kind {
-    /** No provider answers. */
-    PROVIDER,
-    /** The payer cannot pay. */
-    FUNDS,
-    /** The gas price is above the limit. */
-    GAS_PRICE,
-    /** The daily gas is used up. */
-    GAS_LIMIT,
-    /** A transaction has reverted, and no other writer has done its work. */
-    REVERTED,
-    /** A state or batch fails for another reason, such as missing signatures. */
-    POST,
-    /** A confirm fails for another reason. */
-    CONFIRM
-  }
-
-  /** A current problem. */
-  public record Failure(Kind kind, String message) {}
 
   private final L1Client l1;
   private final Contract contract;
@@ -115,11 +95,11 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Returns why the writer cannot write, or an empty string if it can. */
   public String problem() {
-    return failure().map(Failure::message).orElse("");
+    return failure().map(L1Fault::getMessage).orElse("");
   }
 
   /** Returns why the writer cannot write, for as long as that is so. */
-  public Optional<Failure> failure() {
+  public Optional<L1Fault> failure() {
     return posting.failure.or(() -> confirming.failure);
   }
 
@@ -182,7 +162,7 @@ public final class BatchWriter implements AutoCloseable {
       return sooner.orElseGet(standby::delay);
     } catch (IOException | IllegalArgumentException e) {
       Kind kind = kindOf(e, Kind.POST);
-      boolean isPaused = kind == Kind.GAS_LIMIT;
+      boolean isPaused = kind == Kind.OVER_BUDGET;
       posting.raise(
           kind, (isPaused ? "batches paused: " : "no batch was written: ") + Problems.text(e));
       if (!(e instanceof RpcException)) {
@@ -197,11 +177,9 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   private static Kind kindOf(Exception failure, Kind otherwise) {
-    if (failure instanceof SendException refusal) {
+    if (failure instanceof L1Fault refusal) {
       return switch (refusal.kind()) {
-        case NO_FUNDS, INVALID_PAYER -> Kind.FUNDS;
-        case PRICE_ABOVE_LIMIT -> Kind.GAS_PRICE;
-        case OVER_BUDGET -> Kind.GAS_LIMIT;
+        case NO_FUNDS, INVALID_PAYER, PRICE_ABOVE_LIMIT, OVER_BUDGET -> refusal.kind();
         default -> otherwise;
       };
     }
@@ -300,8 +278,8 @@ public final class BatchWriter implements AutoCloseable {
     try {
       receipt = sender.post(batch.lightClient().orElse(contract.address()), batch.call(), canWait);
       simulationFailed = false;
-    } catch (SendException e) {
-      if (e.kind() != SendException.Kind.REVERTED) {
+    } catch (L1Fault e) {
+      if (e.kind() != Kind.WOULD_REVERT) {
         throw e;
       }
       standby.claim(ownIfReverted);
@@ -365,7 +343,7 @@ public final class BatchWriter implements AutoCloseable {
     if (receipt.field("status").quantity().signum() == 0) {
       LOG.warn("L1 transaction {} reverted and used {} gas", hash, used);
       alarm.failure =
-          Optional.of(new Failure(Kind.REVERTED, "L1 transaction " + hash + " reverted"));
+          Optional.of(new L1Fault(Kind.REVERTED, "L1 transaction " + hash + " reverted"));
       return false;
     }
     LOG.info("{} in L1 transaction {} for {} gas", effect, hash, used);
@@ -375,17 +353,17 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Logs each new problem once, and its end. */
   private final class Alarm {
-    private volatile Optional<Failure> failure = Optional.empty();
+    private volatile Optional<L1Fault> failure = Optional.empty();
 
     void raise(Kind kind, String now) {
       quietRounds = Math.min(quietRounds, 0);
       if (worker.isClosed()) {
         return;
       }
-      if (failure.filter(old -> Problems.isSame(now, old.message())).isEmpty()) {
+      if (failure.filter(old -> Problems.isSame(now, old.getMessage())).isEmpty()) {
         LOG.warn("{}", now);
       }
-      failure = Optional.of(new Failure(kind, now));
+      failure = Optional.of(new L1Fault(kind, now));
     }
 
     void end() {

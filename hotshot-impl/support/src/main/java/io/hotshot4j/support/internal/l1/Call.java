@@ -32,8 +32,7 @@ record Call(Optional<EthereumAddress> to, Bytes data, BigInteger wei) {
       }
       return (long) (gas * MARGIN);
     } catch (RpcErrorException e) {
-      throw new SendException(
-          SendException.Kind.REVERTED, Reverts.explain(e).orElseThrow(() -> e), e);
+      throw new L1Fault(L1Fault.Kind.WOULD_REVERT, Reverts.explain(e).orElseThrow(() -> e));
     }
   }
 }

@@ -3,7 +3,10 @@ package io.hotshot4j.support.internal.l1;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 
-/** Why something cannot be read from L1, or must not be used. The message is safe to log. */
+/**
+ * Why something cannot be read from L1 or sent to it, or must not be used. The message is safe to
+ * log.
+ */
 public class L1Fault extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -23,6 +26,26 @@ public class L1Fault extends IOException {
     SIGNER,
     /** A batch has a quorum, but no block includes it. */
     NOT_INCLUDED,
+    /** The payer cannot afford the transaction. */
+    NO_FUNDS,
+    /** The base fee has reached the maximum gas price. */
+    PRICE_ABOVE_LIMIT,
+    /** The transaction would exceed the daily gas limit. */
+    OVER_BUDGET,
+    /** The payer's mnemonic has an unknown word or a wrong checksum. */
+    INVALID_PAYER,
+    /** The contract refuses the call in a simulation. */
+    WOULD_REVERT,
+    /** The provider's pool refuses the transaction. */
+    REJECTED,
+    /** This transaction, or an earlier one of the account, still waits to be mined. */
+    PENDING,
+    /** A writer's transaction was mined, and has reverted. */
+    REVERTED,
+    /** A writer cannot post, for another reason. */
+    POST,
+    /** A writer cannot confirm, for another reason. */
+    CONFIRM,
     /** The node's own code has thrown an unexpected exception. */
     DEFECT
   }

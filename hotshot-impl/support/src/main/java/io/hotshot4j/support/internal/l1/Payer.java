@@ -125,7 +125,7 @@ public final class Payer {
               || l1.call("eth_getBalance", earlier, "latest").quantity().signum() > 0;
       choose(isInUse, earlier);
     }
-    return chosen.orElseThrow(() -> new SendException(SendException.Kind.INVALID_PAYER, problem));
+    return chosen.orElseThrow(() -> new L1Fault(L1Fault.Kind.INVALID_PAYER, problem));
   }
 
   /** Returns the 32 bytes of the {@link #key}, for a payer that was parsed from text. */

@@ -6,7 +6,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.l1.SendException.Kind;
+import io.hotshot4j.support.internal.l1.L1Fault.Kind;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -173,7 +173,7 @@ public final class Sender {
     long nonce = count(block);
     long reserve = canWait ? Math.min(budget.limit() / 2, MAX_RESERVED_GAS) : 0;
     if (!budget.allows(nonce, gas + reserve)) {
-      throw new SendException(
+      throw new L1Fault(
           Kind.OVER_BUDGET,
           "the daily limit of " + budget.limit() + " gas is reached (--gas-per-day)");
     }
@@ -241,7 +241,7 @@ public final class Sender {
       estimate(call, "latest");
       return "";
     } catch (IOException e) {
-      return e instanceof SendException known && known.kind() == Kind.REVERTED
+      return e instanceof L1Fault known && known.kind() == Kind.WOULD_REVERT
           ? ": " + e.getMessage()
           : "";
     }
@@ -269,8 +269,8 @@ public final class Sender {
     }
   }
 
-  private SendException otherIsPending(long nonce) throws IOException {
-    return new SendException(
+  private L1Fault otherIsPending(long nonce) throws IOException {
+    return new L1Fault(
         Kind.PENDING,
         ("the account %s has another pending transaction, with nonce %d; wait until that is mined,"
                 + " or replace it with a wallet")
@@ -295,7 +295,7 @@ public final class Sender {
     long lastRound = time.nanoTime() + MAX_RAISES * patience.toNanos();
     while (true) {
       IOException problem =
-          new SendException(
+          new L1Fault(
               Kind.PENDING, "the L1 transaction with nonce " + attempt.nonce + " is still pending");
       Duration wait = patience;
       long began = time.nanoTime();
@@ -308,8 +308,8 @@ public final class Sender {
         }
         problem = e;
         // A writer reports the cause at once, and goes on in its next call.
-        isLast |= e instanceof SendException && (ownsAccount || !attempt.mayBeMined());
-        boolean isBlocked = e instanceof SendException known && known.kind() == Kind.PENDING;
+        isLast |= e instanceof L1Fault && (ownsAccount || !attempt.mayBeMined());
+        boolean isBlocked = e instanceof L1Fault known && known.kind() == Kind.PENDING;
         wait = isBlocked || (attempt.wasAccepted() && !isLast) ? patience : POLL;
       } finally {
         if (attempt.mayBeMined()) {
@@ -353,7 +353,7 @@ public final class Sender {
       if (!ownsAccount || higher.equals(fees) || bid == MAX_BIDS) {
         throw count("pending") > attempt.nonce
             ? otherIsPending(attempt.nonce)
-            : new SendException(
+            : new L1Fault(
                 Kind.REJECTED, l1.server() + " rejected the transaction: " + attempt.refusal());
       }
       fees = higher;
@@ -420,7 +420,7 @@ public final class Sender {
   /** No fee gets a transaction past a gap. Earlier ones that are back in the pool may close it. */
   private void requireNoGap(long nonce, boolean isOver) throws IOException {
     if (count(head()) < nonce && (isOver || count("pending") < nonce)) {
-      throw new SendException(
+      throw new L1Fault(
           Kind.PENDING,
           ("the L1 transaction with nonce %d waits for an earlier one that %s no longer shows as"
                   + " mined, as after a reorganization; it may still be mined once that nonce is used again")
@@ -446,7 +446,7 @@ public final class Sender {
   private Market market(Attempt attempt) throws IOException {
     BigInteger baseFee = baseFee();
     if (baseFee.compareTo(maxGasPrice) >= 0) {
-      throw new SendException(
+      throw new L1Fault(
           Kind.PRICE_ABOVE_LIMIT,
           "the L1 gas price is over %s wei according to %s, above the limit of %s wei%s"
               .formatted(
@@ -468,7 +468,7 @@ public final class Sender {
   /** Some pools accept a transaction that its sender cannot pay for, and never mine it. */
   private void requireFunds(BigInteger funds, BigInteger cost) throws IOException {
     if (funds.compareTo(cost) < 0) {
-      throw new SendException(
+      throw new L1Fault(
           Kind.NO_FUNDS,
           "the L1 account %s has %s wei and needs %s for its next transaction; fund it"
               .formatted(address(), funds, cost));

@@ -97,7 +97,7 @@ class PayerTest {
   @CsvSource({"junc,word 12", "test,checksum"})
   void aTypoNamesNoAccountAndNoWord(String last, String expected) {
     Payer payer = Payer.of(WORDS.replace("junk", last));
-    String message = Problems.text(assertThrows(SendException.class, () -> payer.key(UNUSED)));
+    String message = Problems.text(assertThrows(L1Fault.class, () -> payer.key(UNUSED)));
     assertTrue(message.contains(expected), message);
     assertFalse(message.contains("0x") || message.contains(last), message);
     assertThrows(IllegalArgumentException.class, payer::requireKey);
