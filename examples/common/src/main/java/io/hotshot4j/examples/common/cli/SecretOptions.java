@@ -38,7 +38,7 @@ final class SecretOptions {
       Optional<UserPaths.Written> preset,
       UserPaths paths) {
     String name = option.longestName();
-    if (!isPasswordFile(option) && !name.matches(".*-(key|tokens|mnemonic)")) {
+    if (!isPasswordFile(option) && !name.matches(".*-(key|secret|tokens|mnemonic)")) {
       return;
     }
     List<String> words =
