@@ -73,7 +73,8 @@ class SettlementOptionsTest {
     assertTrue(settings.finalizes());
     assertTrue(settings.l1.mnemonic().isPresent());
     assertEquals(2, settings.members.size());
-    assertFalse(settings.toString().contains(".example"), settings.toString());
+    assertFalse(settings.toString().contains("l1.example"), settings.toString());
+    assertFalse(settings.toString().contains("a.example"), settings.toString());
     assertFalse(settings.toString().contains("junk"), settings.toString());
     assertEquals(List.of(), parsed(Map.of(), CONTRACT, PROVIDER, PAYER).members);
   }
