@@ -14,6 +14,8 @@ import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.transport.SideChannels;
+import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.net.URI;
@@ -37,6 +39,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class L1Follower implements L1Source {
   private static final Logger LOG = LoggerFactory.getLogger(L1Follower.class);
+
+  /** Nodes that do not follow L1 do not subscribe to it. A lost frame is sent in the next poll. */
+  private static final Topic TOPIC = new Topic("l1-signatures");
+
+  private record Channel(Transport router, Mailbox mailbox) {}
+
   private static final Duration TICK = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -67,7 +75,7 @@ public final class L1Follower implements L1Source {
   private volatile Optional<L1Position> decided = Optional.empty();
   private volatile boolean hasDecided;
   private volatile Function<L1Bridge, Optional<String>> restriction = any -> Optional.empty();
-  private volatile @Nullable SignatureChannel channel;
+  private volatile @Nullable Channel channel;
   private volatile @Nullable Signing signing;
   private volatile Optional<BatchReader> reading = Optional.empty();
 
@@ -98,9 +106,10 @@ public final class L1Follower implements L1Source {
 
   /** Returns the transport for the engine, which also carries signatures. Call it for each run. */
   public Transport wrap(Transport transport) {
-    SignatureChannel wrapped = new SignatureChannel(transport);
-    channel = wrapped;
-    return wrapped.transport();
+    Mailbox mailbox = new Mailbox();
+    Transport router = SideChannels.register(transport, TOPIC, BatchSignature.MARK, mailbox::offer);
+    channel = new Channel(router, mailbox);
+    return router;
   }
 
   /**
@@ -113,7 +122,7 @@ public final class L1Follower implements L1Source {
    *     the inbox is not one that this chain can follow
    */
   public AutoCloseable start(HotShotNode engine, CryptoSuite crypto) {
-    SignatureChannel wrapped = channel;
+    Channel wrapped = channel;
     if (wrapped == null) {
       throw new IllegalStateException("wrap the engine's transport before starting the follower");
     }
@@ -138,7 +147,12 @@ public final class L1Follower implements L1Source {
     }
     Signing run =
         new Signing(
-            reader, wrapped.mailbox, genesis.domain(), crypto, l1.scheduler(), wrapped::publish);
+            reader,
+            wrapped.mailbox,
+            genesis.domain(),
+            crypto,
+            l1.scheduler(),
+            frame -> wrapped.router.broadcast(TOPIC, frame));
     signing = run;
     reading = Optional.of(reader);
     Rounds rounds = new Rounds(engine, run, l1.scheduler());

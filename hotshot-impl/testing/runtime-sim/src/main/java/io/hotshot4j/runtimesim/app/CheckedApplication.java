@@ -6,7 +6,6 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
-import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
@@ -21,7 +20,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.app.History.Objection;
 import io.hotshot4j.runtimesim.app.History.Seen;
-import java.time.Duration;
+import io.hotshot4j.support.internal.chain.ForwardingApplication;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,7 +36,7 @@ import java.util.function.Supplier;
  * Passes a node's calls on to the embedder's application and checks the answers. Stages are awaited
  * while virtual time stands still, so the application's own threads cannot change a run.
  */
-class CheckedApplication implements Application {
+class CheckedApplication extends ForwardingApplication {
   private static final long PATIENCE_SECONDS = 20;
 
   final Member<?> member;
@@ -51,6 +50,7 @@ class CheckedApplication implements Application {
   private long repeated;
 
   CheckedApplication(Application application, Member<?> member, History history) {
+    super(application);
     this.application = application;
     this.member = member;
     this.history = history;
@@ -114,16 +114,6 @@ class CheckedApplication implements Application {
   }
 
   @Override
-  public Optional<BlockHeight> oldestNeededBlock() {
-    return application.oldestNeededBlock();
-  }
-
-  @Override
-  public Optional<String> unreadyReason() {
-    return application.unreadyReason();
-  }
-
-  @Override
   public long quotaKey(Transaction transaction) {
     return call("quotaKey", member.height(), () -> application.quotaKey(transaction));
   }
@@ -131,16 +121,6 @@ class CheckedApplication implements Application {
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return objection("objectionTo", transaction, application::objectionTo);
-  }
-
-  @Override
-  public Optional<Duration> validationSpread() {
-    return application.validationSpread();
-  }
-
-  @Override
-  public Optional<Screening> screening() {
-    return application.screening();
   }
 
   @Override
