@@ -7,8 +7,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -144,6 +147,22 @@ class EthereumStatusTest {
     chain.l1.replace(
         new ModelL1.Storage(List.of(Bytes.wrap(state)), was.senders(), true, 0, was.next()));
     assertAfter(chain, 25, payer, Cause.OTHER_CHAIN);
+  }
+
+  @Test
+  void anIntervalAboveTheWindowGivesAWarning() throws Exception {
+    ModelChain chain = chain(Duration.ofHours(1));
+    PrintStream before = System.err;
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    try {
+      assertAfter(chain, 1, node(chain, it -> it.interval(Duration.ofHours(2))));
+    } finally {
+      System.setErr(before);
+    }
+    assertTrue(
+        log.toString(StandardCharsets.UTF_8)
+            .contains("7200 s, exceeds the bridge's window of 3600 s"));
   }
 
   @Test

@@ -99,11 +99,9 @@ final class Settling implements NodeExtension {
     @Override
     public Duration run() throws InterruptedException {
       try {
-        if (terms.isEmpty() && isFollowed()) {
-          terms = readTerms(follower.orElseThrow());
-        }
-        if (terms.isPresent()) {
-          terms.get().lightClient().ifPresent(this::start);
+        if (isFollowed()) {
+          terms = terms.isPresent() ? terms : readTerms(follower.orElseThrow());
+          terms.flatMap(Terms::lightClient).ifPresent(this::start);
           kind.orElseThrow().poll();
         }
         monitor.check(terms, kind, settlement.exchange().chain().decidedHeight().getAsLong());
