@@ -84,14 +84,15 @@ final class ContractCheck {
             .newest("latest")
             .orElseThrow(() -> new IOException("L1 has no light client at " + address));
     stateMillis = newest.timestampMillis();
+    // A short window's heartbeat may be faster than the blocks of an idle chain.
+    boolean hasGrown = decided > newest.height();
+    Optional<Duration> heartbeat = window.filter(any -> hasGrown).map(Demand::heartbeat);
     Duration limit =
-        longer(
-            patience,
-            window.map(it -> Demand.heartbeat(it).multipliedBy(2)).orElse(Duration.ofHours(1)));
+        longer(patience, heartbeat.map(it -> it.multipliedBy(2)).orElse(Duration.ofHours(1)));
     boolean isOld = stateAge().map(age -> age.compareTo(limit) > 0).orElse(true);
     observe(
         Cause.LIGHT_CLIENT_STALE,
-        isOld && (window.isPresent() || decided > newest.height()),
+        isOld && (window.isPresent() || hasGrown),
         patience,
         "the light client %s has no state of the last %d s: it is at height %d, and this node at %d"
                 .formatted(address, limit.toSeconds(), newest.height(), decided)
