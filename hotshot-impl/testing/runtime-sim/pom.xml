@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-runtime</artifactId>
     </dependency>
     <dependency>

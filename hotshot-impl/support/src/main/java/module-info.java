@@ -94,5 +94,6 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.chain to
       io.hotshot4j.engine,
       io.hotshot4j.node,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.settlement;
 }

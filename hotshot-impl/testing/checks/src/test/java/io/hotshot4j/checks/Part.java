@@ -106,7 +106,7 @@ enum Part {
   RUNTIME_SIM(
       "hotshot-impl/testing/runtime-sim",
       "runtimesim..",
-      List.of(API, TRANSPORT, CORE, RUNTIME, STORAGE, CRYPTO, SIM, STATE, L1),
+      List.of(API, TRANSPORT, CORE, RUNTIME, STORAGE, CRYPTO, SIM, STATE, L1, SUPPORT),
       List.of()),
   TESTKIT(
       "hotshot-impl/testing/testkit",
