@@ -75,7 +75,13 @@ class FailedRequestsTest {
   void eachCommandPaysOnceOrNamesTheHash() throws Exception {
     String deploy = "deploy --bridge --new-chain --step=1";
     BigInteger price = l1.rpc().call("eth_gasPrice").quantity();
-    String deployed = check(4, "\nbridge 0x", deploy);
+    // It makes the most requests, so it meets only the hardest kind of failure.
+    String deployed =
+        PaysOnce.check(
+            l1,
+            4,
+            failing -> run("\nbridge 0x", deploy, failing, beside(failing, client)),
+            LOST_THEN_OUTAGE);
     requireCloseEstimate(Ether.parse(after("Allow up to", deployed)).divide(price).longValue() / 2);
 
     EthereumAddress bridge = EthereumAddress.parse(after("bridge", deployed));
