@@ -32,6 +32,9 @@ public final class Prometheus implements AutoCloseable {
   /** How often an operator's looks, and what the rules are written for. */
   private static final long SCRAPE_MILLIS = 15_000;
 
+  /** The interval is also the timeout, which a busy host must meet. */
+  private static final long LEAST_SCRAPE_MILLIS = 750;
+
   private static final Pattern TIME = Pattern.compile("(for: |offset |\\[)(\\d+)([sm])\\b");
   private static final Pattern NAME = Pattern.compile("- alert: (\\w+)");
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -73,7 +76,8 @@ public final class Prometheus implements AutoCloseable {
       }
       Path config = directory.resolve("prometheus.yml");
       Files.writeString(directory.resolve("alerts.yml"), faster(rules, pace));
-      Files.writeString(config, config(SCRAPE_MILLIS / pace + "ms", jobs));
+      Files.writeString(
+          config, config(Math.max(LEAST_SCRAPE_MILLIS, SCRAPE_MILLIS / pace) + "ms", jobs));
       program =
           new Program(
               "prometheus",
