@@ -77,7 +77,7 @@ class HostedProviderTest {
     assertEquals("1", http.getHeaderField("Retry-After"));
     time.sleep(Duration.ofMillis(1));
     assertNotEquals("limited", ask("eth_chainId"));
-    assertThrows(ScenarioException.class, l1::requireAllTroubles);
+    assertEquals(Set.of(HostedProvider.Trouble.RATE_LIMIT), l1.troubles());
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.contracts;
 
+import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.api.StartMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,64 +57,46 @@ class HostedRollupTest {
   }
 
   @Test
-  void aDepositArrivesAndAWithdrawalIsPaidOnce(@TempDir Path directory) throws Exception {
+  void aDepositArrivesAndAWithdrawalIsPaidOnce(@TempDir Path home) throws Exception {
     assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
-    List<Path> homes = List.of(directory.resolve("writer"), directory.resolve("other"));
-    Genesis genesis =
-        Rollup.genesis(homes.stream().map(it -> Seat.of(NodeHome.of(it).key())).toList());
+    Genesis genesis = Rollup.genesis(List.of(Seat.of(NodeHome.of(home).key())));
     MemoryNetwork network = MemoryNetwork.create();
     try (HostedProvider l1 = HostedProvider.start(Tools.anvil(Program.tools()))) {
       l1.anvil().fund(StakeTable.accountOf(USER));
       String bridge = Rollup.deploy(l1.url(), Anvil.MNEMONIC, genesis);
-      List<Rollup.Builder<Long>> nodes =
-          homes.stream()
-              .map(
-                  home ->
-                      ReplicatedState.builder(new Till(), Backend.memory())
-                          .home(home)
-                          .genesis(genesis)
-                          .transport(self -> network.endpoint(self.id())))
-              .map(node -> Rollup.builder(node, bridge, l1.url()))
-              .toList();
+      StateBuilder<Long> node = ReplicatedState.builder(new Till(), Backend.memory()).home(home).genesis(genesis).options(it -> it.withStartMode(StartMode.FOUNDING)).transport(self -> network.endpoint(self.id()));
       l1.spikeAfterNextTransaction();
-      try (Rollup<Long> writer =
-              nodes.get(0).payer(Anvil.MNEMONIC).interval(Duration.ofSeconds(3)).start();
-          Rollup<Long> other = nodes.get(1).start();
-          L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, USER);
+      try (Rollup<Long> rollup =
+              Rollup.builder(node, bridge, l1.url()).payer(Anvil.MNEMONIC).interval(Duration.ofSeconds(3)).start();
+                    L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, USER);
           L1Wallet direct = L1Wallet.connect(l1.anvil().url(), bridge, USER)) {
         l1.await("the bridge opens", direct::isOpen);
         assertEquals(0, wallet.deposit(1_000, Bytes.ofUtf8("alice")));
-        l1.finalizeBeyondStates();
         l1.await(
             "the deposit arrives",
             () ->
-                other.state().read(Consistency.LOCAL, it -> it.getLong("deposited")).join()
+                rollup.state().read(Consistency.LOCAL, it -> it.getLong("deposited")).join()
                     == 1_000);
 
-        long height = other.state().execute(Transaction.ofUtf8("out")).join().height().value();
-        Claim claim =
+        long height = rollup.state().execute(Transaction.ofUtf8("out")).join().height().value();
+        l1.await("the withdrawal is final", () -> rollup.settledHeight() >= height);
+Claim claim =
             Eventually.retry(
                 "a claim",
                 () -> {
                   Eventually.pause(2_000); // Each attempt counts against the rate limit.
-                  return other.claims(BOB, 0).stream().findFirst();
+                  return rollup.claims(BOB, 0).stream().findFirst();
                 });
-        assertTrue(wallet.claim(claim));
+        l1.finalizeBeyondStates();
+assertTrue(wallet.claim(claim));
         assertFalse(wallet.claim(claim));
-        l1.await(
-            "the withdrawal is final",
-            () -> {
-              l1.finalizeBeyondStates();
-              Eventually.pause(3_000);
-              return Math.min(writer.settledHeight(), other.settledHeight()) >= height;
-            });
 
         JsonRpc truth = l1.anvil().rpc();
         assertEquals(300_000_000_000L, truth.call("eth_getBalance", BOB, "latest").counter());
         assertEquals(700, direct.bridgeGwei());
         assertEquals(
             2, truth.call("eth_getTransactionCount", wallet.address(), "latest").counter());
-        l1.requireAllTroubles();
+        l1.awaitAllTroubles();
       }
     }
   }

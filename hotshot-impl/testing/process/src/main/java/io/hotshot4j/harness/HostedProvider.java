@@ -1,5 +1,6 @@
 package io.hotshot4j.harness;
 
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -100,13 +101,13 @@ public final class HostedProvider implements AutoCloseable {
     System.out.printf("after %s ms: %s%n", millis(), what);
   }
 
-  /** Throws unless clients have met every kind of trouble. */
-  public synchronized void requireAllTroubles() {
-    if (troubles.size() < Trouble.values().length) {
-      throw new ScenarioException(
-          "of " + List.of(Trouble.values()) + ", clients met only " + troubles);
-    }
-  }
+  /** Returns the kinds of trouble that clients have met. */
+public synchronized Set<Trouble> troubles() { return Set.copyOf(troubles.keySet()); }
+
+/** Fails unless clients meet every kind. A node meets pruned state only at its next poll. */
+public void awaitAllTroubles() {
+Eventually.until("every kind of trouble", () -> troubles().size() == Trouble.values().length, this::troubles);
+}
 
   private void keepMining() {
     try {

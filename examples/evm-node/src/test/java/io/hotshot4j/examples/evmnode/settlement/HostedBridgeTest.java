@@ -97,7 +97,7 @@ class HostedBridgeTest {
       JsonRpc truth = l1.anvil().rpc();
       assertEquals(3 * ETHER + FUNDING, truth.call("eth_getBalance", bridge, "latest").counter());
       assertEquals(2, truth.call("eth_getTransactionCount", USER.toString(), "latest").counter());
-      l1.requireAllTroubles();
+      l1.awaitAllTroubles();
     }
   }
 

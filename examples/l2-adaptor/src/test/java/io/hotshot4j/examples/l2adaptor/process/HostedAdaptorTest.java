@@ -91,7 +91,7 @@ class HostedAdaptorTest {
       }
       assertEquals(1, read(l1, inbox, "count()"));
       assertFalse(adaptor.log().contains(ProxyProvider.API_KEY));
-      l1.requireAllTroubles();
+      l1.awaitAllTroubles();
     }
   }
 
