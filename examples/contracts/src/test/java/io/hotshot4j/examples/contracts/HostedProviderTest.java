@@ -2,14 +2,12 @@ package io.hotshot4j.examples.contracts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.harness.HostedProvider;
 import io.hotshot4j.harness.Program;
-import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
@@ -116,7 +114,7 @@ class HostedProviderTest {
     long head = l1.anvil().rpc().call("eth_blockNumber").counter();
     assertEquals("0x", ask("eth_getCode", ACCOUNT, Json.quantity(head - 127)));
     assertTrue(ask("eth_getCode", ACCOUNT, "finalized").startsWith("missing trie node"));
-    assertEquals(6, rpc.call("eth_getBlockByNumber", "finalized", false).field("number").counter());
+    assertEquals(4, rpc.call("eth_getBlockByNumber", "finalized", false).field("number").counter());
     assertTrue(ask("eth_getCode", ACCOUNT, Json.quantity(head - 129)).startsWith("missing trie"));
   }
 

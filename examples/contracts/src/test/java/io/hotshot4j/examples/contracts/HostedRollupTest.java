@@ -1,12 +1,11 @@
 package io.hotshot4j.examples.contracts;
 
-import io.hotshot4j.state.StateBuilder;
-import io.hotshot4j.api.StartMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
@@ -24,6 +23,7 @@ import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -64,11 +64,19 @@ class HostedRollupTest {
     try (HostedProvider l1 = HostedProvider.start(Tools.anvil(Program.tools()))) {
       l1.anvil().fund(StakeTable.accountOf(USER));
       String bridge = Rollup.deploy(l1.url(), Anvil.MNEMONIC, genesis);
-      StateBuilder<Long> node = ReplicatedState.builder(new Till(), Backend.memory()).home(home).genesis(genesis).options(it -> it.withStartMode(StartMode.FOUNDING)).transport(self -> network.endpoint(self.id()));
+      StateBuilder<Long> node =
+          ReplicatedState.builder(new Till(), Backend.memory())
+              .home(home)
+              .genesis(genesis)
+              .options(it -> it.withStartMode(StartMode.FOUNDING))
+              .transport(self -> network.endpoint(self.id()));
       l1.spikeAfterNextTransaction();
       try (Rollup<Long> rollup =
-              Rollup.builder(node, bridge, l1.url()).payer(Anvil.MNEMONIC).interval(Duration.ofSeconds(3)).start();
-                    L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, USER);
+              Rollup.builder(node, bridge, l1.url())
+                  .payer(Anvil.MNEMONIC)
+                  .interval(Duration.ofSeconds(3))
+                  .start();
+          L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, USER);
           L1Wallet direct = L1Wallet.connect(l1.anvil().url(), bridge, USER)) {
         l1.await("the bridge opens", direct::isOpen);
         assertEquals(0, wallet.deposit(1_000, Bytes.ofUtf8("alice")));
@@ -80,7 +88,7 @@ class HostedRollupTest {
 
         long height = rollup.state().execute(Transaction.ofUtf8("out")).join().height().value();
         l1.await("the withdrawal is final", () -> rollup.settledHeight() >= height);
-Claim claim =
+        Claim claim =
             Eventually.retry(
                 "a claim",
                 () -> {
@@ -88,7 +96,7 @@ Claim claim =
                   return rollup.claims(BOB, 0).stream().findFirst();
                 });
         l1.finalizeBeyondStates();
-assertTrue(wallet.claim(claim));
+        assertTrue(wallet.claim(claim));
         assertFalse(wallet.claim(claim));
 
         JsonRpc truth = l1.anvil().rpc();

@@ -1,5 +1,8 @@
 package io.hotshot4j.harness;
 
+import java.util.TreeSet;
+import java.util.Objects;
+import java.util.NavigableSet;
 import static io.hotshot4j.harness.ProxyProvider.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,12 +28,13 @@ import java.util.function.Consumer;
  */
 final class GethNode {
   private static final int STATES = 128;
-  private static final int EPOCH = 6;
+  private static final int EPOCH = 4;
   private static final long GWEI = 1_000_000_000;
 
   private final Anvil anvil;
   private final Consumer<Trouble> troubles;
   private final Map<String, GethPool> pools = new TreeMap<>();
+private final NavigableSet<Long> checkpoints = new TreeSet<>();
   private long head;
   private long finalityDepth = 1;
   private long baseFee = GWEI;
@@ -52,6 +56,7 @@ final class GethNode {
       for (SignedTransaction each : pool.getValue().take(nonce, baseFee)) {
         anvil.call("eth_sendRawTransaction", each.encoded());
         nonce++;
+finalizeThisEpoch();
       }
       if (pool.getValue().pendingNonce(nonce) > nonce) {
         troubles.accept(Trouble.CAP_BELOW_BASE_FEE);
@@ -61,7 +66,14 @@ final class GethNode {
     head++;
   }
 
+/**
+ * Finality skips epochs without transactions. Nodes read their contracts whenever it moves, which
+ * is every 6 minutes on Ethereum, and would use up the rate limit if it were every few seconds.
+ */
+private void finalizeThisEpoch() { checkpoints.add((head / EPOCH + 1) * EPOCH); }
+
   void finalizeBeyondStates() throws IOException {
+finalizeThisEpoch();
     finalityDepth = STATES;
     anvil.mine(STATES + EPOCH);
     head += STATES + EPOCH;
@@ -102,7 +114,7 @@ final class GethNode {
   private long number(String tag, long known) {
     return switch (tag) {
       case "", "latest", "pending" -> known;
-      case "safe", "finalized" -> Math.max(0, known - finalityDepth) / EPOCH * EPOCH;
+      case "safe", "finalized" -> Objects.requireNonNullElse(checkpoints.floor(known - finalityDepth), 0L);
       case "earliest" -> 0;
       default -> Long.decode(tag);
     };

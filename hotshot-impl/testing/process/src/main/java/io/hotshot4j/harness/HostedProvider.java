@@ -1,6 +1,5 @@
 package io.hotshot4j.harness;
 
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -11,13 +10,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /**
- * An L1 with a block each second and finality for every sixth, behind a provider that limits, lags,
+ * An L1 with a block each second, behind a provider that limits, lags,
  * prunes and loses answers. doc/contributing/testing.md lists its rules and their sources.
  * Thread-safe.
  */
@@ -102,12 +101,17 @@ public final class HostedProvider implements AutoCloseable {
   }
 
   /** Returns the kinds of trouble that clients have met. */
-public synchronized Set<Trouble> troubles() { return Set.copyOf(troubles.keySet()); }
+  public synchronized Set<Trouble> troubles() {
+    return Set.copyOf(troubles.keySet());
+  }
 
-/** Fails unless clients meet every kind. A node meets pruned state only at its next poll. */
-public void awaitAllTroubles() {
-Eventually.until("every kind of trouble", () -> troubles().size() == Trouble.values().length, this::troubles);
-}
+  /** Fails unless clients meet every kind. A node meets pruned state only at its next poll. */
+  public void awaitAllTroubles() {
+    Eventually.until(
+        "every kind of trouble",
+        () -> troubles().size() == Trouble.values().length,
+        this::troubles);
+  }
 
   private void keepMining() {
     try {
