@@ -1,8 +1,5 @@
 package io.hotshot4j.harness;
 
-import java.util.TreeSet;
-import java.util.Objects;
-import java.util.NavigableSet;
 import static io.hotshot4j.harness.ProxyProvider.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,8 +15,11 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -34,7 +34,7 @@ final class GethNode {
   private final Anvil anvil;
   private final Consumer<Trouble> troubles;
   private final Map<String, GethPool> pools = new TreeMap<>();
-private final NavigableSet<Long> checkpoints = new TreeSet<>();
+  private final NavigableSet<Long> checkpoints = new TreeSet<>();
   private long head;
   private long finalityDepth = 1;
   private long baseFee = GWEI;
@@ -56,7 +56,7 @@ private final NavigableSet<Long> checkpoints = new TreeSet<>();
       for (SignedTransaction each : pool.getValue().take(nonce, baseFee)) {
         anvil.call("eth_sendRawTransaction", each.encoded());
         nonce++;
-finalizeThisEpoch();
+        finalizeThisEpoch();
       }
       if (pool.getValue().pendingNonce(nonce) > nonce) {
         troubles.accept(Trouble.CAP_BELOW_BASE_FEE);
@@ -66,14 +66,16 @@ finalizeThisEpoch();
     head++;
   }
 
-/**
- * Finality skips epochs without transactions. Nodes read their contracts whenever it moves, which
- * is every 6 minutes on Ethereum, and would use up the rate limit if it were every few seconds.
- */
-private void finalizeThisEpoch() { checkpoints.add((head / EPOCH + 1) * EPOCH); }
+  /**
+   * Finality skips epochs without transactions. Nodes read their contracts whenever it moves, which
+   * is every 6 minutes on Ethereum, and would use up the rate limit if it were every few seconds.
+   */
+  private void finalizeThisEpoch() {
+    checkpoints.add((head / EPOCH + 1) * EPOCH);
+  }
 
   void finalizeBeyondStates() throws IOException {
-finalizeThisEpoch();
+    finalizeThisEpoch();
     finalityDepth = STATES;
     anvil.mine(STATES + EPOCH);
     head += STATES + EPOCH;
@@ -114,7 +116,8 @@ finalizeThisEpoch();
   private long number(String tag, long known) {
     return switch (tag) {
       case "", "latest", "pending" -> known;
-      case "safe", "finalized" -> Objects.requireNonNullElse(checkpoints.floor(known - finalityDepth), 0L);
+      case "safe", "finalized" ->
+          Objects.requireNonNullElse(checkpoints.floor(known - finalityDepth), 0L);
       case "earliest" -> 0;
       default -> Long.decode(tag);
     };

@@ -16,9 +16,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /**
- * An L1 with a block each second, behind a provider that limits, lags,
- * prunes and loses answers. doc/contributing/testing.md lists its rules and their sources.
- * Thread-safe.
+ * An L1 with a block each second, behind a provider that limits, lags, prunes and loses answers.
+ * doc/contributing/testing.md lists its rules and their sources. Thread-safe.
  */
 public final class HostedProvider implements AutoCloseable {
   private static final int CALLS_PER_SECOND = 6;

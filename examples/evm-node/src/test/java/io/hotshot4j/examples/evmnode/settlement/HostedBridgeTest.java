@@ -31,9 +31,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,15 @@ class HostedBridgeTest {
   private static final EthereumAddress USER = EthereumKey.of(Bytes.ofHex(SECRET)).address();
   private static final long ETHER = 1_000_000_000_000_000_000L;
   private static final long FUNDING = 1_000_000_000;
+  private static final String POLL = "hotshot4j.test.l1PollMillis";
+
+  /** The node polls at its own pace here. That of other tests would use up the rate limit. */
+  private final Optional<String> quickPoll = Optional.ofNullable(System.clearProperty(POLL));
+
+  @AfterEach
+  void restorePoll() {
+    quickPoll.ifPresent(millis -> System.setProperty(POLL, millis));
+  }
 
   @Test
   void aDepositArrivesAndAWithdrawalIsPaidOnce(@TempDir Path directory) throws Exception {
@@ -74,7 +85,7 @@ class HostedBridgeTest {
           "--light-client=" + printed("light client", deployed),
           "--first-start",
           "--batch-interval=3s",
-          "--block-period=500ms",
+          "--block-period=1s",
           "--finalized=settled");
 
       List<String> user =
