@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.settlement.EthereumStatus;
@@ -84,8 +83,8 @@ public record L1Report(
             () ->
                 new EthereumStatus(
                     Map.of(),
-                    node.l1Follower().map(L1Follower::status),
-                    node.stakeStatus(),
+                    Optional.empty(),
+                    Optional.empty(),
                     OptionalLong.empty(),
                     Optional.empty(),
                     Optional.empty(),

@@ -21,7 +21,6 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.EthereumStatus;
-import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.util.List;
@@ -108,11 +107,6 @@ public interface NodeGateway {
 
   /** Returns the status of a node that has {@code --l1-provider}. */
   default Optional<EthereumStatus> ethereumStatus() {
-    return Optional.empty();
-  }
-
-  /** Returns the status of a node that has {@code --stake-table}. */
-  default Optional<StakeStatus> stakeStatus() {
     return Optional.empty();
   }
 

@@ -29,7 +29,6 @@ import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
-import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.transport.tcp.MeshStatus;
@@ -101,11 +100,6 @@ public final class SequencerGateway implements NodeGateway {
   @Override
   public Optional<L1Follower> l1Follower() {
     return ethereum.flatMap(it -> it.find(L1Follower.class));
-  }
-
-  @Override
-  public Optional<StakeStatus> stakeStatus() {
-    return ethereumStatus().flatMap(EthereumStatus::stakes);
   }
 
   @Override

@@ -26,6 +26,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -100,8 +102,17 @@ final class FakeGateway implements NodeGateway {
   }
 
   @Override
-  public Optional<StakeStatus> stakeStatus() {
-    return stakeStatus;
+  public Optional<EthereumStatus> ethereumStatus() {
+    return stakeStatus.map(
+        it ->
+            new EthereumStatus(
+                Map.of(),
+                Optional.empty(),
+                Optional.of(it),
+                OptionalLong.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
   }
 
   @Override
