@@ -9,6 +9,7 @@ import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.net.URI;
@@ -103,7 +104,7 @@ public final class KnownNetwork {
       Directories.createForState(file.resolveSibling(""));
       DurableFiles.write(file, Bytes.ofUtf8(genesis + "\n").toByteArray());
     } catch (IOException e) {
-      throw new IllegalArgumentException("cannot write " + file + ": " + e, e);
+      throw new IllegalArgumentException("cannot write " + file + ": " + Problems.describe(e), e);
     }
   }
 

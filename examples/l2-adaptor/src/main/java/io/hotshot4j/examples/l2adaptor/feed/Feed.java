@@ -16,6 +16,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Backoff;
 import java.io.IOException;
@@ -343,7 +344,9 @@ public final class Feed implements Progress, AutoCloseable {
         if (feeder.isClosed()) {
           throw new InterruptedException();
         }
-        String reason = Objects.requireNonNullElse(e.getMessage(), "no connection (" + e + ")");
+        String reason =
+            Objects.requireNonNullElse(
+                e.getMessage(), "no connection (" + Problems.describe(e) + ")");
         nodeProblem = "cannot feed the rollup node: " + reason;
         if (builder.rewound()) {
           throw e;

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -65,7 +66,8 @@ final class OutboxFile implements AutoCloseable {
       }
       return new OutboxFile(directory.map(path -> path.resolve("outbox.log")));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot use the directory " + directory.get() + ": " + e, e);
+      throw new UncheckedIOException(
+          "cannot use the directory " + directory.get() + ": " + Problems.describe(e), e);
     }
   }
 
@@ -135,7 +137,9 @@ final class OutboxFile implements AutoCloseable {
 
   private void cannotWrite(IOException cause) {
     LOG.warn(
-        "cannot write {}; accepted transactions are in memory only: {}", file.get(), cause + "");
+        "cannot write {}; accepted transactions are in memory only: {}",
+        file.get(),
+        Problems.describe(cause));
   }
 
   /** Forces the records that were written so far to the disk. */
@@ -179,7 +183,7 @@ final class OutboxFile implements AutoCloseable {
       if (damaged) {
         cannotWrite(e);
       } else {
-        LOG.warn("cannot compact {}; it will keep growing: {}", path, e + "");
+        LOG.warn("cannot compact {}; it will keep growing: {}", path, Problems.describe(e));
       }
     }
   }

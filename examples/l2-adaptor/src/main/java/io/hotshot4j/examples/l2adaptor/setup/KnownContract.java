@@ -182,7 +182,7 @@ public final class KnownContract {
       Directories.createForState(file.resolveSibling(""));
       DurableFiles.write(file, Bytes.ofUtf8(line + "\n").toByteArray());
     } catch (IOException e) {
-      throw new IllegalArgumentException("cannot write " + file + ": " + e, e);
+      throw new IllegalArgumentException("cannot write " + file + ": " + Problems.describe(e), e);
     }
   }
 }

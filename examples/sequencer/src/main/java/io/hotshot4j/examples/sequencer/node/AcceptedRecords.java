@@ -7,6 +7,7 @@ import static io.hotshot4j.examples.sequencer.node.AcceptedSegment.STATE;
 
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.sequencer.node.AcceptedPart.Entry;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -192,7 +193,10 @@ final class AcceptedRecords {
 
   private void refuse(IOException cause) {
     if (!warned) {
-      LOG.warn("refusing transactions, because {} cannot be written: {}", path, cause + "");
+      LOG.warn(
+          "refusing transactions, because {} cannot be written: {}",
+          path,
+          Problems.describe(cause));
     }
     warned = true;
   }

@@ -9,6 +9,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -120,7 +121,7 @@ final class Retainer implements AutoCloseable {
           e instanceof QueryException failure && failure.isTransient()
               || database.trouble().isPresent();
       if (!isFailing && !isKnown && !thread.isShutdown()) {
-        LOG.warn("cannot apply the retention; trying again: {}", e.toString());
+        LOG.warn("cannot apply the retention; trying again: {}", Problems.describe(e));
         isFailing = true;
       }
     }
