@@ -35,6 +35,7 @@ final class OneAccountChain implements Rpc {
   long baseFee = GWEI;
   long tip = GWEI;
   long leastTip;
+  long leastPooledTip;
   long balance = Long.MAX_VALUE;
 
   /** Whether a request goes to a back end that is a block behind, and has an empty pool. */
@@ -71,7 +72,7 @@ final class OneAccountChain implements Rpc {
     while (counts.size() - 2 < time.nanoTime() / 12_000_000_000L) {
       SignedTransaction next = pool.get((long) mined.size());
       if (next != null
-          && next.transaction().maxFee().longValue() >= baseFee
+          && next.transaction().maxFee().longValue() - baseFee >= leastTip
           && next.transaction().maxPriorityFee().longValue() >= leastTip) {
         pool.remove(next.transaction().nonce());
         mined.add(next);
@@ -179,6 +180,9 @@ final class OneAccountChain implements Rpc {
     SignedTransaction old = pool.get(next.nonce());
     if (!refusal.isEmpty() || next.nonce() < mined.size()) {
       throw error(refusal.isEmpty() ? "nonce too low" : refusal);
+    }
+    if (next.maxPriorityFee().longValue() < leastPooledTip) {
+      throw error("transaction underpriced");
     }
     if (old != null
         && !(outbids(next.maxFee(), old.transaction().maxFee())

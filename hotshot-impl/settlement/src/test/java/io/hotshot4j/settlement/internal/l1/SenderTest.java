@@ -293,6 +293,50 @@ class SenderTest {
     assertEquals(1, l1.offered.size());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aHighTipIsPaidWhereL1DemandsIt(boolean poolRefuses) throws Exception {
+    l1.baseFee = 30;
+    l1.tip = 30 * GWEI;
+    l1.leastTip = 25 * GWEI;
+    l1.leastPooledTip = poolRefuses ? l1.leastTip : 0;
+    pay(5);
+    assertTrue(post().isPresent());
+    assertEquals(List.of(5L, 0L), l1.paid());
+    assertEquals(l1.tip, highestTip());
+  }
+
+  @Test
+  void aProviderThatWithholdsAPaymentGetsATenthOfTheLimitAtMost() {
+    l1.tip = 499 * GWEI;
+    l1.leastTip = Long.MAX_VALUE;
+    assertNamesHash(failure(5));
+    assertTrue(highestTip() <= 50 * GWEI);
+  }
+
+  @Test
+  void aWriterReplacesAHighTipWhoseCapLeavesTooLittleOfIt() throws Exception {
+    other(62 * GWEI, 63 * GWEI);
+    l1.baseFee = 60 * GWEI;
+    l1.tip = 5 * GWEI;
+    l1.leastTip = l1.tip;
+    assertTrue(post().isPresent());
+  }
+
+  @Test
+  void aPaymentThatItsOwnerReplacedDuringAnOutageIsNotRepeated() {
+    l1.fails =
+        method -> {
+          boolean isDown = l1.methods.contains("eth_sendRawTransaction") && time.nanoTime() < 120e9;
+          if (isDown && time.nanoTime() > 60e9 && l1.mined.isEmpty()) {
+            other(GWEI, 3 * GWEI);
+          }
+          return isDown;
+        };
+    assertTrue(failure(5).contains("was replaced by"));
+    assertEquals(List.of(99L), l1.paid());
+  }
+
   @Test
   void aProviderCannotSuggestAnyTip() throws Exception {
     l1.tip = 499 * GWEI;

@@ -200,13 +200,16 @@ public final class Sender {
       } else {
         closeGap(attempt.nonce);
       }
+      long began = time.nanoTime();
       Outcome outcome = send(attempt);
       if (outcome.receipt().isPresent()) {
         return outcome.receipt().get();
       }
       forget(call);
       // The account's owner may have cancelled it, or have made the same payment with higher fees.
-      if (isResumed || attempt.wasAccepted() || stale == MAX_STALE_NONCES) {
+      // A nonce that was merely stale shows at once.
+      boolean isLate = attempt.mayBeMined() && time.nanoTime() - began > patience.toNanos();
+      if (isResumed || isLate || attempt.wasAccepted() || stale == MAX_STALE_NONCES) {
         throw new IOException(
             "the %s was replaced by %s; check what that has done before paying again"
                 .formatted(attempt, outcome.other()));
@@ -253,8 +256,7 @@ public final class Sender {
       String block = head();
       long nonce = count(block);
       if (count("pending") <= nonce) {
-        // With a stale nonce, an equal payment would otherwise have the last one's hash and
-        // receipt.
+        // With a stale nonce, an equal payment would otherwise have the last one's hash.
         long gas = estimate(call, block) + time.random().nextInt(1024);
         return new Attempt(l1, payer.key(l1), call, nonce, gas, Optional.empty());
       }
@@ -349,12 +351,15 @@ public final class Sender {
       if (attempt.pooled().equals(Optional.of(fees)) || count("latest") > attempt.nonce) {
         return;
       }
-      Fees higher = market.afterRefusal(fees);
-      if (!ownsAccount || higher.equals(fees) || bid == MAX_BIDS) {
-        throw count("pending") > attempt.nonce
-            ? otherIsPending(attempt.nonce)
-            : new L1Fault(
-                Kind.REJECTED, l1.server() + " rejected the transaction: " + attempt.refusal());
+      Fees higher =
+          ownsAccount ? market.afterRefusal(fees) : market.atLeast(fees.tip(), fees.cap());
+      boolean isLast = higher.equals(fees) || bid == MAX_BIDS;
+      if ((isLast || !ownsAccount) && count("pending") > attempt.nonce) {
+        throw otherIsPending(attempt.nonce);
+      }
+      if (isLast) {
+        throw new L1Fault(
+            Kind.REJECTED, l1.server() + " rejected the transaction: " + attempt.refusal());
       }
       fees = higher;
     }
