@@ -24,8 +24,7 @@ record StakeChecks(
         terms.admitter());
   }
 
-  void requireSeat(long gwei) throws IOException {
-    List<Registration> seats = contract.registrations();
+  static void requireSeat(List<Registration> seats, long gwei) throws IOException {
     long lowest = seats.stream().mapToLong(Registration::gwei).min().orElse(0);
     require(
         seats.size() < StakeTableContract.MAX_SEATS || gwei > lowest,

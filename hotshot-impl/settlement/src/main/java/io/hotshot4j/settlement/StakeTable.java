@@ -22,6 +22,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
@@ -146,10 +147,11 @@ public final class StakeTable implements AutoCloseable {
   }
 
   /**
-   * Returns the address of the account with a secret, which is as for {@link Builder#payer}.
+   * Returns the address of the account with a secret, which is as for {@link Builder#payer}. For a
+   * mnemonic, it is the account that wallets derive. If earlier releases derived another from this
+   * spelling, a warning names it; that one pays if it is in use.
    *
-   * @throws IllegalArgumentException also for a mnemonic with capitals or punctuation, if only L1
-   *     can show which account it stands for
+   * @throws IllegalArgumentException also if a mnemonic's words or checksum are wrong
    */
   public static String accountOf(String secret) {
     return Payer.of(secret).requireKey().address().toString();
@@ -184,7 +186,7 @@ public final class StakeTable implements AutoCloseable {
 
   /** Returns the seats that a seal would store now. */
   public List<Entry> list() throws IOException {
-    List<Registration> all = contract.registrations();
+    List<Registration> all = contract.registrations("latest");
     List<Registration> counted = Registration.counted(terms.genesis(), all);
     return all.stream().map(it -> entry(it, counted.contains(it))).toList();
   }
@@ -198,7 +200,7 @@ public final class StakeTable implements AutoCloseable {
   /** Returns the unclaimed stake of a member's address, if it has one. */
   public Optional<Stake> stake(String member) throws IOException {
     EthereumAddress address = EthereumAddress.parse(member);
-    StakeTableContract.Stake stake = contract.stakeOf(address);
+    StakeTableContract.Stake stake = contract.stakeOf("latest", address);
     if (stake.gwei() == 0) {
       return Optional.empty();
     }
@@ -272,9 +274,7 @@ public final class StakeTable implements AutoCloseable {
 
   /** Like {@link #register(KeyPair, long, String)}, but a key that has a seat keeps its URL. */
   public void register(KeyPair key, long gwei) throws IOException, InterruptedException {
-    String member = addressOf(key);
-    Optional<Entry> seat = list().stream().filter(it -> it.member().equals(member)).findAny();
-    register(key, gwei, seat.map(Entry::url).orElse(""));
+    register(key, gwei, Optional.empty());
   }
 
   /**
@@ -291,13 +291,24 @@ public final class StakeTable implements AutoCloseable {
           "the API URL must be like https://node.example:50000, in at most 128 ASCII characters and"
               + " without user, query or fragment");
     }
+    register(key, gwei, Optional.of(url));
+  }
+
+  private void register(KeyPair key, long gwei, Optional<String> newUrl)
+      throws IOException, InterruptedException {
     if (gwei < terms.minimum() || gwei > Registration.MAX_STAKE) {
       throw new IllegalArgumentException(
           "a stake in this table must be from %s to %s, not %s"
               .formatted(ether(terms.minimum()), ether(Registration.MAX_STAKE), ether(gwei)));
     }
     EthereumKey address = EthereumKey.ofMember(key::deriveSecret);
-    StakeTableContract.Stake before = contract.stakeOf(address.address());
+    // The signature covers the stake's nonce in this block, so an outdated URL is never stored.
+    String block = Json.quantity(provider.head());
+    StakeTableContract.Stake before = contract.stakeOf(block, address.address());
+    List<Registration> seats = contract.registrations(block);
+    Optional<Registration> seat =
+        seats.stream().filter(it -> it.member().equals(address.address())).findAny();
+    String url = newUrl.or(() -> seat.map(it -> it.seat().url())).orElse("");
     if (before.gwei() > 0) {
       checks().requireOwner(address.address(), before);
     }
@@ -307,7 +318,7 @@ public final class StakeTable implements AutoCloseable {
         ether(before.gwei()));
     checks().requireAdmitted(gwei - before.gwei());
     if (before.gwei() == 0 || before.hasLeft()) {
-      checks().requireSeat(gwei);
+      StakeChecks.requireSeat(seats, gwei);
     }
     long chainId = provider.call("eth_chainId").quantity().longValue();
     var scope =
@@ -324,7 +335,7 @@ public final class StakeTable implements AutoCloseable {
    */
   public void leave(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);
-    if (!checks().requireOwner(address, contract.stakeOf(address)).hasLeft()) {
+    if (!checks().requireOwner(address, contract.stakeOf("latest", address)).hasLeft()) {
       send(new AbiWriter().address(address).call("resign(address)"), 0);
     }
   }
@@ -346,7 +357,8 @@ public final class StakeTable implements AutoCloseable {
    */
   public long claim(String member) throws IOException, InterruptedException {
     EthereumAddress address = EthereumAddress.parse(member);
-    StakeTableContract.Stake stake = checks().requireOwner(address, contract.stakeOf(address));
+    StakeTableContract.Stake stake =
+        checks().requireOwner(address, contract.stakeOf("latest", address));
     require(stake.hasLeft(), "the stake of %s still has its seat; leave first", address);
     Optional<Instant> due = contract.claimableAt(address);
     if (due.isEmpty()) {

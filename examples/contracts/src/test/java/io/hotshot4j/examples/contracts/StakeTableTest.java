@@ -33,10 +33,13 @@ import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -47,12 +50,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -105,8 +110,9 @@ class StakeTableTest {
     refused("ask the admitter", () -> table.register(key, 14, ""));
     table.admitAcceptingTakeover(ACCOUNT, 15);
     table.register(key, 10, "");
+    StakeTable lagging = withLateSeats();
     table.register(key, 14, "http://node.example");
-    table.register(key, 15);
+    lagging.register(key, 15);
     assertEquals("http://node.example", table.list().get(0).url());
     table.register(key, 15, "http://node.example");
     assertEquals(15, balanceGwei());
@@ -147,6 +153,31 @@ class StakeTableTest {
     assertEquals(15, table.claim(member)); // The committee is in the latest update.
     assertEquals(0, balanceGwei());
     refused("has no stake", () -> table.claim(member));
+  }
+
+  /** A back end that stays at the current block answers requests for the latest seats. */
+  private StakeTable withLateSeats() throws IOException {
+    Map<String, String> seats =
+        Map.of("to", address, "data", "0x" + AbiWriter.selector("seats()").toHex());
+    Json late = l1.rpc().call("eth_call", seats, "latest");
+    Rpc provider =
+        new Rpc() {
+          @Override
+          public Json call(String method, @Nullable Object... parameters) throws RpcException {
+            return Arrays.asList(parameters).equals(List.of(seats, "latest"))
+                ? late
+                : l1.rpc().call(method, parameters);
+          }
+
+          @Override
+          public URI server() {
+            return l1.url();
+          }
+        };
+    L1Client client = new L1Client(List.of(provider), Scheduler.SYSTEM);
+    StakeTable table = StakeTable.builder(address, new SharedClient(client)).payer(PAYER).connect();
+    opened.add(table);
+    return table;
   }
 
   @Test

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a {@code StakeTable} contract in the latest L1 block, without logs. Thread-safe. */
+/** Reads a {@code StakeTable} contract, without logs. Thread-safe. */
 public final class StakeTableContract {
   /** The most seats that a table has. */
   public static final int MAX_SEATS = 100;
@@ -202,14 +202,14 @@ public final class StakeTableContract {
     return Optional.of(new Seal(number, l1Block, time, last.seats()));
   }
 
-  /** Returns what a seal would store now, including invalid and repeated seats. */
-  public List<Registration> registrations() throws IOException {
-    return list(call("latest", "seats()", new AbiWriter(), 2), 1);
+  /** Returns what a seal would store in a block, including invalid and repeated seats. */
+  public List<Registration> registrations(String block) throws IOException {
+    return list(call(block, "seats()", new AbiWriter(), 2), 1);
   }
 
-  /** Returns the stake of a member's address. */
-  public Stake stakeOf(EthereumAddress member) throws IOException {
-    Bytes words = contract.read("stakes(address)", new AbiWriter().address(member), 4);
+  /** Returns the stake of a member's address in a block. */
+  public Stake stakeOf(String block, EthereumAddress member) throws IOException {
+    Bytes words = contract.read(block, "stakes(address)", new AbiWriter().address(member), 4);
     return new Stake(
         Contract.addressAt(words, 0),
         Contract.number(words, 1),

@@ -27,6 +27,9 @@ public final class Payer {
   private static final Logger LOG = LoggerFactory.getLogger(Payer.class);
   private static final Pattern HEX_KEY = Pattern.compile("\\W*(?:0[xX])?([0-9a-fA-F]{64})\\W*");
 
+  private static final String IF_FUNDED =
+      ". If an earlier release gave its account a role, it is accepted once that has ether";
+
   /** Comments, and a label such as {@code Seed phrase:} or {@code export PAYER=}. */
   private static final Pattern NOTES =
       Pattern.compile("(?m)#(?!\\d).*$|^[^\\w\\n]*\\p{Alpha}[\\w \"-]*(?<![\\d ]) *[:=]");
@@ -102,16 +105,19 @@ public final class Payer {
   }
 
   /**
-   * Returns the key for a caller that has no provider.
+   * Returns the key for a caller that has no provider: that of wallets, unless L1 has been asked.
    *
-   * @throws IllegalArgumentException if it depends on L1
+   * @throws IllegalArgumentException if the mnemonic is invalid
    */
   public EthereumKey requireKey() {
-    String ambiguous =
-        "earlier releases derived another account from this spelling of the mnemonic; write it in"
-            + " lower case, with only spaces between the words";
-    return chosen.orElseThrow(
-        () -> new IllegalArgumentException(problem.isEmpty() ? ambiguous : problem));
+    if (chosen.isPresent()) {
+      return chosen.get();
+    }
+    Bytes secret = checked.orElseThrow(() -> new IllegalArgumentException(problem));
+    LOG.warn(
+        "earlier releases derived {} from this spelling of the mnemonic, and that account pays instead if it is in use",
+        EthereumKey.of(unchecked.orElseThrow()).address());
+    return EthereumKey.of(secret);
   }
 
   /**
@@ -125,7 +131,7 @@ public final class Payer {
               || l1.call("eth_getBalance", earlier, "latest").quantity().signum() > 0;
       choose(isInUse, earlier);
     }
-    return chosen.orElseThrow(() -> new L1Fault(L1Fault.Kind.INVALID_PAYER, problem));
+    return chosen.orElseThrow(() -> new L1Fault(L1Fault.Kind.INVALID_PAYER, problem + IF_FUNDED));
   }
 
   /** Returns the 32 bytes of the {@link #key}, for a payer that was parsed from text. */

@@ -76,6 +76,7 @@ class PayerTest {
   @MethodSource("spellings")
   void aSavedSecretGivesTheAccountOfWallets(String text) throws Exception {
     assertEquals(HEX, Payer.ofFile(text).secret(UNUSED).toHex());
+    assertEquals(RIGHT, Payer.of(text).requireKey().address());
   }
 
   @Test
