@@ -204,6 +204,49 @@ class L1ClientTest {
   }
 
   @Test
+  void oneFalseChainIdKeepsNoProviderOut() throws IOException {
+    first.next.add(
+        body -> {
+          TimedProvider other = new TimedProvider(time);
+          other.chain = 5;
+          return other.answer(body);
+        });
+    read(both);
+    first.otherwise = failing(RpcException.Kind.UNREACHABLE);
+    read(both);
+    second.otherwise = first.otherwise;
+    first.otherwise = first::answer;
+    read(both);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200,-32602,greater than current height", "200,-32603,oops", "400,0,bad block"})
+  void aFalseHeadIsForgottenHoweverItsBlockIsRefused(int status, int code, String text)
+      throws IOException {
+    first.lag = () -> -1_000_000;
+    one.head();
+    first.lag = () -> 0;
+    first.next.add(first::answer);
+    first.otherwise = error(status, code, text, "");
+    assertEquals(first.head(), one.head());
+  }
+
+  @Test
+  void aProviderThatStandsStillDoesNotEraseTheReadingsOfAnother() throws Exception {
+    FinalizedValue<Long> value = new FinalizedValue<>();
+    first.finalityDelay = 640;
+    assertEquals(Optional.empty(), value.read(one, this::blockAt));
+    value.read(second.rpc, block -> Optional.of(1L));
+    time.sleep(Duration.ofSeconds(640 * 12));
+    assertEquals(Optional.of(TimedProvider.FIRST), value.read(one, this::blockAt));
+  }
+
+  private Optional<Long> blockAt(String block) throws IOException {
+    Contract contract = new Contract(one, EthereumAddress.ZERO);
+    return Optional.of(Contract.number(contract.read(block, "block()", new AbiWriter(), 1), 0));
+  }
+
+  @Test
   void aReadNeverMixesProviders() throws IOException {
     second.lag = () -> 2;
     assertEquals(
@@ -220,13 +263,7 @@ class L1ClientTest {
   @ValueSource(ints = {0, 1})
   void aFinalizedValueNeedsNoOldState(int fork) throws Exception {
     FinalizedValue<Long> value = new FinalizedValue<>();
-    FinalizedValue.At<Long> at =
-        block ->
-            Optional.of(
-                Contract.number(
-                    new Contract(one, EthereumAddress.ZERO)
-                        .read(block, "block()", new AbiWriter(), 1),
-                    0));
+    FinalizedValue.At<Long> at = this::blockAt;
     assertEquals(Optional.of(TimedProvider.FIRST - 64), value.read(one, at));
     first.finalityDelay = 640;
     for (int i = 0; i < 80; i++) {

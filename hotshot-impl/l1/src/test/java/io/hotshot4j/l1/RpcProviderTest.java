@@ -232,6 +232,18 @@ class RpcProviderTest {
   }
 
   @Test
+  void onlyLogsAndWholeBlocksMayExceedFourMebibytes() throws IOException {
+    String large = "'result':true" + " ".repeat(4 << 20);
+    answers.addAll(List.of(large, large, large));
+    try (L1Client l1 = L1Client.open(List.of(provider.rpc().server()))) {
+      assertTrue(l1.call("eth_getLogs").isTrue());
+      assertTrue(l1.call("eth_getBlockByNumber", "latest", true).isTrue());
+      String message = assertThrows(IOException.class, l1::finalized).toString();
+      assertTrue(message.contains("exceeds the limit of 4194304 bytes"), message);
+    }
+  }
+
+  @Test
   void rejectsMalformedNumbers() {
     for (String digits : List.of("01", word(-1), "01" + "00".repeat(31), word(1) + "00")) {
       assertTrue(Provider.isMalformed(failure(result(digits), "count")), digits);

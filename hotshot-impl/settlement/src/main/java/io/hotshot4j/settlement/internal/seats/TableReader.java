@@ -18,10 +18,7 @@ import java.util.Optional;
 
 /** Reads the seal that counts at the chain's L1 position. One thread polls, and any may read. */
 public final class TableReader {
-  /** At one position, the table is read again after so many polls, and then at the longer pace. */
-  private static final int FIRST_REFRESH = 15;
-
-  private static final int REFRESH_POLLS = 150;
+  private static final int REFRESH_POLLS = 15;
   private static final String OPEN =
       "the stake table %s is open to anyone and has no slashing, so whoever borrows enough stake"
           + " could take the bridge's funds; deploy a table with an admitter";
@@ -171,9 +168,7 @@ public final class TableReader {
     boolean isKnown = position.isPresent() && position.equals(polled) && result.problem().isEmpty();
     polled = position;
     polls = isKnown ? polls + 1 : 0;
-    if (polls % REFRESH_POLLS != FIRST_REFRESH
-        && isKnown
-        && bridge.flatMap(this::objectionTo).isEmpty()) {
+    if (polls % REFRESH_POLLS != 0 && isKnown && bridge.flatMap(this::objectionTo).isEmpty()) {
       return;
     }
     try {

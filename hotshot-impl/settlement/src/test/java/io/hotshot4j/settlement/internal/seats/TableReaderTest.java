@@ -87,6 +87,14 @@ class TableReaderTest implements TableReader.Source {
   }
 
   @Test
+  void anAnswerIsNeverKeptForMoreThanFifteenPolls() {
+    IntStream.range(0, 20).forEach(i -> poll(10, PLAIN));
+    isGenuine = false;
+    IntStream.range(0, 15).forEach(i -> poll(10, PLAIN));
+    assertProblem("does not prove", reader.result());
+  }
+
+  @Test
   void anOpenTableIsFollowedOnlyWithAPlainInbox() {
     assertProblem("may be a bridge", poll(10, Optional.empty()));
     assertEquals(Optional.empty(), reader.result().sealed());

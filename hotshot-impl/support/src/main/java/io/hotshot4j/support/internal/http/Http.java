@@ -41,7 +41,7 @@ public final class Http implements AutoCloseable {
 
   private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}&&\\S]");
 
-  private final int maxBytes;
+  final int maxBytes;
   private final ClientThreads own;
   private final ExecutorService threads;
   private final HttpClient client;
@@ -118,12 +118,13 @@ public final class Http implements AutoCloseable {
   /** Sends a request and waits for the whole response, whatever its status. */
   public Response send(HttpRequest.Builder builder, Duration timeout) throws RpcException {
     HttpRequest request = builder.build();
-    return send(request, request.uri(), timeout);
+    return send(request, request.uri(), timeout, maxBytes);
   }
 
-  private Response send(HttpRequest request, URI url, Duration timeout) throws RpcException {
+  private Response send(HttpRequest request, URI url, Duration timeout, int most)
+      throws RpcException {
     HttpResponse.BodyHandler<byte[]> body =
-        BoundedBody.atMost(maxBytes, message -> new RpcException(message, Kind.TOO_LARGE));
+        BoundedBody.atMost(most, message -> new RpcException(message, Kind.TOO_LARGE));
     return exchange(
         url,
         timeout,
@@ -135,7 +136,7 @@ public final class Http implements AutoCloseable {
   }
 
   /** Posts JSON with a bearer token, or else with the URL's user and password. */
-  Response post(URI url, Optional<String> token, byte[] body, Duration timeout)
+  Response post(URI url, Optional<String> token, byte[] body, Duration timeout, int most)
       throws RpcException {
     if (!ProviderUrls.isHttp(url)) {
       throw new RpcException("the URL must start with http:// or https:// and name a valid host");
@@ -149,7 +150,8 @@ public final class Http implements AutoCloseable {
     if (target.getHost() != null) {
       HttpRequest.Builder request = HttpRequest.newBuilder(target);
       headers.forEach(request::header);
-      return send(request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(), url, timeout);
+      return send(
+          request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(), url, timeout, most);
     }
     UrlConnectionPost post;
     try {
@@ -158,7 +160,7 @@ public final class Http implements AutoCloseable {
       throw describe(e, url);
     }
     try {
-      return exchange(url, timeout, () -> post.send(headers, body, maxBytes));
+      return exchange(url, timeout, () -> post.send(headers, body, most));
     } catch (RpcException e) {
       own.newThread(post::abort).start();
       throw e;

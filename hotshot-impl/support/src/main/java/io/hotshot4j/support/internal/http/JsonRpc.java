@@ -62,7 +62,15 @@ public final class JsonRpc implements Rpc {
 
   /** Creates an endpoint; the timeout applies to each request. */
   public JsonRpc(Http http, URI url, Duration timeout, Access access) {
-    this(url, body -> http.post(url, access.tokens().map(Supplier::get), body, timeout), access);
+    this(http, url, timeout, access, http.maxBytes);
+  }
+
+  /** Creates an endpoint with its own limit on the size of a response. */
+  public JsonRpc(Http http, URI url, Duration timeout, Access access, int maxBytes) {
+    this(
+        url,
+        body -> http.post(url, access.tokens().map(Supplier::get), body, timeout, maxBytes),
+        access);
   }
 
   /** Creates an endpoint that only takes its name from the URL. */

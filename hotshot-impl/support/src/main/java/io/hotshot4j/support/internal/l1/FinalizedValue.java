@@ -33,9 +33,7 @@ public final class FinalizedValue<T> {
     return l1.fromOne(
         provider -> {
           try {
-            Optional<T> found = value.read(L1Header.FINALIZED);
-            waiting.clear();
-            return found;
+            return value.read(L1Header.FINALIZED);
           } catch (RpcErrorException e) {
             if (!e.isMissingState()) {
               throw e;

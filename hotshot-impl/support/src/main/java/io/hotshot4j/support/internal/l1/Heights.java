@@ -1,6 +1,5 @@
 package io.hotshot4j.support.internal.l1;
 
-import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -109,8 +109,10 @@ final class Heights {
   private boolean has(Endpoint provider, Duration retryTime, long block) throws RpcException {
     try {
       return !call(provider, retryTime, BLOCK, Json.quantity(block), false).isNull();
-    } catch (RpcErrorException e) {
-      if (Failure.of(BLOCK, e) != Failure.LAGGING) {
+    } catch (RpcException e) {
+      // Providers refuse a future block with all kinds of errors.
+      if (!Set.of(Failure.LAGGING, Failure.DECLINED, Failure.BROKEN)
+          .contains(Failure.of(BLOCK, e))) {
         throw e;
       }
       return false;

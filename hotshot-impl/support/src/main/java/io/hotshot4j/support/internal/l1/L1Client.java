@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class L1Client implements Rpc, AutoCloseable {
 
   private static final Duration RETRIES = Duration.ofSeconds(30);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int MAX_ANSWER_BYTES = 4 << 20;
   private static final int REREADS = 4;
   private static final Duration SLOWEST_PACE = Duration.ofSeconds(24);
 
@@ -94,7 +96,13 @@ public final class L1Client implements Rpc, AutoCloseable {
     List<URI> valid = ProviderUrls.of(urls);
     Http http = new Http("hotshot-l1-http", JsonRpc.MAX_RESPONSE_BYTES);
     return new L1Client(
-        valid.stream().map(url -> new JsonRpc(http, url, timeout, ACCESS)).toList(),
+        valid.stream()
+            .map(
+                url ->
+                    new Bounded(
+                        new JsonRpc(http, url, timeout, ACCESS, MAX_ANSWER_BYTES),
+                        new JsonRpc(http, url, timeout, ACCESS)))
+            .toList(),
         Scheduler.SYSTEM,
         http::close);
   }
@@ -305,6 +313,22 @@ public final class L1Client implements Rpc, AutoCloseable {
   @Override
   public void close() {
     closer.run();
+  }
+
+  /** One provider, which may give large answers only for logs and blocks with transactions. */
+  private record Bounded(Rpc usual, Rpc large) implements Rpc {
+    @Override
+    public Json call(String method, @Nullable Object... parameters) throws RpcException {
+      boolean isWholeBlock =
+          method.startsWith("eth_getBlockBy") && Arrays.asList(parameters).contains(true);
+      return (isWholeBlock || method.equals("eth_getLogs") ? large : usual)
+          .call(method, parameters);
+    }
+
+    @Override
+    public URI server() {
+      return usual.server();
+    }
   }
 
   /** Equal instances stand for the same provider, so a reader can tell when it has changed. */

@@ -108,8 +108,13 @@ final class ProviderChoice {
     Long own = chains.get(provider);
     if (own == null) {
       Json answer = provider.call(retryTime, "eth_chainId");
+      // It is kept for good, so one answer is not enough.
+      Json again = provider.call(retryTime, "eth_chainId");
       try {
         own = answer.counter();
+        if (own != again.counter()) {
+          throw new JsonException("it differs from the previous one");
+        }
       } catch (JsonException e) {
         throw Contract.malformed(provider.server(), "eth_chainId", Problems.text(e));
       }
