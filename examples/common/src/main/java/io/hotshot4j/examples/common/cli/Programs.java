@@ -126,7 +126,7 @@ public final class Programs {
   }
 
   private int explain(ParameterException error, String[] arguments) {
-    String message = String.valueOf(error.getMessage());
+    String message = SecretOptions.message(error);
     if (error instanceof MissingParameterException missing) {
       message =
           "missing "

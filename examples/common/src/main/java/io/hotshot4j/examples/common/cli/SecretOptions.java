@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Refuses a misplaced secret before any other message can quote it. */
 final class SecretOptions {
@@ -48,12 +49,11 @@ final class SecretOptions {
             .skip(1)
             .takeWhile(it -> !it.matches("(?s)--\\w.*"))
             .toList();
-    boolean isUnquoted =
-        words.stream().filter(it -> it.matches("\\W?\\p{L}+\\W?")).count() >= MIN_WORDS - 1;
     Optional<UserPaths.Written> value =
         words.stream().findFirst().map(UserPaths.Written::argument).or(() -> preset);
     boolean isPath = option.type().equals(Path.class);
-    if (isUnquoted || (isPath && value.filter(it -> isSecret(option, it, paths)).isPresent())) {
+    if (isUnquoted(words)
+        || (isPath && value.filter(it -> isSecret(option, it, paths)).isPresent())) {
       throw new ParameterException(
           option.command().commandLine(),
           name
@@ -61,6 +61,24 @@ final class SecretOptions {
                   ? " takes the name of a file, not the secret itself"
                   : " takes one value; put the words in quotes"));
     }
+  }
+
+  /** Returns an error's message, without unknown arguments if they may contain a secret. */
+  static String message(ParameterException error) {
+    List<String> unknown =
+        error instanceof UnmatchedArgumentException e ? e.getUnmatched() : List.of();
+    if (!isUnquoted(unknown)
+        && unknown.stream()
+            .noneMatch(it -> KEY.matcher(it.replaceFirst("^[\\w-]+=", "")).matches())) {
+      return String.valueOf(error.getMessage());
+    }
+    String first = unknown.get(0).split("[=\\s]", 2)[0];
+    return "unknown %s; the rest is not shown, because it looks like a secret"
+        .formatted(first.matches("--[a-z1-]{1,40}") ? "option " + first : "argument");
+  }
+
+  private static boolean isUnquoted(List<String> words) {
+    return words.stream().filter(it -> it.matches("\\W?\\p{L}+\\W?")).count() >= MIN_WORDS - 1;
   }
 
   private static boolean isSecret(OptionSpec option, UserPaths.Written value, UserPaths paths) {

@@ -48,6 +48,13 @@ class StakeProgramTest {
           "not the secret itself",
           "seal --payer-file " + "test ".repeat(11) + "junk" + TABLE + at);
       run(2, "not the secret itself", "leave --key 0x" + "ab".repeat(32) + TABLE + at);
+      for (String secret :
+          List.of("=" + "ab".repeat(32), " 0x" + "ab".repeat(32), " test".repeat(12))) {
+        run(
+            2,
+            "unknown option --payer; the rest is not shown",
+            "seal --payer" + secret + TABLE + at);
+      }
       String deploy = "deploy --open --floor 4 --light-client " + FakeL1.INBOX + at;
       run(1, "the minimum must be from 1", deploy + " --minimum 0");
       run(1, "the floor must be from 1", deploy.replace("floor 4", "floor 0") + " --minimum 1");
