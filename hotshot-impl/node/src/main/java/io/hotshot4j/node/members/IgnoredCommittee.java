@@ -22,16 +22,11 @@ final class IgnoredCommittee {
 
   // On the application thread.
   private Optional<Committee> named = Optional.empty();
-  private boolean hasSkippedBlocks;
+  private Epoch checkedIn = Epoch.FIRST;
 
   /** Any thread. */
   Optional<String> problem() {
     return problem;
-  }
-
-  /** Notes a start or a restore, after which it is unknown when the committee was named. */
-  void onResumed() {
-    hasSkippedBlocks = true;
   }
 
   /**
@@ -47,9 +42,11 @@ final class IgnoredCommittee {
       LOG.debug("the application failed to name a committee", e);
       return;
     }
+    // After a start, a restore or catching up, it may have been named in an earlier epoch.
+    boolean isNewEpoch = !current.epoch().equals(checkedIn);
     if (now.isEmpty()
         || now.get().equals(current.committee())
-        || hasSkippedBlocks && hasServed(now.get(), current, epochs)) {
+        || isNewEpoch && hasServed(now.get(), current, epochs)) {
       problem = Optional.empty();
     } else if (!now.equals(named)) {
       String cause =
@@ -61,7 +58,7 @@ final class IgnoredCommittee {
       problem = Optional.of(cause);
     }
     named = now;
-    hasSkippedBlocks = false;
+    checkedIn = current.epoch();
   }
 
   private static boolean hasServed(Committee committee, Membership current, EpochHistory epochs) {

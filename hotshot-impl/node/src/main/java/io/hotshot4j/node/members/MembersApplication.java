@@ -99,7 +99,6 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   @Override
   public final BlockHeight onStart(BlockHeight lastDecided) {
     l1.requireCapacity(epochs.latest().committee());
-    host.ignored().onResumed();
     decidedAtStart = lastDecided.value();
     BlockHeight height = inner.onStart(lastDecided);
     if (height.value() == 0) {
@@ -136,7 +135,6 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
 
   final void restored(Block at, MembersState state) {
     isRestored = true;
-    host.ignored().onResumed();
     resume(new StoredMembers.At(at.height().value(), state), at.header().timestampMillis());
   }
 

@@ -51,6 +51,17 @@ class IgnoredCommitteeTest {
     assertTrue(isReported());
   }
 
+  /** The engine asks for no committee while it applies the blocks of past epochs. */
+  @Test
+  void aNodeThatCatchesUpDoesNotReportACommitteeThatServedMeanwhile() {
+    assertFalse(isReported());
+    changeTo(5);
+    changeTo(6);
+    name(5);
+    assertFalse(isReported());
+    assertFalse(isReported());
+  }
+
   @Test
   void anApplicationThatThrowsDoesNotHoldUpAChange() {
     node.named =
