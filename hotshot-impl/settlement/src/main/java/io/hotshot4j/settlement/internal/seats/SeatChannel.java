@@ -20,7 +20,7 @@ import java.util.function.Function;
  * Carries the frames of an {@link Agreement} over the engine's transport. It also names the sealed
  * keys to that transport, which then lets them connect and catch up before any change is due.
  */
-public final class SeatChannel {
+public final class SeatChannel implements Agreement.Peers {
   /** Nodes without a stake table do not subscribe to it. */
   private static final Topic TOPIC = new Topic("staked-members");
 
@@ -42,19 +42,17 @@ public final class SeatChannel {
 
   /** Returns the agreement that uses this channel. Call it once. */
   public Agreement agreement(Bytes table, CryptoSuite crypto, Membership in, Agreement.Host host) {
-    Agreement.Peers peers =
-        new Agreement.Peers() {
-          @Override
-          public void send(PublicKey to, Frame frame) {
-            router.send(to.toPeerId(), frame.encoded());
-          }
+    return new Agreement(table, crypto, in, host, mail, this);
+  }
 
-          @Override
-          public void broadcast(Frame frame) {
-            router.broadcast(TOPIC, frame.encoded());
-          }
-        };
-    return new Agreement(table, crypto, in, host, mail, peers);
+  @Override
+  public void send(PublicKey to, Frame frame) {
+    router.send(to.toPeerId(), frame.encoded());
+  }
+
+  @Override
+  public void broadcast(Frame frame) {
+    router.broadcast(TOPIC, frame.encoded());
   }
 
   /**
