@@ -87,9 +87,9 @@ public record CommitteeSearch(
               "topics",
               List.of(FINALIZED.toString()),
               "fromBlock",
-              "0x" + Long.toHexString(Math.max(0, to - WINDOW + 1)),
+              Json.quantity(Math.max(0, to - WINDOW + 1)),
               "toBlock",
-              "0x" + Long.toHexString(to));
+              Json.quantity(to));
       List<Json> logs = provider.call("eth_getLogs", filter).items();
       if (!logs.isEmpty()) {
         String hash = logs.get(logs.size() - 1).field("transactionHash").hash().toString();

@@ -3,12 +3,10 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
-import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,23 +85,20 @@ public record LightClientCheck(
   private boolean startedIn(long epoch) throws IOException {
     Optional<EthereumCommittee> committee = known.find(epoch, any -> true, new ArrayList<>());
     return committee.isPresent()
-        && BridgeCreation.addressOf(creation(epoch, committee.get().hash())).equals(address);
+        && BridgeCreation.addressOf(
+                ContractCode.lightClient(genesis, new Epoch(epoch), committee.get().hash()))
+            .equals(address);
   }
 
   /** Only the genesis is in the code, and a call without a recipient returns what it creates. */
   private boolean hasCode() throws IOException {
     try {
-      Map<String, String> call = Map.of("data", "0x" + creation(1, Hash.ZERO).toHex());
+      Map<String, String> call =
+          Map.of("data", "0x" + ContractCode.lightClient(genesis, Epoch.FIRST, Hash.ZERO).toHex());
       Bytes expected = provider.call("eth_call", call, "latest").bytes();
       return provider.call("eth_getCode", address.toString(), "latest").bytes().equals(expected);
     } catch (RpcErrorException e) {
       return false;
     }
-  }
-
-  private Bytes creation(long epoch, Hash committee) throws IOException {
-    return Payment.creation(
-        ContractCode.lightClientCode(),
-        new AbiWriter().word(genesis).number(epoch).word(committee));
   }
 }

@@ -99,11 +99,6 @@ public final class Payer {
     }
   }
 
-  /** Returns the address, or empty while it depends on L1. */
-  public Optional<EthereumAddress> address() {
-    return chosen.map(EthereumKey::address);
-  }
-
   /**
    * Returns the key for a caller that has no provider: that of wallets, unless L1 has been asked.
    *

@@ -57,7 +57,6 @@ public final class Payment {
   }
 
   private Json send(Call call) throws IOException, InterruptedException {
-
     Json receipt = sender.sendOnce(call);
     Hash hash = receipt.field("transactionHash").hash();
     boolean hasSucceeded = receipt.field("status").counter() == 1;

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +111,7 @@ class PayerTest {
     EthereumAddress earlier = Mnemonic.account(text, 0).address();
     Payer payer = Payer.of(text);
     assertThrows(RpcException.class, () -> payer.key(new Accounts("down", earlier)));
-    assertEquals(Optional.empty(), payer.address());
+
     assertEquals(earlier, payer.key(new Accounts(method, earlier)).address());
     assertEquals(earlier, EthereumKey.of(payer.secret(UNUSED)).address());
   }
