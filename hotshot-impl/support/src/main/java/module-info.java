@@ -50,6 +50,7 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.state;
   exports io.hotshot4j.support.internal.text to
+      io.hotshot4j.client,
       io.hotshot4j.crypto,
       io.hotshot4j.engine,
       io.hotshot4j.l1,
