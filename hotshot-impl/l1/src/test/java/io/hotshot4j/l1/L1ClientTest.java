@@ -183,6 +183,13 @@ class L1ClientTest {
   }
 
   @Test
+  void aBackEndMayLackTheBlockOfAReceiptForAWholeSlot() throws IOException {
+    first.lag = () -> 1;
+    long mined = one.call("eth_getTransactionReceipt", "0x").field("blockNumber").counter();
+    assertEquals(mined, read(one));
+  }
+
+  @Test
   void aProviderThatStandsStillIsLeft() throws Exception {
     first.lag = () -> first.head() - TimedProvider.FIRST;
     read(both);

@@ -30,6 +30,9 @@ final class Heights {
 
   private static final int LAG_BLOCKS = 4;
 
+  /** How long a back end that is one block late may lack a new block. */
+  private static final Duration SLOT = Duration.ofSeconds(15);
+
   /** An address without code is more often wrong than new, so this wait is under a second. */
   private static final int ATTEMPTS_FOR_CODE = 5;
 
@@ -37,6 +40,7 @@ final class Heights {
 
   private final Scheduler time;
   private final AtomicLong head = new AtomicLong();
+  private volatile long risenNanos;
   private volatile @Nullable Receipt newest;
 
   Heights(Scheduler time) {
@@ -65,7 +69,7 @@ final class Heights {
           && answer.isObject()
           && answer.field("blockNumber").isText()) {
         long block = answer.field("blockNumber").counter();
-        newest = new Receipt(head.accumulateAndGet(block, Math::max), time.nanoTime());
+        newest = new Receipt(raise(block), time.nanoTime());
       }
       return answer;
     } catch (RpcException e) {
@@ -94,16 +98,29 @@ final class Heights {
 
   private long head(Endpoint provider, Duration retryTime) throws JsonException {
     long seen = head.get();
+    long deadline = risenNanos + SLOT.toNanos();
     long reported = provider.call(retryTime, HEAD).counter();
-    if (reported < seen && !has(provider, retryTime, seen)) {
+    Backoff pauses = Endpoint.pauses();
+    while (reported < seen && !has(provider, retryTime, seen)) {
       if (retryTime.equals(L1Client.BRIEF_RETRIES)) { // Another provider may have the block.
         throw new RpcException(
             "%s is at block %d, but L1 has reached %d".formatted(provider.server(), reported, seen),
             RpcException.Kind.BEHIND);
       }
-      head.compareAndSet(seen, reported);
+      if (time.nanoTime() - deadline >= 0) {
+        head.compareAndSet(seen, reported);
+        break;
+      }
+      provider.backOff(pauses);
     }
-    return head.accumulateAndGet(reported, Math::max);
+    return raise(reported);
+  }
+
+  private long raise(long block) {
+    if (block > head.get()) {
+      risenNanos = time.nanoTime();
+    }
+    return head.accumulateAndGet(block, Math::max);
   }
 
   private boolean has(Endpoint provider, Duration retryTime, long block) throws RpcException {
