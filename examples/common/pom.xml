@@ -14,10 +14,6 @@
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-transport-tcp</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-client</artifactId>
     </dependency>
     <dependency>

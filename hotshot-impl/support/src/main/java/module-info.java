@@ -78,7 +78,8 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.transport to
       io.hotshot4j.engine,
       io.hotshot4j.l1,
-      io.hotshot4j.settlement;
+      io.hotshot4j.settlement,
+      io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.thread to
       io.hotshot4j.client,
       io.hotshot4j.engine,

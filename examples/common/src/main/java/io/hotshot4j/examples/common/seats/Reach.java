@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.common.seats;
 
-import io.hotshot4j.transport.tcp.internal.address.Interfaces;
+import io.hotshot4j.support.internal.transport.Interfaces;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

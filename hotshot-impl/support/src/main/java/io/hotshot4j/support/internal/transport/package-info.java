@@ -1,4 +1,4 @@
-/** Additions to a node's transport. */
+/** Side channels of a node's transport, and the addresses that it may use. */
 @NullMarked
 package io.hotshot4j.support.internal.transport;
 

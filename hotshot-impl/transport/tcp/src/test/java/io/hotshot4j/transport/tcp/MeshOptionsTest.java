@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.transport.TransportException;
-import io.hotshot4j.transport.tcp.internal.address.Interfaces;
+import io.hotshot4j.support.internal.transport.Interfaces;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.Collections;

@@ -6,7 +6,7 @@ import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.Admissions;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.address.Interfaces;
+import io.hotshot4j.support.internal.transport.Interfaces;
 import io.hotshot4j.transport.tcp.internal.tls.Sockets;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
 import io.netty.bootstrap.ServerBootstrap;

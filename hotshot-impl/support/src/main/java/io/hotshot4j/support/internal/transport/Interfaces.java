@@ -1,4 +1,4 @@
-package io.hotshot4j.transport.tcp.internal.address;
+package io.hotshot4j.support.internal.transport;
 
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
