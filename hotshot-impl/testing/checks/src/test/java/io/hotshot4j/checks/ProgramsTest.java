@@ -42,9 +42,8 @@ class ProgramsTest {
             .map(file -> file.getFileName().toString())
             .toList();
     // The HTTP route signs finalized states of the node's own chain, of which each height has one.
-    // Transfers serves commands, which sign with a user's key and never run in a node.
     assertEquals(
-        List.of("StateSignatures.java", "Transfers.java"),
+        List.of("StateSignatures.java"),
         signers,
         "a member signs for contracts only what it has decided itself");
   }

@@ -42,6 +42,9 @@ final class ReleasedApi {
           JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_SUPERCLASS,
           JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE);
 
+  /** Public only as a member of a package-private interface, so no program could name it. */
+  private static final String UNREACHABLE = "io.hotshot4j.l1.Provider$MalformedAnswer";
+
   private ReleasedApi() {}
 
   /** Writes the record of a release: the jar, then the directories its classes were compiled to. */
@@ -80,6 +83,7 @@ final class ReleasedApi {
         new JarArchiveComparator(rules)
             .compare(
                 new JApiCmpArchive(old, "released", "old"), new JApiCmpArchive(now, "now", "new"));
+    classes.removeIf(type -> type.getFullyQualifiedName().equals(UNREACHABLE));
     return classes.stream().allMatch(JApiClass::isBinaryCompatible)
         ? ""
         : new StdoutOutputGenerator(options, classes).generate();
