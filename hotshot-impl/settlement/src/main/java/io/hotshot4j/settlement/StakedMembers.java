@@ -149,7 +149,12 @@ public final class StakedMembers implements NodeExtension {
     Worker.Round poll =
         () -> {
           reader.poll(
-              source, genesis, follower.status().position(), follower.exit(), follower.bridge());
+              l1,
+              source,
+              genesis,
+              follower.status().position(),
+              follower.exit(),
+              follower.bridge());
           return pollInterval.orElseGet(l1::pace);
         };
     Function<RuntimeException, Duration> failed =

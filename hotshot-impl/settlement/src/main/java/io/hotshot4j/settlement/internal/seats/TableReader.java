@@ -39,12 +39,6 @@ public final class TableReader {
     }
   }
 
-  /** The reads of one poll. */
-  public interface Read {
-    /** Makes them. */
-    Result from(Source provider) throws IOException;
-  }
-
   /** A provider's view of the table. */
   public interface Source {
     /** See {@link StakeTableContract#terms}. */
@@ -56,20 +50,10 @@ public final class TableReader {
     /** Returns the hash of an L1 block. */
     Hash hashOf(long block) throws IOException;
 
-    /** See {@link Rpc#fromOne}. */
-    default Result fromOne(Read read) throws IOException {
-      return read.from(this);
-    }
-
     /** Returns the view of a JSON-RPC provider. */
     static Source of(Rpc rpc, EthereumAddress table) {
       StakeTableContract contract = new StakeTableContract(rpc, table);
       return new Source() {
-        @Override
-        public Result fromOne(Read read) throws IOException {
-          return rpc.fromOne(provider -> read.from(Source.of(provider, table)));
-        }
-
         @Override
         public StakeTableContract.Terms terms() throws IOException {
           return contract.terms();
@@ -156,10 +140,12 @@ public final class TableReader {
   /**
    * Reads the table if the position has moved, and now and then in case an answer was false.
    *
+   * @param l1 the source's client, which keeps the reads of a poll at one provider
    * @param exit see {@code L1Follower.exit}
    * @param bridge see {@code L1Follower.bridge}
    */
   public void poll(
+      Rpc l1,
       Source source,
       Hash genesis,
       Optional<L1Position> position,
@@ -173,9 +159,9 @@ public final class TableReader {
     }
     try {
       result =
-          source.fromOne(
+          l1.fromOne(
               provider -> {
-                StakeTableContract.Terms terms = terms(provider, genesis);
+                StakeTableContract.Terms terms = terms(source, genesis);
                 Optional<String> objection = bridge.flatMap(this::objectionTo);
                 if (terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))) {
                   return failed(new L1Fault(L1Fault.Kind.OBJECTION, MAY_BE_BRIDGE));
@@ -185,7 +171,7 @@ public final class TableReader {
                       Optional.empty(),
                       objection.map(text -> new L1Fault(L1Fault.Kind.OBJECTION, text)));
                 }
-                return new Result(read(provider, terms, position.get().block()), Optional.empty());
+                return new Result(read(source, terms, position.get().block()), Optional.empty());
               });
     } catch (IOException e) {
       result = failed(L1Fault.of(e));

@@ -3,6 +3,7 @@ package io.hotshot4j.settlement.internal.seats;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -14,6 +15,8 @@ import io.hotshot4j.settlement.internal.l1.Seal;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.settlement.internal.l1.StakedSeat;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -28,6 +31,8 @@ class TableReaderTest implements TableReader.Source {
   private static final Duration DELAY = Duration.ofDays(7);
   private static final EthereumAddress TABLE = EthereumAddress.parse("0x" + "7a".repeat(20));
   private static final Optional<Bytes> PLAIN = Optional.of(Bytes.EMPTY);
+  private static final JsonRpc UNUSED =
+      new JsonRpc(URI.create("http://l1.invalid"), body -> fail());
 
   private final TableReader reader = new TableReader(TABLE);
   private boolean isGenuine = true;
@@ -58,7 +63,8 @@ class TableReaderTest implements TableReader.Source {
     L1Block at = new L1Block(block, Hash.ZERO, SEALED.getEpochSecond());
     Optional<L1Bridge> bridge =
         exit.filter(it -> !it.isEmpty()).map(it -> new L1Bridge(it, it, it, 1, DELAY, true));
-    reader.poll(this, Hash.ZERO, Optional.of(new L1Position(TABLE.bytes(), at, 0)), exit, bridge);
+    reader.poll(
+        UNUSED, this, Hash.ZERO, Optional.of(new L1Position(TABLE.bytes(), at, 0)), exit, bridge);
     return reader.result();
   }
 

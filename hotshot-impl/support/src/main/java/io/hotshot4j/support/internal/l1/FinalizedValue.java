@@ -28,20 +28,20 @@ public final class FinalizedValue<T> {
 
   private final NavigableMap<Long, Reading<T>> waiting = new TreeMap<>();
 
-  /** Returns the value in the finalized block or an earlier one, or empty if none is known. */
-  public Optional<T> read(Rpc l1, At<T> value) throws IOException {
-    return l1.fromOne(
-        provider -> {
-          try {
-            return value.read(L1Header.FINALIZED);
-          } catch (RpcErrorException e) {
-            if (!e.isMissingState()) {
-              throw e;
-            }
-            remember(provider, value);
-            return newestFinal(provider);
-          }
-        });
+  /**
+   * Returns the value in the finalized block or an earlier one, or empty if none is known. Call it
+   * within {@link Rpc#fromOne}.
+   */
+  public Optional<T> read(Rpc provider, At<T> value) throws IOException {
+    try {
+      return value.read(L1Header.FINALIZED);
+    } catch (RpcErrorException e) {
+      if (!e.isMissingState()) {
+        throw e;
+      }
+      remember(provider, value);
+      return newestFinal(provider);
+    }
   }
 
   private void remember(Rpc provider, At<T> value) throws IOException {

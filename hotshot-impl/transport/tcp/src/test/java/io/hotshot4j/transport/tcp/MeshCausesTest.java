@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotshot4j.support.internal.transport.Interfaces;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.netty.internal.Dialer;
-import io.hotshot4j.support.internal.transport.Interfaces;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.support.internal.transport.Interfaces;
+import io.hotshot4j.transport.TransportException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.Collections;

@@ -2,11 +2,11 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.transport.Interfaces;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.netty.internal.Dialer;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.support.internal.transport.Interfaces;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
 import io.hotshot4j.transport.tcp.internal.wire.Lane;
 import io.netty.channel.EventLoop;

@@ -2,11 +2,11 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.transport.Interfaces;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.Admissions;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.support.internal.transport.Interfaces;
 import io.hotshot4j.transport.tcp.internal.tls.Sockets;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
 import io.netty.bootstrap.ServerBootstrap;

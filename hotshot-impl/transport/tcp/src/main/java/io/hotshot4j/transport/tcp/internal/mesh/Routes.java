@@ -1,7 +1,7 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
-import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.support.internal.transport.Interfaces;
+import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
