@@ -4,9 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.rollup.ModelNode.Trait;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
+import io.hotshot4j.support.internal.l1.BatchWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -39,14 +44,20 @@ class EthereumStatusTest {
   }
 
   private ModelChain chain(Duration window) throws IOException {
+    return chain(ModelChain.Kind.STATE_MACHINE, window);
+  }
+
+  private ModelChain chain(ModelChain.Kind kind, Duration window) throws IOException {
     System.out.println("seed " + SEED);
-    ModelChain chain = new ModelChain(ModelChain.Kind.STATE_MACHINE, SEED, window);
+    ModelChain chain = new ModelChain(kind, SEED, window);
     open.push(chain);
     return chain;
   }
 
-  private ModelNode node(ModelChain chain, UnaryOperator<Ethereum.Builder> settings) {
-    ModelNode node = new ModelNode(chain, settings);
+  private ModelNode node(
+      ModelChain chain, UnaryOperator<Ethereum.Builder> settings, Trait... traits)
+      throws IOException {
+    ModelNode node = new ModelNode(chain, settings, Set.of(traits));
     open.push(node);
     return node;
   }
@@ -62,7 +73,7 @@ class EthereumStatusTest {
   void anIdleDayIsCheap() throws Exception {
     ModelChain chain = chain(FakeBridge.WINDOW);
     // The payer does all that the other members do.
-    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    ModelNode payer = node(chain, it -> it.payer(PAYER), Trait.STAKED);
     for (int minute = 0; minute < 24 * 60; minute++) {
       assertAfter(chain, 1, payer);
     }
@@ -76,6 +87,58 @@ class EthereumStatusTest {
     assertTrue(chain.withdraw() <= 100);
     StateKind claims = payer.ethereum.find(StateKind.class).orElseThrow();
     assertTrue(chain.secondsUntil(() -> claims.confirmed() == 1) <= 4);
+  }
+
+  @Test
+  @Tag("slow")
+  void skippedTicksHideNoRequests() throws Exception {
+    ModelChain chain = chain(FakeBridge.WINDOW);
+    ModelNode coarse = node(chain, it -> it, Trait.STAKED);
+    ModelNode exact = node(chain, it -> it, Trait.STAKED, Trait.EXACT);
+    chain.time.sleep(Duration.ofMinutes(1));
+    chain.payer(1, Optional.empty());
+    assertAfter(chain, 40, exact);
+    System.out.printf("%d requests, or %d with all ticks%n", coarse.requests, exact.requests);
+    assertTrue(exact.requests <= coarse.requests * 1.05);
+  }
+
+  @Test
+  void aStakeTableIsReportedWhileItCannotBeRead() throws Exception {
+    ModelChain chain = chain(FakeBridge.WINDOW);
+    ModelNode payer = node(chain, it -> it.payer(PAYER), Trait.STAKED);
+    assertAfter(chain, 3, payer);
+    payer.hasTable = false;
+    assertAfter(chain, 12, payer, Cause.STAKES_FAILING);
+    payer.hasTable = true;
+    assertAfter(chain, 2, payer);
+  }
+
+  @Test
+  void aCommitteeIsReportedWhileTheApplicationNamesIt() throws Exception {
+    ModelNode member = node(chain(FakeBridge.WINDOW), it -> it);
+    member.name(Committee.ofEqualStake(List.of(Ed25519.insecureKeyPair(1).publicKey())));
+    Eventually.until(
+        "the alarm", () -> member.causes().contains(Cause.COMMITTEE_IGNORED), member::causes);
+    member.name(ModelChain.GENESIS.committee());
+    Eventually.until("its end", () -> member.causes().isEmpty(), member::causes);
+  }
+
+  @Test
+  void anEvmChainReportsOnlyTransactionsThatAreNotSettled() throws Exception {
+    ModelChain chain = chain(ModelChain.Kind.EVM, FakeBridge.WINDOW);
+    BatchWriter payer = chain.payer(1, Optional.empty());
+    chain.time.sleep(Duration.ofMinutes(3));
+    ModelNode member = node(chain, it -> it, Trait.EVM);
+    assertAfter(chain, 2, member);
+    member.lowestBlock = chain.height() + 4; // As after a snapshot.
+    assertAfter(chain, 25, member);
+
+    payer.close();
+    chain.transact();
+    assertAfter(chain, 9, member);
+    assertAfter(chain, 16, member, Cause.WITHDRAWALS_UNCONFIRMED);
+    chain.payer(1, Optional.empty());
+    assertAfter(chain, 3, member);
   }
 
   @Test

@@ -5,12 +5,16 @@ import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.l1.L1Batch;
@@ -23,8 +27,14 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
+import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
+import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
@@ -58,7 +68,21 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
   private static final int EPOCH = 32;
   private static final String READ = "0x" + AbiWriter.selector("read(uint64,uint64)").toHex();
 
+  private static final String TERMS = "0x" + AbiWriter.selector("terms()").toHex();
+  private static final String SEAL = "0x" + AbiWriter.selector("sealAt(uint64)").toHex();
+
+  enum Trait {
+    /** It follows the bridge of an EVM chain, with the default window. */
+    EVM,
+    /** It follows a stake table, which has no seal. */
+    STAKED,
+    /** No tick is skipped. */
+    EXACT
+  }
+
   final Ethereum ethereum;
+  boolean hasTable = true;
+  long lowestBlock;
   long requests;
   BooleanSupplier losesRequest = () -> false;
 
@@ -67,15 +91,38 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
   private final List<NodeExtension> parts;
   private final L1Follower follower;
   private final Node host;
+  private final EthereumAddress bridge;
+  private final Accepting application = new Accepting();
 
-  ModelNode(ModelChain model, UnaryOperator<Ethereum.Builder> settings) {
+  ModelNode(ModelChain model, UnaryOperator<Ethereum.Builder> settings, Set<Trait> traits)
+      throws IOException {
     this.model = model;
-    SharedClient l1 = new SharedClient(new L1Client(List.of(this), withCoarseTicks(model.time)));
-    Ethereum.Builder builder = Ethereum.builder(l1).bridge(model.l1.bridge.toString());
-    ethereum = settings.apply(builder).build();
+    Scheduler time = traits.contains(Trait.EXACT) ? model.time : withCoarseTicks(model.time);
+    Ethereum.Builder builder =
+        Ethereum.builder(new SharedClient(new L1Client(List.of(this), time)));
     Members members = Members.create();
+    assembly.with(members);
+    if (traits.contains(Trait.EVM)) {
+      bridge =
+          BridgeKind.EVM
+              .startingWith(Membership.of(ModelChain.GENESIS), 1, FakeBridge.WINDOW)
+              .bridge();
+      builder.inbox(bridge.toString()).allowBridge(any -> Optional.empty());
+      assembly.with(
+          Settlement.builder()
+              .members(members)
+              .root(model.chain.roots())
+              .paths((height, until) -> Optional.empty())
+              .build());
+    } else {
+      bridge = model.l1.bridge;
+      builder.bridge(bridge.toString());
+    }
+    if (traits.contains(Trait.STAKED)) {
+      builder.stakeTable(table());
+    }
+    ethereum = settings.apply(builder).build();
     assembly
-        .with(members)
         .with(ethereum)
         .with(
             new NodeExtension() {
@@ -91,8 +138,7 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
     L1Block first = new L1Block(0, Hash.ZERO, 0);
     follower.onDecided(
         Optional.of(
-                new L1Batch(model.l1.bridge.bytes(), first, model.l1.messages.size(), List.of())
-                    .position())
+                new L1Batch(bridge.bytes(), first, model.l1.messages.size(), List.of()).position())
             .filter(any -> model.l1.latest().isOpen()));
     host =
         Node.builder()
@@ -100,13 +146,38 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
             .key(Ed25519.insecureKeyPair(0))
             .storage(MemoryStorage::create)
             .transport(run -> MemoryNetwork.create().endpoint(run.id()))
-            .application(run -> new Accepting())
+            .application(run -> application)
             .with(members)
             .with(this)
             .start();
   }
 
-  /** Skips the million ticks a day in which the follower and the signer only look for frames. */
+  /** Returns the address that proves the {@link #tableTerms}. */
+  private String table() throws IOException {
+    Duration second = Duration.ofSeconds(1);
+    Bytes code = StakeTableContract.creation(model.l1.lightClient, second, 1, 1, bridge, second);
+    CanonicalWriter preimage = new CanonicalWriter(128).u8(0xff).raw(BridgeCreation.PROXY.bytes());
+    return "0x"
+        + Keccak.hash(preimage.hash(Hash.ZERO).hash(Keccak.hash(code)).toBytes())
+            .toString()
+            .substring(26);
+  }
+
+  private AbiWriter tableTerms() {
+    AbiWriter terms = new AbiWriter().word(ModelChain.GENESIS.hash()).address(model.l1.lightClient);
+    return terms.number(1).number(1).number(1).address(bridge).number(1);
+  }
+
+  /** Has the host decide a block after which the application names a committee. */
+  void name(Committee committee) {
+    application.named = Optional.of(committee);
+    host.engine()
+        .submitForReceipt(Transaction.ofUtf8(committee.members().toString()))
+        .toCompletableFuture()
+        .join();
+  }
+
+  /** Skips the million ticks a day in which the parts only exchange frames. */
   private static Scheduler withCoarseTicks(Scheduler time) {
     return proxy(
         Scheduler.class,
@@ -118,10 +189,12 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
               switch (Thread.currentThread().getName()) {
                 case "hotshot-l1-follower" -> Duration.ofSeconds(4);
                 case "hotshot-settlement-signer" -> Duration.ofHours(1);
+                case "hotshot-stake-rounds" -> Duration.ofMinutes(1);
                 default -> Duration.ZERO;
               };
           boolean isTick =
-              !least.isZero() && Set.of(100L, 250L).contains(((Duration) given[0]).toMillis());
+              !least.isZero()
+                  && Set.of(100L, 250L, 1000L).contains(((Duration) given[0]).toMillis());
           time.sleep(isTick ? least : (Duration) given[0]);
           return null;
         });
@@ -195,6 +268,7 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
         .chain
         .blocks()
         .apply(height)
+        .filter(any -> height >= lowestBlock)
         .map(
             block ->
                 new DecidedBlock(block, model.chain.payloads().apply(height).orElseThrow(), proof));
@@ -215,9 +289,14 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
     }
     if (method.equals("eth_call")
         && parameters[0] instanceof Map<?, ?> call
-        && call.get("data") instanceof String data
-        && data.startsWith(READ)) {
-      return messagesFrom(Bytes.ofHex(data).slice(28, 8).toLong());
+        && call.get("data") instanceof String data) {
+      if (data.startsWith(READ)) {
+        return messagesFrom(Bytes.ofHex(data).slice(28, 8).toLong());
+      } else if (data.startsWith(TERMS)) {
+        return result(hasTable ? tableTerms().toBytes() : Bytes.EMPTY);
+      } else if (data.startsWith(SEAL)) {
+        return result(Bytes.wrap(new byte[5 * 32]));
+      }
     }
     long head = model.time.nanoTime() / ModelL1.SLOT.toNanos();
     String finalized = Json.quantity(Math.max(0, head / EPOCH - 2) * EPOCH);
@@ -231,9 +310,12 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
     for (long i = first; i < model.l1.messages.size(); i++) {
       out.raw(model.l1.bridge.bytes()).i64(0).i64(1).i32(20).raw(model.l1.bridge.bytes());
     }
+    return result(new AbiWriter().bytes(out.toBytes()).toBytes());
+  }
+
+  private static Json result(Bytes words) {
     try {
-      return Json.parse(
-          "read", Json.write("0x" + new AbiWriter().bytes(out.toBytes()).toBytes().toHex()));
+      return Json.parse("eth_call", Json.write("0x" + words.toHex()));
     } catch (IOException e) {
       throw new AssertionError(e);
     }
@@ -250,6 +332,13 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
   }
 
   static final class Accepting implements Application {
+    private volatile Optional<Committee> named = Optional.empty();
+
+    @Override
+    public Optional<Committee> committee(StateRef after) {
+      return named;
+    }
+
     @Override
     public CompletionStage<Verdict> validate(ProposedBlock block) {
       return CompletableFuture.completedStage(Verdict.accept(block.parentState()));

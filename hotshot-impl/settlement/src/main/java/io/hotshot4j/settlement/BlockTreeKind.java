@@ -7,6 +7,7 @@ import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.Demand;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Destination;
@@ -51,9 +52,12 @@ final class BlockTreeKind implements ChainKind {
   /** Any transaction may be a withdrawal, which a state of its height makes claimable. */
   @Override
   public Withdrawals withdrawals(long posted) throws IOException {
-    long last = demand.lastActivity(settlement.exchange().requireRunning().chain());
+    OwnChain chain = settlement.exchange().requireRunning().chain();
+    long last = demand.lastActivity(chain);
     // The first answer is only the height at which this node began to look.
     first = Math.min(first, last);
-    return new Withdrawals(last > first ? last : 0, posted);
+    // A block that this node has skipped or pruned may be idle, so that no payer posts it.
+    boolean isKnown = last > first && chain.payloads().apply(last).isPresent();
+    return new Withdrawals(isKnown ? last : 0, posted);
   }
 }
