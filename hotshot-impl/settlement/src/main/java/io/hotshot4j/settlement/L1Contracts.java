@@ -56,8 +56,6 @@ import java.util.function.LongSupplier;
  * the payer's secret nor more of a URL than its host and port. Not thread-safe.
  */
 public final class L1Contracts implements AutoCloseable {
-  /** Anvil finalizes each block by itself, so members would seldom read up to the same one. */
-  private static final int ANVIL_STEP = 4;
 
   private final L1Client l1;
   private final Optional<Sender> sender;
@@ -88,12 +86,6 @@ public final class L1Contracts implements AutoCloseable {
   /** Returns the address of the account that pays. */
   public String payer() throws IOException {
     return sender().address().toString();
-  }
-
-  /** Returns the balance of an account or a bridge, in wei. */
-  public BigInteger balance(String address) throws IOException {
-    return l1.call("eth_getBalance", EthereumAddress.parse(address).toString(), "latest")
-        .quantity();
   }
 
   /** Deploys a contract from its creation code and arguments, and returns its address. */
@@ -130,16 +122,6 @@ public final class L1Contracts implements AutoCloseable {
         lightClient.map(EthereumAddress::parse).orElse(EthereumAddress.ZERO);
     ParentChain.requireFollowable(l1);
     return deploy(InboxContract.inbox(genesis, confirming, step, MessageQueue.WINDOW));
-  }
-
-  /** Returns the step that suits this L1: 1, or 4 on anvil. */
-  public long defaultStep() throws IOException {
-    try {
-      Json client = l1.call("web3_clientVersion");
-      return client.isText() && client.text().startsWith("anvil") ? ANVIL_STEP : 1;
-    } catch (RpcErrorException e) {
-      return 1;
-    }
   }
 
   /**
@@ -202,22 +184,13 @@ public final class L1Contracts implements AutoCloseable {
         .pay(
             payment -> {
               contracts.create(payment);
-              BigInteger balance = balance(contracts.bridge().toString());
+              BigInteger balance =
+                  l1.call("eth_getBalance", contracts.bridge().toString(), "latest").quantity();
               if (balance.compareTo(funding) < 0) {
                 contracts.fund(payment, balance, funding.subtract(balance));
               }
               return plan;
             });
-  }
-
-  /** Returns the genesis hash of the network that a light client, an inbox or a bridge serves. */
-  public Hash genesis(String contract) throws IOException {
-    return queue(contract).genesis();
-  }
-
-  /** Returns the light client that a contract names with its function {@code lightClient()}. */
-  public String lightClient(String contract) throws IOException {
-    return LightClientContract.usedBy(l1, EthereumAddress.parse(contract)).address().toString();
   }
 
   /** Returns the API URLs in the recent seals of a network's stake table, the latest first. */
@@ -317,16 +290,17 @@ public final class L1Contracts implements AutoCloseable {
     return new L1Position(queue.address().bytes(), mined, index + 1);
   }
 
-  /** Returns the number of the latest L1 block, so that the steps of a proof see one state. */
-  public long blockNumber() throws IOException {
-    return l1.head();
-  }
-
-  /** Returns the height that a network's light client has in a recent L1 block; 0 if none. */
-  public long settledHeight(String lightClient, Hash genesis, long l1Block) throws IOException {
-    LightClientContract contract = new LightClientContract(l1, EthereumAddress.parse(lightClient));
-    contract.requireGenesis(genesis);
-    return contract.newest(Json.quantity(l1Block)).map(it -> it.height()).orElse(0L);
+  /**
+   * Returns the height that the light client of a bridge or an {@code ExecutionBlocks} contract
+   * has; 0 if none.
+   *
+   * @param l1Block the number of a recent L1 block, so that all steps of a proof see one state
+   */
+  public long settledHeight(String contract, Hash genesis, long l1Block) throws IOException {
+    LightClientContract lightClient =
+        LightClientContract.usedBy(l1, EthereumAddress.parse(contract));
+    lightClient.requireGenesis(genesis);
+    return lightClient.newest(Json.quantity(l1Block)).map(it -> it.height()).orElse(0L);
   }
 
   /**
@@ -409,13 +383,11 @@ public final class L1Contracts implements AutoCloseable {
 
   private SettledBlock settled(String contract, long l1Block, Block top, Block block, Bytes path)
       throws IOException {
-    String lightClient = lightClient(contract);
+    EthereumAddress lightClient =
+        LightClientContract.usedBy(l1, EthereumAddress.parse(contract)).address();
+    Hash genesis = new Contract(l1, lightClient).hash("genesis()");
     AcceptedState accepted =
-        AcceptedState.read(
-                l1,
-                EthereumAddress.parse(lightClient),
-                genesis(lightClient),
-                Json.quantity(l1Block))
+        AcceptedState.read(l1, lightClient, genesis, Json.quantity(l1Block))
             .orElseThrow(() -> new IOException("the light client has no state yet"));
     return new SettledBlock(accepted.state(top), accepted.slot(), block, path);
   }

@@ -8,13 +8,16 @@ import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 
 /** A subcommand that works with L1: it does one job and exits. */
 @Command(sortOptions = false, usageHelpAutoWidth = true)
 public abstract class Subcommand extends Program {
+  private final Map<List<URI>, L1Client> opened = new HashMap<>();
   private Scheduler time = Scheduler.SYSTEM;
   private Function<List<URI>, L1Client> connector = L1Client::open;
 
@@ -29,15 +32,15 @@ public abstract class Subcommand extends Program {
     return time;
   }
 
-  /** Returns a client of these providers, which the caller must close. */
+  /** Returns the command's one client of these providers, which is closed when it ends. */
   protected final L1Client open(List<URI> providers) {
     if (providers.isEmpty()) {
       throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
     }
-    return connector.apply(providers);
+    return opened.computeIfAbsent(providers, connector);
   }
 
-  /** Like {@link #open}, for a class of the library, which then closes the client. */
+  /** Like {@link #open}, for a class of the library. */
   protected final List<URI> share(List<URI> providers) {
     return new SharedClient(open(providers));
   }
@@ -55,6 +58,8 @@ public abstract class Subcommand extends Program {
       throw new ProgramException(e.getMessage() + advice, e);
     } catch (IOException | ClientException | IllegalArgumentException e) {
       throw new ProgramException(String.valueOf(e.getMessage()), e);
+    } finally {
+      opened.values().forEach(L1Client::close);
     }
   }
 }

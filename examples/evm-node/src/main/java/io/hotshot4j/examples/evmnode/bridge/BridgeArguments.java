@@ -19,6 +19,9 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.ParentChain;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -136,8 +139,8 @@ public final class BridgeArguments {
   public record Plan(
       L1Bridge bridge, Membership first, BigInteger funding, BigInteger missing, BigInteger fees) {
     /** Throws unless the account can pay for all of it. */
-    public void requireFunds(L1Contracts l1) throws IOException {
-      BigInteger balance = l1.balance(l1.payer());
+    public void requireFunds(Rpc l1, String payer) throws IOException {
+      BigInteger balance = Checks.balance(l1, payer);
       if (balance.compareTo(missing.add(fees)) < 0) {
         String result =
             missing.signum() == 0
@@ -145,7 +148,7 @@ public final class BridgeArguments {
                 : "the bridge would not cover the chain's coins. Fund the account, or send coins to"
                     + " address zero on the EVM chain, which destroys them";
         throw new IOException(
-            "%s has only %s on L1, so %s".formatted(l1.payer(), Ether.format(balance), result));
+            "%s has only %s on L1, so %s".formatted(payer, Ether.format(balance), result));
       }
     }
   }
@@ -155,16 +158,15 @@ public final class BridgeArguments {
    *
    * @param out receives what will be spent
    */
-  public Plan check(
-      L1Contracts l1, Genesis genesis, List<URI> nodes, Scheduler time, Consumer<String> out)
+  public Plan check(L1Client l1, Genesis genesis, List<URI> nodes, Consumer<String> out)
       throws IOException, InterruptedException {
-    Rpc client = client();
+    Rpc client = new JsonRpc(Objects.requireNonNull(ethUrl), L1Arguments.TIMEOUT);
     Supply supply =
         Supply.of(
             Allocation.read(Objects.requireNonNull(evmGenesis)),
             client,
             genesis.initialState(),
-            Json.quantity(decided(client, genesis, nodes, time)));
+            Json.quantity(decided(client, genesis, nodes, l1.scheduler())));
     Plan plan = plan(l1, genesis, nodes, supply.funding());
 
     Checks.requireNoCode(client, new EthereumAddress(plan.bridge().exit()));
@@ -184,19 +186,20 @@ public final class BridgeArguments {
     return plan;
   }
 
-  private Plan plan(L1Contracts l1, Genesis genesis, List<URI> nodes, BigInteger funding)
+  private Plan plan(L1Client l1, Genesis genesis, List<URI> nodes, BigInteger funding)
       throws IOException {
     try (HotShotClient hotshot = nodes.isEmpty() ? null : HotShotClient.of(genesis, nodes)) {
       List<Membership> epochs =
           hotshot == null ? List.of(Membership.of(genesis)) : all(hotshot.epochs());
       LongSupplier height = hotshot == null ? () -> 0 : hotshot::height;
-      long blocks = step == null ? l1.defaultStep() : step;
+      long blocks = step == null ? ParentChain.defaultStep(l1) : step;
+      L1Contracts contracts = L1Contracts.connect(new SharedClient(l1));
       L1Bridge bridge =
-          l1.planBridge(epochs, height, nodes, Optional.ofNullable(epoch), blocks, window);
+          contracts.planBridge(epochs, height, nodes, Optional.ofNullable(epoch), blocks, window);
       int first = epoch == null ? epochs.size() : (int) epoch.value();
-      BigInteger held = l1.balance(new EthereumAddress(bridge.address()).toString());
+      BigInteger held = Checks.balance(l1, new EthereumAddress(bridge.address()).toString());
       BigInteger missing = funding.subtract(held).max(BigInteger.ZERO);
-      BigInteger fees = l1.estimateFees(bridge, Contracts.executionBlocks());
+      BigInteger fees = contracts.estimateFees(bridge, Contracts.executionBlocks());
       return new Plan(bridge, epochs.get(first - 1), funding, missing, fees);
     }
   }
@@ -205,10 +208,6 @@ public final class BridgeArguments {
     return LongStream.rangeClosed(1, history.latest().epoch().value())
         .mapToObj(each -> history.membership(new Epoch(each)).orElseThrow())
         .toList();
-  }
-
-  private Rpc client() {
-    return new JsonRpc(Objects.requireNonNull(ethUrl), L1Arguments.TIMEOUT);
   }
 
   /** Returns the number of a decided block of a chain that can still activate a bridge. */

@@ -14,6 +14,8 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.net.URI;
@@ -80,6 +82,10 @@ abstract class BridgeCommand extends Subcommand {
         : L1Contracts.connect(share(l1.providers()));
   }
 
+  final L1Client provider() {
+    return open(l1.providers());
+  }
+
   final Progress progress() {
     return new Progress(this::tell, timeout, time());
   }
@@ -101,7 +107,7 @@ abstract class BridgeCommand extends Subcommand {
     } catch (Contract.Refused e) {
       throw new IOException(noBridge + " (" + Problems.text(e) + ")", e);
     }
-    Hash ofBridge = contracts.genesis(bridge());
+    Hash ofBridge = new MessageQueue(provider(), address).genesis();
     Hash ofNodes = nodes().ask(NodeApi::genesis);
     if (!ofBridge.equals(ofNodes)) {
       throw new IOException(

@@ -11,12 +11,14 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.L1Client;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Builds the call that has the bridge pay a transfer to its exit address. */
 record Claim(
+    L1Client l1,
     L1Contracts contracts,
     String bridge,
     EthereumAddress exit,
@@ -72,8 +74,8 @@ record Claim(
 
   private Bytes call(NodeApi node, long number, long index) throws IOException, DecodeException {
     // All reads name one block, because the light client may get a new state between them.
-    long l1Block = contracts.blockNumber();
-    long newest = contracts.settledHeight(contracts.lightClient(bridge), node.genesis(), l1Block);
+    long l1Block = l1.head();
+    long newest = contracts.settledHeight(bridge, node.genesis(), l1Block);
     NodeApi.Transfer transfer = node.transfer(number, index, newest);
     Bytes bytes = transfer.entry().bytes();
     if (bytes.length() < Long.BYTES

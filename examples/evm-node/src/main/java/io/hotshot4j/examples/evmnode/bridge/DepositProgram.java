@@ -49,13 +49,10 @@ public final class DepositProgram extends BridgeCommand {
           program(), "a deposit must be a whole number of gwei, from 1 to 2^63 - 1");
     }
     Progress progress = progress();
-    try (L1Contracts contracts = connect(what.hash().isEmpty())) {
-      requireBridge(contracts);
-      follow(
-          contracts,
-          what.hash().isPresent() ? what.hash().get() : send(contracts, progress),
-          progress);
-    }
+    L1Contracts contracts = connect(what.hash().isEmpty());
+    requireBridge(contracts);
+    Hash hash = what.hash().isPresent() ? what.hash().get() : send(contracts, progress);
+    follow(contracts, hash, progress);
   }
 
   private Hash send(L1Contracts contracts, Progress progress)

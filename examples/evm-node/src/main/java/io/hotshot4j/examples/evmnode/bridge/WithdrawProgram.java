@@ -91,19 +91,13 @@ public final class WithdrawProgram extends BridgeCommand {
   @Override
   protected void run() throws IOException, InterruptedException {
     Optional<Claim.Place> place = place();
-    try (L1Contracts contracts = connect(true);
-        L1Client client = open(List.of(ethUrl))) {
-      withdraw(contracts, client, place);
-    }
-  }
-
-  private void withdraw(L1Contracts contracts, L1Client client, Optional<Claim.Place> place)
-      throws IOException, InterruptedException {
+    L1Contracts contracts = connect(true);
+    L1Client client = open(List.of(ethUrl));
     Progress progress = progress();
     EthereumAddress exit = requireBridge(contracts);
     Hash hash =
         what.hash().isPresent() ? what.hash().get() : send(contracts, client, exit, progress);
-    Claim claim = new Claim(contracts, bridge(), exit, nodes(), client, hash);
+    Claim claim = new Claim(provider(), contracts, bridge(), exit, nodes(), client, hash);
     if (what.hash().isPresent() && place.isEmpty() && !contracts.isPaid(bridge(), hash)) {
       claim.requireKnown();
     }
@@ -130,20 +124,20 @@ public final class WithdrawProgram extends BridgeCommand {
     NodeApi.Tip tip = nodes().ask(NodeApi::tip);
     progress.await("the client", "Nothing has been sent", () -> Checks.require(client, tip));
     Checks.requireNoCode(client, exit);
-    BigInteger locked = contracts.balance(bridge());
+    BigInteger locked = Checks.balance(provider(), bridge());
     if (locked.compareTo(what.wei()) < 0) {
       throw new IOException(
           "the bridge has only %s; nothing has been sent".formatted(Ether.format(locked)));
     }
     Sender wallet = Sender.wallet(client, Payer.of(secret()), this::tell);
     String from = wallet.address().toString();
-    BigInteger coins = client.call("eth_getBalance", from, "latest").quantity();
+    BigInteger coins = Checks.balance(client, from);
     if (coins.compareTo(what.wei()) <= 0) {
       throw new IOException(
           "%s has %s on the EVM chain, but needs %s and the fee; choose a lower amount"
               .formatted(from, Ether.format(coins), Ether.format(what.wei())));
     }
-    if (contracts.balance(from).signum() == 0) {
+    if (Checks.balance(provider(), from).signum() == 0) {
       tell("warning: %s has no ether on L1, so another account must claim".formatted(from));
     }
     tell(

@@ -56,15 +56,10 @@ final class DeployProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    try (L1Contracts contracts =
+    L1Contracts contracts =
         bridge.isDryRun() && l1.mnemonic().isEmpty()
             ? L1Contracts.connect(share(l1.providers()))
-            : L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
-      deploy(contracts);
-    }
-  }
-
-  private void deploy(L1Contracts contracts) throws IOException, InterruptedException {
+            : L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell);
     Genesis genesis =
         Programs.expecting(() -> GenesisFile.read(genesisFile), SequencerException.class);
     if (!bridge.isWanted()) {
@@ -75,10 +70,10 @@ final class DeployProgram extends Subcommand {
       complete(contracts, EthereumAddress.parse(contracts.deployLightClient(first, nodes)));
       return;
     }
-    BridgeArguments.Plan plan = bridge.check(contracts, genesis, nodes, time(), this::tell);
+    BridgeArguments.Plan plan = bridge.check(open(l1.providers()), genesis, nodes, this::tell);
     // An operator who checks a funded bridge has nothing to pay.
     if (!bridge.isDryRun() || (l1.mnemonic().isPresent() && plan.missing().signum() > 0)) {
-      plan.requireFunds(contracts);
+      plan.requireFunds(open(l1.providers()), contracts.payer());
     }
     if (bridge.isDryRun()) {
       return;

@@ -76,17 +76,15 @@ public final class ProveProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException {
-    try (L1Contracts l1 = L1Contracts.connect(share(providers))) {
-      String lightClient = lightClient(l1);
-      // All reads name one block, because the light client may get a new state between them.
-      long l1Number = l1.blockNumber();
-      new Nodes(nodes).ask(node -> prove(node, l1, lightClient, l1Number)).forEach(this::say);
-    }
+    String lightClient = lightClient();
+    // All reads name one block, because the light client may get a new state between them.
+    long l1Number = open(providers).head();
+    new Nodes(nodes).ask(node -> prove(node, lightClient, l1Number)).forEach(this::say);
   }
 
-  private String lightClient(L1Contracts l1) throws IOException {
+  private String lightClient() throws IOException {
     try {
-      return l1.lightClient(contract.toString());
+      return new Contract(open(providers), contract).address("lightClient()").toString();
     } catch (Contract.Refused e) {
       throw new IOException(
           "%s does not name a light client (%s); check --execution-blocks"
@@ -96,9 +94,10 @@ public final class ProveProgram extends Subcommand {
   }
 
   /** Returns the lines of the result, if the contract accepts this node's proof. */
-  private List<String> prove(NodeApi node, L1Contracts l1, String lightClient, long l1Number)
+  private List<String> prove(NodeApi node, String lightClient, long l1Number)
       throws IOException, DecodeException {
-    long newest = l1.settledHeight(lightClient, node.genesis(), l1Number);
+    L1Contracts l1 = L1Contracts.connect(share(providers));
+    long newest = l1.settledHeight(contract.toString(), node.genesis(), l1Number);
     Block carrier = node.carrier(number);
     NodeApi.Settled proof = node.settled(carrier, newest);
     Hash hash = Objects.requireNonNullElse(expected, carrier.header().stateCommitment());

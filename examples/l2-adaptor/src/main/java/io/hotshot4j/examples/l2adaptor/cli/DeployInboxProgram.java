@@ -10,6 +10,8 @@ import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.ParentChain;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -64,18 +66,13 @@ final class DeployInboxProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    try (L1Contracts contracts =
-        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
-      deploy(contracts, network());
-    }
-  }
-
-  private void deploy(L1Contracts contracts, Hash network)
-      throws IOException, InterruptedException {
+    L1Contracts contracts =
+        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell);
+    Hash network = network();
     if (!lightClient.equals(EthereumAddress.ZERO)) {
-      requireLightClient(contracts, network);
+      requireLightClient(network);
     }
-    long blocks = step == null ? contracts.defaultStep() : step;
+    long blocks = step == null ? ParentChain.defaultStep(open(l1.providers())) : step;
     tell("Deploying an inbox for the network %s, with step %d...".formatted(network, blocks));
     String inbox = contracts.deployInbox(network, Optional.of(lightClient.toString()), blocks);
     say("inbox " + inbox);
@@ -98,8 +95,8 @@ final class DeployInboxProgram extends Subcommand {
     }
   }
 
-  private void requireLightClient(L1Contracts contracts, Hash network) throws IOException {
-    Hash followed = contracts.genesis(lightClient.toString());
+  private void requireLightClient(Hash network) throws IOException {
+    Hash followed = new Contract(open(l1.providers()), lightClient).hash("genesis()");
     if (!followed.equals(network)) {
       throw new ProgramException(
           "--light-client %s follows the network %s, not %s; correct it or omit it"

@@ -71,13 +71,10 @@ final class DeployProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    try (L1Contracts contracts =
-        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
-      run(new Deployment(contracts), chosen.terms(EthereumAddress.parse(contracts.payer())));
-    }
-  }
-
-  private void run(Deployment deployment, Terms terms) throws IOException, InterruptedException {
+    L1Contracts contracts =
+        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell);
+    Deployment deployment = new Deployment(contracts);
+    Terms terms = chosen.terms(EthereumAddress.parse(contracts.payer()));
     if (phase != 1 && phase != 2) {
       throw new ProgramException("--phase is " + phase + "; must be 1 or 2");
     }

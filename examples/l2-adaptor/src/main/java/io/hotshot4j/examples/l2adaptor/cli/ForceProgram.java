@@ -16,6 +16,7 @@ import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -87,17 +88,11 @@ final class ForceProgram extends Subcommand {
   @Override
   protected void run() throws IOException, InterruptedException {
     ForcedTransaction forced = ForcedTransaction.parse(hex);
-    try (L1Contracts contracts =
-        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell)) {
-      force(contracts, forced);
-    }
-  }
-
-  private void force(L1Contracts contracts, ForcedTransaction forced)
-      throws IOException, InterruptedException {
+    L1Contracts contracts =
+        L1Contracts.connect(share(l1.providers()), l1.requiredMnemonic(), this::tell);
     long target = namespace == null ? forced.chainId() : namespace;
     String inbox = address.toString();
-    Hash genesis = networkOf(contracts, inbox);
+    Hash genesis = networkOf(new MessageQueue(open(l1.providers()), address));
     Optional<JsonRpc> l2 =
         Optional.ofNullable(rollup).map(it -> new JsonRpc(it, L1Arguments.TIMEOUT));
     if (l2.isPresent()) {
@@ -129,13 +124,13 @@ final class ForceProgram extends Subcommand {
     }
   }
 
-  private Hash networkOf(L1Contracts contracts, String inbox) throws IOException {
+  private Hash networkOf(MessageQueue inbox) throws IOException {
     try {
-      if (contracts.exit(inbox).isPresent()) {
+      if (inbox.exit().isPresent()) {
         throw new ProgramException(
             "--l1-inbox " + address + " is the bridge of an EVM chain, which has no rollups");
       }
-      return contracts.genesis(inbox);
+      return inbox.genesis();
     } catch (Contract.Refused e) {
       throw new ProgramException(
           "--l1-inbox %s does not answer as an inbox (%s); /v0/status/l1 on a node shows the inbox"

@@ -44,16 +44,14 @@ final class OperatorProgram extends Subcommand {
     if (proposed != null && accept) {
       throw new ProgramException("--propose and --accept need different accounts; use one of them");
     }
-    try (L1Client client = open(l1.providers())) {
-      OperatorRole role = OperatorRole.of(client, contract.address);
-      if (proposed != null || accept) {
-        Sender.wallet(client, Payer.of(l1.requiredMnemonic()), this::tell)
-            .pay(
-                payment ->
-                    proposed == null ? role.accept(payment) : role.propose(payment, proposed));
-      }
-      say("operator " + role.operator());
-      role.proposed().ifPresent(next -> say("proposed " + next));
+    L1Client client = open(l1.providers());
+    OperatorRole role = OperatorRole.of(client, contract.address);
+    if (proposed != null || accept) {
+      Sender.wallet(client, Payer.of(l1.requiredMnemonic()), this::tell)
+          .pay(
+              payment -> proposed == null ? role.accept(payment) : role.propose(payment, proposed));
     }
+    say("operator " + role.operator());
+    role.proposed().ifPresent(next -> say("proposed " + next));
   }
 }

@@ -56,12 +56,7 @@ final class RebuildProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    try (L1Client l1 = open(providers)) {
-      rebuild(l1);
-    }
-  }
-
-  private void rebuild(L1Client l1) throws IOException, InterruptedException {
+    L1Client l1 = open(providers);
     if (KnownContract.read(l1.providers(), contract.address).isOfRelease2()) {
       throw new ProgramException(
           contract.address

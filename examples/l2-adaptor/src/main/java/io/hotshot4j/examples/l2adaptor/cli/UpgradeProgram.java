@@ -65,12 +65,8 @@ final class UpgradeProgram extends Subcommand {
   @Override
   protected void run() throws IOException, InterruptedException {
     Payer deployer = Payer.of(l1.requiredMnemonic());
-    try (L1Client client = open(l1.providers())) {
-      upgrade(client, deployer.key(client));
-    }
-  }
-
-  private void upgrade(L1Client client, EthereumKey key) throws IOException, InterruptedException {
+    L1Client client = open(l1.providers());
+    EthereumKey key = deployer.key(client);
     Terms terms = chosen.terms(key.address());
     ContractFacts facts = KnownContract.read(client.providers(), contract.address);
     long nonce = deploymentNonce(client, key.address());

@@ -22,7 +22,20 @@ public final class ParentChain {
   private static final Bytes EMPTY_SHA_256 =
       Bytes.ofHex("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
 
+  /** Anvil finalizes each block by itself, so members would seldom read up to the same one. */
+  private static final int ANVIL_STEP = 4;
+
   private ParentChain() {}
+
+  /** Returns the step of an inbox or a bridge that suits this L1. */
+  public static long defaultStep(Rpc l1) throws IOException {
+    try {
+      Json client = l1.call("web3_clientVersion");
+      return client.isText() && client.text().startsWith("anvil") ? ANVIL_STEP : 1;
+    } catch (RpcErrorException e) {
+      return 1;
+    }
+  }
 
   /** Requires what all contracts need: the instructions of Cancun, and SHA-256. */
   public static void requireEvm(Rpc l1) throws IOException {
