@@ -168,7 +168,7 @@ public final class L1Contracts implements AutoCloseable {
 
   /**
    * Creates a planned bridge and its light client, and funds it. It pays only for what is missing,
-   * so it is safe to repeat until the bridge opens.
+   * so it is safe to repeat. It refuses a bridge that has opened.
    *
    * @param first the members of the light client's first epoch
    * @param funding the wei that the bridge must hold to cover the chain's coins
@@ -180,6 +180,7 @@ public final class L1Contracts implements AutoCloseable {
       throw new IllegalArgumentException(
           "the bridge was not planned for these members of epoch " + first.epoch());
     }
+    BridgeDeployment.requireUnopened(l1, contracts.bridge());
     sender()
         .pay(
             payment -> {

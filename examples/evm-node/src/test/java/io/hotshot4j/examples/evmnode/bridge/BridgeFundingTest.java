@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
+import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
@@ -19,6 +21,9 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -138,6 +143,25 @@ class BridgeFundingTest extends WithWorld {
   }
 
   @Test
+  void aPlanIsNotFundedAgainOnceItsBridgeHasOpened() throws Exception {
+    Rpc provider = new JsonRpc(world.l1Server.url(), L1Arguments.TIMEOUT);
+    List<URI> client = new SharedClient(new L1Client(List.of(provider), new VirtualTime(0)));
+    Membership first = Membership.of(genesis);
+    try (L1Contracts l1 = L1Contracts.connect(client, "11".repeat(32), line -> {})) {
+      L1Bridge plan =
+          l1.planBridge(
+              List.of(first), () -> 0, List.of(), Optional.empty(), 1, MessageQueue.WINDOW);
+      world.l1.put("eth_getCode", "0x00");
+
+      String refusal =
+          assertThrows(IOException.class, () -> l1.deployBridge(plan, first, Ether.GWEI))
+              .toString();
+      assertTrue(refusal.contains("has already opened"), refusal);
+      assertEquals(List.of(), world.sent);
+    }
+  }
+
+  @Test
   void aLightClientThatIsAheadOfTheChainIsNotUsedAgain() throws Exception {
     Map<String, String> variables = variables();
     variables.remove("ESPRESSO_SEQUENCER_URL");
@@ -199,14 +223,14 @@ class BridgeFundingTest extends WithWorld {
     try (L1Contracts l1 = L1Contracts.connect(List.of(world.l1Server.url()))) {
       List<URI> nodes = List.of(world.node.url());
       return new EthereumAddress(
-          l1.planBridge(world.twoEpochs(), () -> 7, nodes, first, 1, InboxContract.WINDOW)
+          l1.planBridge(world.twoEpochs(), () -> 7, nodes, first, 1, MessageQueue.WINDOW)
               .address());
     }
   }
 
   private String objection(boolean isActive, Callable<BigInteger> balance) {
     Bytes address = coming.bytes();
-    L1Bridge bridge = new L1Bridge(address, address, address, 1, InboxContract.WINDOW, isActive);
+    L1Bridge bridge = new L1Bridge(address, address, address, 1, MessageQueue.WINDOW, isActive);
     Rpc client = new JsonRpc(world.clientServer.url(), L1Arguments.TIMEOUT);
     return new Funding(directory.resolve("coins.json"), client)
         .objection(genesis, bridge, balance)

@@ -54,12 +54,7 @@ public final class BridgeDeployment {
     BridgeCreation contracts = BridgeKind.EVM.startingWith(trusted.get(0), step, window);
     BridgeCreation.requireProxy(l1);
     ParentChain.requireFollowable(l1);
-    EthereumAddress bridge = contracts.bridge();
-    if (BridgeCreation.exists(l1, bridge) && new InboxContract(l1, bridge).next() > 0) {
-      throw new IOException(
-          "a chain with this genesis has already opened the bridge %s; never use a genesis twice"
-              .formatted(bridge));
-    }
+    requireUnopened(l1, contracts.bridge());
     EthereumAddress lightClient = contracts.lightClient();
     if (BridgeCreation.exists(l1, lightClient)) {
       Optional<LightClientContract.Newest> newest =
@@ -74,6 +69,15 @@ public final class BridgeDeployment {
       }
     }
     return contracts;
+  }
+
+  /** An open bridge may have paid withdrawals, and ether that replaced them would stay locked. */
+  public static void requireUnopened(Rpc l1, EthereumAddress bridge) throws IOException {
+    if (BridgeCreation.exists(l1, bridge) && new InboxContract(l1, bridge).next() > 0) {
+      throw new IOException(
+          "a chain with this genesis has already opened the bridge %s; never use a genesis twice"
+              .formatted(bridge));
+    }
   }
 
   /**
