@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,6 +33,8 @@ import picocli.CommandLine.Parameters;
         "Transfers coins to the bridge's exit address, waits until that block is settled, and has"
             + " the bridge pay the same account on L1. The account pays a fee on both chains.")
 public final class WithdrawProgram extends BridgeCommand {
+  private static final Pattern HASH = Pattern.compile("0x\\p{XDigit}{64}");
+
   @Parameters(
       paramLabel = "AMOUNT|HASH",
       converter = AmountOrHash.Converter.class,
@@ -65,6 +68,23 @@ public final class WithdrawProgram extends BridgeCommand {
   private @Nullable Long index;
 
   private final Set<Claim.Place> reported = new HashSet<>();
+  private String lastTransfer = "";
+
+  /** Prints a hash before it is sent, because the claim needs it whenever this command ends. */
+  private void onNotice(String line) {
+    HASH.matcher(line)
+        .results()
+        .findFirst()
+        .ifPresentOrElse(hash -> sayTransfer(hash.group()), () -> tell(line));
+  }
+
+  /** Higher fees change the hash. Once the transfer is mined, the last line has the right one. */
+  private void sayTransfer(String hash) {
+    if (!hash.equals(lastTransfer)) {
+      say("transfer " + hash);
+    }
+    lastTransfer = hash;
+  }
 
   private void report(Hash hash, Claim.Place at) {
     if (reported.add(at)) {
@@ -129,7 +149,7 @@ public final class WithdrawProgram extends BridgeCommand {
       throw new IOException(
           "the bridge has only %s; nothing has been sent".formatted(Ether.format(locked)));
     }
-    Sender wallet = Sender.wallet(client, Payer.of(secret()), this::tell);
+    Sender wallet = Sender.wallet(client, Payer.of(secret()), this::onNotice);
     String from = wallet.address().toString();
     BigInteger coins = Checks.balance(client, from);
     if (coins.compareTo(what.wei()) <= 0) {
@@ -148,7 +168,7 @@ public final class WithdrawProgram extends BridgeCommand {
           wallet.pay(
               payment ->
                   payment.send(exit, Bytes.EMPTY, what.wei()).field("transactionHash").hash());
-      say("transfer " + hash);
+      sayTransfer(hash.toString());
       return hash;
     } catch (IOException e) {
       throw new IOException(

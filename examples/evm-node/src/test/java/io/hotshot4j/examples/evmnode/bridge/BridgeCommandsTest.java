@@ -60,6 +60,14 @@ class BridgeCommandsTest extends WithWorld {
   }
 
   @Test
+  void theHashOfATransferIsOnStandardOutputAlsoIfNoReceiptComes() {
+    world.client.put("eth_getTransactionReceipt 0x", new World.Failure("indexing is in progress"));
+    Command result = run("withdraw", "1");
+    assertTrue(result.err().contains("may be mined nevertheless"), result.err());
+    assertEquals("transfer " + Keccak.hash(Bytes.ofHex(world.sent.get(0))), result.out().strip());
+  }
+
+  @Test
   void aWithdrawalPrintsItsHashAndHowToClaimIt() throws DecodeException {
     Command result = run("withdraw", "1.5");
     SignedTransaction sent = SignedTransaction.decode(Bytes.ofHex(world.sent.get(0)));

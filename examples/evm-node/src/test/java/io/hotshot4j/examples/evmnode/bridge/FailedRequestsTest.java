@@ -100,7 +100,7 @@ class FailedRequestsTest {
           1,
           failing ->
               run(
-                  "transfer 0x",
+                  "waiting for settlement",
                   "withdraw 1wei --timeout=0s",
                   beside(failing, l1.rpc()),
                   beside(failing, withBlocksOfChain(failing))),
@@ -197,7 +197,7 @@ class FailedRequestsTest {
             variables,
             List.of(command.split(" ")));
     String output = result.out() + result.err();
-    if (!result.out().contains(expected)) {
+    if (!output.contains(expected)) {
       throw new IOException(output);
     }
     return output;
