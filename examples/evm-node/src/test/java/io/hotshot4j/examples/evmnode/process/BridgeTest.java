@@ -15,11 +15,11 @@ import io.hotshot4j.examples.evmnode.demo.Workspace;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -95,7 +95,7 @@ class BridgeTest {
   /** The deposit is in L1's latest block for longer than the member's poll interval. */
   private static void aReorganizationRemovesADeposit(BridgeDemo demo) throws IOException {
     JsonRpc l1 = demo.l1();
-    InboxContract bridge = new InboxContract(l1, demo.bridge());
+    MessageQueue bridge = new MessageQueue(l1, demo.bridge());
     Eventually.retry("the bridge opens", () -> Optional.of(bridge.next()).filter(next -> next > 0));
     l1.call("evm_setIntervalMining", 0);
     // The writer's pending transactions must not be lost with the snapshot.
@@ -111,7 +111,11 @@ class BridgeTest {
             "value",
             "0x" + Ether.parse("3").toString(16),
             "data",
-            "0x" + InboxContract.deposit(EthereumAddress.parse(GHOST)).toHex()));
+            "0x"
+                + new AbiWriter()
+                    .address(EthereumAddress.parse(GHOST))
+                    .call("deposit(address)")
+                    .toHex()));
     l1.call("evm_mine");
     assertEquals(Ether.parse("3"), covered(demo).undelivered());
     demo.chain().awaitEverywhere(demo.chain().member(1).finalized() + 6);

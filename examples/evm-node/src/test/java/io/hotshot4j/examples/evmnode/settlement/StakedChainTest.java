@@ -4,27 +4,28 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.settlement.StakeTerms;
-import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.L1Client;
-import io.hotshot4j.support.internal.l1.Payer;
-import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -46,10 +47,9 @@ class StakedChainTest {
         LocalChain chain = new LocalChain(directory, 4)) {
       l1.fund(StakeTable.accountOf(PAYER));
       String client = LightClient.deploy(l1.url(), PAYER, chain.genesis());
-      Bytes code =
-          InboxContract.inbox(
-              chain.genesis().hash(), EthereumAddress.ZERO, 1, InboxContract.WINDOW);
-      EthereumAddress inbox = wallet(l1).pay(payment -> payment.create(code, BigInteger.ZERO));
+      EthereumAddress inbox =
+          EthereumAddress.parse(
+              contracts(l1).deployInbox(chain.genesis().hash(), Optional.empty(), 1));
       String table = StakeTable.deploy(l1.url(), PAYER, client, StakeTerms.open(ETHER, 4 * ETHER));
       Node newcomer = chain.add();
       try (StakeTable stakes = StakeTable.builder(table, l1.url()).payer(PAYER).connect()) {
@@ -81,11 +81,10 @@ class StakedChainTest {
                   "--batch-interval=1s",
                   "--stake-urls=loopback"));
       long first = newcomer.get("/v0/members/status").path("first_height").asLong();
-      LightClientContract settled =
-          new LightClientContract(l1.rpc(), EthereumAddress.parse(client));
+      Contract settled = new Contract(l1.rpc(), EthereumAddress.parse(client));
       Eventually.retryUntil(
           "a state that the new members have signed",
-          () -> settled.newest("latest").orElseThrow().height() > first);
+          () -> Contract.number(settled.read("newest()", 4), 1) > first);
     }
   }
 
@@ -95,17 +94,17 @@ class StakedChainTest {
     try (Anvil l1 = new Anvil(Tools.anvil(Program.tools()));
         LocalChain chain = new LocalChain(directory, 1)) {
       l1.fund(StakeTable.accountOf(PAYER));
-      BridgeCreation contracts = LocalChain.bridgeOf(chain.genesis());
-      String bridge =
-          wallet(l1)
-              .pay(
-                  payment -> {
-                    contracts.create(payment);
-                    return contracts.bridge().toString();
-                  });
-      String table = StakeTable.deploy(l1.url(), PAYER, bridge, StakeTerms.open(ETHER, ETHER));
+      Membership first = Membership.of(chain.genesis());
+      L1Contracts contracts = contracts(l1);
+      L1Bridge plan =
+          contracts.planBridge(
+              List.of(first), () -> 0, List.of(), Optional.empty(), 1, MessageQueue.WINDOW);
+      contracts.deployBridge(plan, first, BigInteger.ZERO);
+      EthereumAddress bridge = new EthereumAddress(plan.address());
+      String table =
+          StakeTable.deploy(l1.url(), PAYER, bridge.toString(), StakeTerms.open(ETHER, ETHER));
 
-      var ended = chain.node(0).start(options(l1, contracts.bridge(), table)).ended();
+      var ended = chain.node(0).start(options(l1, bridge, table)).ended();
 
       String refusal =
           assertThrows(
@@ -116,8 +115,9 @@ class StakedChainTest {
     }
   }
 
-  private static Sender wallet(Anvil l1) {
-    return Sender.wallet(new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM), Payer.of(PAYER));
+  private static L1Contracts contracts(Anvil l1) {
+    L1Client client = new L1Client(List.of(l1.rpc()), Scheduler.SYSTEM);
+    return L1Contracts.connect(new SharedClient(client), PAYER, line -> {});
   }
 
   private static String[] options(Anvil l1, EthereumAddress inbox, String table, String... more) {
