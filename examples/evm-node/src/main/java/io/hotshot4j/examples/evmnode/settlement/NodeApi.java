@@ -18,7 +18,6 @@ import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +28,7 @@ public final class NodeApi {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ANSWER = 4 << 20;
   private static final int MAX_ENDS = 8;
+  private static final int HTTP_GONE = 410;
 
   /**
    * The latest decided execution block.
@@ -130,7 +130,7 @@ public final class NodeApi {
         String route = "/v0/evm/exit/%d/%d/%d".formatted(number, index, newest);
         kept = http.getJson(node, route, TIMEOUT);
       } catch (RpcException e) {
-        if (e.status() == HttpURLConnection.HTTP_GONE) {
+        if (e.status() == HTTP_GONE) {
           throw new ProofLostException(e);
         }
         throw new IOException(Problems.text(missing) + "; " + Problems.text(e), e);
