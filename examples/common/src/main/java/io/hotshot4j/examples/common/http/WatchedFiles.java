@@ -1,11 +1,10 @@
 package io.hotshot4j.examples.common.http;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,16 +98,12 @@ final class WatchedFiles implements AutoCloseable {
   private List<String> read() {
     List<String> contents = new ArrayList<>();
     for (Path file : files) {
-      try (InputStream in = Files.newInputStream(file)) {
-        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-        if (bytes.length > MAX_BYTES) {
-          throw new IllegalArgumentException(file + " is larger than " + MAX_BYTES + " bytes");
-        }
-        contents.add(UserText.decode(bytes));
+      try {
+        contents.add(UserText.read(file, MAX_BYTES));
       } catch (NoSuchFileException e) {
         throw new IllegalArgumentException(file + " does not exist", e);
       } catch (IOException e) {
-        throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
+        throw new IllegalArgumentException("cannot read " + file + ": " + Problems.describe(e), e);
       }
     }
     return contents;

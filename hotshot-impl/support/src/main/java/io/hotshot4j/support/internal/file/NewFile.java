@@ -1,6 +1,5 @@
 package io.hotshot4j.support.internal.file;
 
-import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ public final class NewFile {
       Files.deleteIfExists(draft);
       DurableFiles.writeVia(draft, file, content, DurableFiles.ownerOnly(file));
     } catch (IOException e) {
-      throw new IOException("cannot write " + file + ": " + Problems.describe(e), e);
+      throw new IOException("cannot write " + file + ": " + e.getMessage(), e);
     }
   }
 }
