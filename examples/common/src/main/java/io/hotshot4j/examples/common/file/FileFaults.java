@@ -15,8 +15,13 @@ public final class FileFaults {
         .filter(FileSystemException.class::isInstance)
         .findFirst()
         .map(Problems::describe)
-        .filter(why -> !message.contains(why))
+        .filter(why -> !isSaid(why, message))
         .map(why -> message + " (" + why + ")")
         .orElse(message);
+  }
+
+  private static boolean isSaid(String why, String message) {
+    return message.contains(why)
+        || why.endsWith(" does not exist") && message.matches(".*not (exist|found).*");
   }
 }

@@ -28,6 +28,13 @@ class FileFaultsTest {
     assertEquals("Is a directory", why(() -> Files.readAllBytes(root)));
   }
 
+  @Test
+  void aMissingFileIsReportedOnce() {
+    IOException cause = assertThrows(IOException.class, () -> Files.size(root.resolve("a")));
+    String message = "file not found: a";
+    assertEquals(message, FileFaults.explain(new IllegalStateException(message, cause)));
+  }
+
   /** The exception is made up, because root is never denied. */
   @Test
   void aDenialNamesOwnerAndMode() throws IOException {

@@ -25,6 +25,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -279,7 +280,7 @@ public final class Inspector {
             "accepted.log is damaged, and the next start repairs it: " + damage.describe());
       }
     } catch (IOException e) {
-      problems.add("accepted.log cannot be read: " + e);
+      problems.add("accepted.log cannot be read: " + Problems.describe(e));
     }
     long searched = storage.map(view -> forgetDecided(waiting, view)).orElse(0L);
     return new Inspection.Accepted(waiting.size(), searched);
