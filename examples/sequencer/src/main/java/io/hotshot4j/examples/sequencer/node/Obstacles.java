@@ -10,12 +10,7 @@ import java.util.function.Supplier;
  * engine knows of a problem only once it runs, and only if all transports have one. Thread-safe.
  */
 final class Obstacles {
-  // A peer or server gives its reason only as text, so the advice covers each transport as a whole.
-  private static final String MESH =
-      "if a peer is unreachable, start it, or check --peers, the firewall and its --peer-host,"
-          + " --peer-port and --peer-address; if it refuses, compare --genesis (the wrong node also"
-          + " needs an empty --storage) and check --key, which only one process may use, and which"
-          + " needs --peer-observers on the peer unless it is a member's";
+  // A server gives its reason only as text. The mesh's failures come with their own advice.
   private static final String NATS =
       "check the servers in --nats-url; for TLS, --nats-ca; for access, --nats-credentials and"
           + " --nats-subject-prefix";
@@ -45,9 +40,6 @@ final class Obstacles {
     List<String> parts = new ArrayList<>(List.of(reason));
     List<String> failures = mesh.get();
     failures.stream().filter(why -> !reason.contains(why)).forEach(parts::add);
-    if (!failures.isEmpty()) {
-      parts.add(MESH);
-    }
     Optional<String> problem = relay;
     if (problem.isPresent()) {
       if (!reason.contains(settings.waiting())) {

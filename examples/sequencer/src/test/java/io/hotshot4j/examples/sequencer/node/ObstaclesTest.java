@@ -48,21 +48,15 @@ class ObstaclesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "none, the two nodes have different genesis files, --genesis",
-    "nats, the two nodes have different genesis files, compare --genesis",
-    "cdn, only members may connect, --peer-observers",
-    "none, another process uses the same key, --key",
-    "none, the host name is unknown, --peers",
-    "cdn, the address is local to that machine, --peer-host",
-    "none, Connection refused, --peer-port"
-  })
-  void namesAFailureOfTheMeshWhileItLasts(String relay, String cause, String option) {
+  @CsvSource({"none", "nats", "cdn"})
+  void namesAFailureOfTheMeshWhileItLasts(String relay) {
+    String cause = "the host name is unknown";
     Obstacles obstacles = using(relay);
     obstacles.ofMesh(() -> List.of(cause));
-    assertSays("starting", cause, option);
+    assertSays("starting", cause);
     start();
-    assertSays("joining", cause, option);
+    assertSays("joining", cause);
+    assertFalse(state.readiness().detail().contains("--storage"));
     obstacles.ofMesh(List::of);
     assertFalse(state.readiness().detail().contains(cause));
   }

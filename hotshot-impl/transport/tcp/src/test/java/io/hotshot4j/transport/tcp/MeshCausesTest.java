@@ -13,6 +13,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,15 +34,24 @@ class MeshCausesTest {
         network.open(network.options(0).withPeers(List.of(new PeerAddress("127.0.0.1", port))));
     Inbox inbox = Inbox.of(mesh);
     inbox.awaitProblem("no connection");
+    assertOptions(mesh, "--peers", "--peer-host", "--peer-port", "--peer-address");
     try (MeshTransport wrong = other.open(other.options(1).withPort(port))) {
       Inbox dialed = Inbox.of(wrong);
       inbox.awaitProblem("it refused this node: the two nodes have " + OTHER_GENESIS);
       dialed.awaitProblem("dialed from 127.0.0.1: the two nodes have " + OTHER_GENESIS);
       assertEquals(1, mesh.failures().size(), mesh.failures().toString());
+      for (MeshTransport each : List.of(mesh, wrong)) {
+        assertOptions(each, "--genesis", "--key", "--storage", "--peer-observers");
+      }
     }
     Inbox.of(network.open(network.options(1).withPort(port)));
     inbox.awaitPeers(1);
     assertEquals(List.of(), mesh.failures());
+  }
+
+  private static void assertOptions(MeshTransport mesh, String... advised) {
+    Stream<String> words = Stream.of(mesh.failures().toString().split("[^a-z-]+"));
+    assertEquals(List.of(advised), words.filter(word -> word.startsWith("--")).toList());
   }
 
   @Test

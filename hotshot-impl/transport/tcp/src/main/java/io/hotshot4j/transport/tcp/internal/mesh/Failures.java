@@ -1,9 +1,10 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Summarizes why connections fail, in an order that does not change between attempts. */
@@ -12,6 +13,15 @@ final class Failures {
 
   /** A peer that keeps dialing is refused again within this time. */
   private static final long INBOUND_NANOS = 15_000_000_000L;
+
+  private static final String IF_UNREACHABLE =
+      " (start that node, or check --peers, the firewall and its --peer-host, --peer-port and"
+          + " --peer-address)";
+
+  /** A peer gives its reason only as text, so this covers all refusals. */
+  private static final String IF_REFUSED =
+      " (compare --genesis and --key on both nodes: a node with the wrong genesis also needs an"
+          + " empty --storage, and a non-member needs --peer-observers on the other node)";
 
   private Optional<String> inbound = Optional.empty();
   private long inboundNanos;
@@ -37,18 +47,20 @@ final class Failures {
 
   /** A refusal comes first, because it shows that the peer runs and says what to change. */
   List<String> lines(Stream<Failure> dialed, long now) {
-    List<Failure> sorted =
-        dialed
-            .sorted(
-                Comparator.comparing((Failure each) -> !each.isRefusal())
-                    .thenComparing(Failure::toString))
-            .toList();
-    boolean isExplained = !sorted.isEmpty() && sorted.get(0).isRefusal();
-    return Stream.concat(
-            inbound.filter(any -> !isExplained && now - inboundNanos < INBOUND_NANOS).stream(),
-            sorted.stream().map(Failure::toString))
-        .distinct()
+    List<String> refused = new ArrayList<>();
+    List<String> unreachable = new ArrayList<>();
+    dialed.forEach(each -> (each.isRefusal() ? refused : unreachable).add(each.toString()));
+    if (refused.isEmpty() && now - inboundNanos < INBOUND_NANOS) {
+      inbound.ifPresent(refused::add);
+    }
+    return Stream.concat(advised(refused, IF_REFUSED), advised(unreachable, IF_UNREACHABLE))
         .limit(MOST_LINES)
         .toList();
+  }
+
+  /** Sorts lines of one kind, and adds their advice to the first. */
+  private static Stream<String> advised(List<String> lines, String advice) {
+    TreeSet<String> sorted = new TreeSet<>(lines);
+    return sorted.stream().map(line -> line.equals(sorted.first()) ? line + advice : line);
   }
 }
