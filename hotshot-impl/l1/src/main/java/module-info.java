@@ -12,6 +12,7 @@ module io.hotshot4j.l1 {
   exports io.hotshot4j.l1.internal to
       io.hotshot4j.engine,
       io.hotshot4j.node,
+      io.hotshot4j.rollup,
       io.hotshot4j.settlement,
       io.hotshot4j.state;
 }

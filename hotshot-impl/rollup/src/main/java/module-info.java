@@ -8,7 +8,4 @@ module io.hotshot4j.rollup {
   requires org.slf4j;
 
   exports io.hotshot4j.rollup;
-
-  provides io.hotshot4j.settlement.internal.l1.ChainKind.Provider with
-      io.hotshot4j.rollup.StateKind.Service;
 }

@@ -13,8 +13,4 @@ module io.hotshot4j.settlement {
   exports io.hotshot4j.settlement.types;
   exports io.hotshot4j.settlement.internal.l1 to
       io.hotshot4j.rollup;
-  exports io.hotshot4j.settlement.internal.signing to
-      io.hotshot4j.rollup;
-
-  uses io.hotshot4j.settlement.internal.l1.ChainKind.Provider;
 }

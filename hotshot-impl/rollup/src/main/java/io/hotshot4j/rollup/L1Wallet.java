@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;

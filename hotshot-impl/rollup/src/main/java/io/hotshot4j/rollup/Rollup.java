@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
@@ -18,11 +19,13 @@ import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.StateBridgeCode;
+import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
+import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
@@ -64,6 +67,7 @@ public final class Rollup<R> implements AutoCloseable {
   final Ethereum ethereum;
   private final ReplicatedState<R> state;
   private final StateKind kind;
+  private final BridgeAccess account;
 
   private Rollup(Builder<R> builder) {
     settlement = builder.signing.members(members).build();
@@ -71,6 +75,7 @@ public final class Rollup<R> implements AutoCloseable {
     ethereum = builder.ethereum.build();
     state = builder.node.with(ethereum).start();
     kind = ethereum.find(StateKind.class).orElseThrow();
+    account = ethereum.find(BridgeAccess.class).orElseThrow();
   }
 
   /**
@@ -208,7 +213,7 @@ public final class Rollup<R> implements AutoCloseable {
     }
     return fromIndex >= count
         ? List.of()
-        : await(BridgeAccess.of(state).claims(recipient, fromIndex, count, PAGE));
+        : await(account.claims(recipient, fromIndex, count, PAGE));
   }
 
   /**
@@ -220,7 +225,7 @@ public final class Rollup<R> implements AutoCloseable {
    *     height any more, or has not reached it
    */
   public SettledProof proveSettled(Bytes key) throws IOException {
-    StateBridgeContract bridge = kind.contract;
+    StateBridgeContract bridge = kind.contract();
     StateBridgeContract.Terms terms = bridge.terms();
     String head = Json.quantity(bridge.provider().call("eth_blockNumber").counter());
     AcceptedState accepted =

@@ -25,6 +25,7 @@ import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
+import io.hotshot4j.settlement.internal.l1.StateBridgeCode;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.JsonRpc;

@@ -10,10 +10,12 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.internal.l1.BridgeWriter;
+import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -72,13 +74,13 @@ class BridgeWriterTest {
     Settlement settlement = rollup.ethereum.find(Settlement.class).orElseThrow();
     SignatureExchange run = settlement.find(SignatureExchange.class).orElseThrow();
     return new BridgeWriter(
-        rollup.ethereum.find(StateKind.class).orElseThrow().contract,
+        rollup.ethereum.find(StateKind.class).orElseThrow().contract(),
         proofs,
         new StateUpdates(Scheduler.SYSTEM, () -> run, Optional.empty(), Optional.empty()));
   }
 
   private BridgeWriter newWriter() {
-    return newWriter(BridgeAccess.of(rollup.state()));
+    return newWriter(rollup.ethereum.find(BridgeAccess.class).orElseThrow());
   }
 
   private void execute(Transaction transaction) {
@@ -177,14 +179,14 @@ class BridgeWriterTest {
   @Test
   void postsStatesWhileNothingCanBeProved() throws Exception {
     AtomicBoolean isMigrating = new AtomicBoolean(true);
-    BridgeAccess node = BridgeAccess.of(rollup.state());
+    BridgeAccess node = rollup.ethereum.find(BridgeAccess.class).orElseThrow();
     var refusal = new RequestException(RequestException.Reason.UNAVAILABLE, false, "migrating");
     Object proofs =
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {BridgeAccess.class},
             (self, method, arguments) ->
-                isMigrating.get()
+                isMigrating.get() && method.getName().startsWith("prove")
                     ? CompletableFuture.failedFuture(refusal)
                     : method.invoke(node, arguments));
     writer = newWriter((BridgeAccess) proofs);

@@ -11,6 +11,7 @@ import io.hotshot4j.rollup.ModelNode.Trait;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
+import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

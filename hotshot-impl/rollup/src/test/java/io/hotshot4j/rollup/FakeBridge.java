@@ -11,6 +11,7 @@ import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.harness.FakeL1Provider.Behavior;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.StateBridgeCode;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;

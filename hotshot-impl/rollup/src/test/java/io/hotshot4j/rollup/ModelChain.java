@@ -1,5 +1,6 @@
 package io.hotshot4j.rollup;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -20,17 +21,20 @@ import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeWriter;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.StateBridgeCode;
+import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.Certificates.Signers;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
@@ -275,6 +279,16 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
         ? CompletableFuture.completedFuture(states.get((int) at.value()))
         : CompletableFuture.failedFuture(
             new RequestException(RequestException.Reason.NOT_RETAINED, false, "gone"));
+  }
+
+  @Override
+  public boolean isIdle(Payload payload) throws DecodeException {
+    return EntryForm.isIdle(payload);
+  }
+
+  @Override
+  public boolean isNotRetained(HotShotException failure) {
+    return true;
   }
 
   @Override

@@ -5,19 +5,20 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.l1.internal.FollowerAccess;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.L1Client;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -154,23 +155,18 @@ public final class Ethereum implements NodeExtension {
   }
 
   private ChainKind kind(Node.Builder node, Settlement settlement, EthereumAddress address) {
-    if (isBridge) {
-      for (ChainKind.Provider provider :
-          ServiceLoader.load(ChainKind.Provider.class, Ethereum.class.getClassLoader())) {
-        Optional<ChainKind> found = provider.of(node, l1, address);
-        if (found.isPresent()) {
-          check(
-              !settlement.hasRoot(),
-              "a state machine's bridge needs the default root; remove Settlement.Builder.root");
-          return found.get();
-        }
-      }
+    List<BridgeAccess> machines = node.findAll(BridgeAccess.class);
+    if (isBridge && !machines.isEmpty()) {
       check(
-          bridgeCheck.isPresent(),
-          "this node could not pay out a bridge's deposits. A state machine needs hotshot-rollup"
-              + " with its META-INF/services, an EVM chain needs allowBridge, and any other chain can"
-              + " only follow an inbox");
+          !settlement.hasRoot(),
+          "a state machine's bridge needs the default root; remove Settlement.Builder.root");
+      parts.addAll(machines);
+      return new StateKind(l1, address, machines.get(0), settlement.members().orElseThrow());
     }
+    check(
+        !isBridge || bridgeCheck.isPresent(),
+        "this node could not pay out a bridge's deposits. An EVM chain needs allowBridge, and any"
+            + " other chain without a StateBuilder can only follow an inbox");
     return new BlockTreeKind(settlement, l1, address);
   }
 
@@ -206,8 +202,9 @@ public final class Ethereum implements NodeExtension {
     }
 
     /**
-     * Follows a bridge, which the first batch fixes for good. A state machine needs {@code
-     * hotshot-rollup} for this, and an EVM chain {@link #allowBridge}. A plain inbox is refused.
+     * Follows a bridge, which the first batch fixes for good. An EVM chain also needs {@link
+     * #allowBridge}. For the claims of a state machine, use {@code Rollup}. A plain inbox is
+     * refused.
      */
     public Builder bridge(String address) {
       inbox(EthereumAddress.parse("the bridge", address).toString());

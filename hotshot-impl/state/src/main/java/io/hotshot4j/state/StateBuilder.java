@@ -167,8 +167,7 @@ public final class StateBuilder<R> {
    * <p>{@link #start} fails if blocks are too small for a batch, if the view timeout is below 128
    * microseconds for each unit of a call's work limit (32 s for the default limit), or if the
    * provider shows that the inbox is a bridge or belongs to another chain. It does not need the
-   * provider to be reachable. For a bridge, use {@code Ethereum} or {@code Rollup}, with {@code
-   * hotshot-rollup}.
+   * provider to be reachable. For a bridge, use {@code Ethereum} or {@code Rollup}.
    *
    * @param inbox the address of the contract, as {@code 0x} and 40 hexadecimal digits
    * @param provider a JSON-RPC endpoint of L1, which no other member should use

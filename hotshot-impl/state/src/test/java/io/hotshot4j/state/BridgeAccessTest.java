@@ -20,13 +20,15 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.Withdrawal;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.LocalInbox;
 import io.hotshot4j.state.internal.app.Script;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
+import io.hotshot4j.state.internal.bridge.BridgeReads;
+import io.hotshot4j.state.internal.front.Reads;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.receipt.MessageReceipt;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -112,15 +114,15 @@ class BridgeAccessTest {
         load = load.thenCompose(any -> node.execute(Transaction.ofUtf8("pay 1 1")));
       }
       do {
-        check(BridgeAccess.of(node));
+        check(new BridgeReads((Reads.Source) node));
       } while (!load.isDone());
       load.join();
-      var old = BridgeAccess.of(node).proveAt(first);
+      var old = new BridgeReads((Reads.Source) node).proveAt(first);
       Driver.mentions(assertThrows(RuntimeException.class, old::join), "is not retained");
     }
     try (var node = builder(backend).start()) {
       node.execute(Transaction.ofUtf8("pay 1 1")).join();
-      assertEquals(12, check(BridgeAccess.of(node)));
+      assertEquals(12, check(new BridgeReads((Reads.Source) node)));
       BlockingQueue<MessageReceipt> messages = new LinkedBlockingQueue<>();
       node.subscribe(BlockHeight.GENESIS, block -> messages.addAll(block.l1Messages()));
       assertEquals(3, messages.take().refund().orElseThrow().gwei());

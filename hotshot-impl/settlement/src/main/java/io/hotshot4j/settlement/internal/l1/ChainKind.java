@@ -3,23 +3,14 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Bridge;
-import io.hotshot4j.node.Node;
-import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Destination;
-import io.hotshot4j.support.internal.l1.L1Client;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** What a kind of chain supplies to the extension {@code Ethereum}, for one inbox or bridge. */
 public interface ChainKind {
-  /** A service of the module that knows both settlement and a kind of application. */
-  interface Provider {
-    /** Returns the kind of a node with a bridge, or empty if its application is of another kind. */
-    Optional<ChainKind> of(Node.Builder node, L1Client l1, EthereumAddress bridge);
-  }
-
   /**
    * How far withdrawals are confirmed, in a unit that only grows with them.
    *

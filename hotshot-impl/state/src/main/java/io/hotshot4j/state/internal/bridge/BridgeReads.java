@@ -1,14 +1,19 @@
 package io.hotshot4j.state.internal.bridge;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.state.internal.exec.BridgeAccount;
 import io.hotshot4j.state.internal.exec.KeyProofs;
 import io.hotshot4j.state.internal.exec.L1Table;
 import io.hotshot4j.state.internal.front.Reads;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.request.RequestException;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +22,17 @@ import java.util.function.Function;
 
 /** Reads the account of a node. */
 public record BridgeReads(Reads.Source node) implements BridgeAccess {
+  @Override
+  public boolean isIdle(Payload payload) throws DecodeException {
+    return EntryForm.isIdle(payload);
+  }
+
+  @Override
+  public boolean isNotRetained(HotShotException failure) {
+    return failure instanceof RequestException it
+        && it.reason() == RequestException.Reason.NOT_RETAINED;
+  }
+
   @Override
   public CompletableFuture<Long> withdrawals() {
     return read(0, BridgeAccount::count);

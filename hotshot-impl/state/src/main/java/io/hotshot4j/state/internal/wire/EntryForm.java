@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.wire;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Entry;
 import java.util.List;
@@ -46,5 +47,11 @@ public final class EntryForm {
     return !block.isEmpty()
         && !block.get(0).bytes().isEmpty()
         && block.get(0).bytes().get(0) == VERSION;
+  }
+
+  /** Returns whether a block has neither a request nor a message from L1. */
+  public static boolean isIdle(Payload payload) throws DecodeException {
+    return requests(payload.transactions()).isEmpty()
+        && entry(payload.transactions()).stream().allMatch(it -> it.batch().messages().isEmpty());
   }
 }

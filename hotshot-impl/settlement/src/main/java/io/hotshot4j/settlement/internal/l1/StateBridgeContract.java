@@ -1,15 +1,12 @@
-package io.hotshot4j.rollup;
+package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Bridge;
-import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.InboxContract;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -19,14 +16,15 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@code StateBridge} in the latest L1 block, and builds its calls. Thread-safe. */
-final class StateBridgeContract {
+public final class StateBridgeContract {
   private final Contract contract;
   private final InboxContract queue;
   private volatile @Nullable Terms verified;
 
   /** The contract's constants, which its address proves. */
-  record Terms(StateBridgeCode code, Hash genesis, L1Bridge bridge) {
-    EthereumAddress lightClient() {
+  public record Terms(StateBridgeCode code, Hash genesis, L1Bridge bridge) {
+    /** Returns the light client's address. */
+    public EthereumAddress lightClient() {
       return new EthereumAddress(bridge.lightClient());
     }
   }
@@ -45,12 +43,14 @@ final class StateBridgeContract {
     }
   }
 
-  StateBridgeContract(Rpc provider, EthereumAddress address) {
+  /** Creates a reader for the contract at an address. */
+  public StateBridgeContract(Rpc provider, EthereumAddress address) {
     contract = new Contract(provider, address);
     queue = new InboxContract(provider, address);
   }
 
-  static Bytes deposit(Bytes data) {
+  /** Returns the call that deposits. */
+  public static Bytes deposit(Bytes data) {
     return new AbiWriter().bytes(data).call("deposit(bytes)");
   }
 
@@ -61,27 +61,31 @@ final class StateBridgeContract {
     return arguments.call("confirm(" + LightClientContract.STATE + ",uint256,bytes,bytes)");
   }
 
-  static Bytes claim(Claim claim) {
+  /** Returns the call that pays a withdrawal. */
+  public static Bytes claim(Claim claim) {
     CanonicalWriter path = new CanonicalWriter(1024);
     claim.path().forEach(path::hash);
     AbiWriter arguments = new AbiWriter().bytes(claim.withdrawal().encoded()).number(claim.count());
     return arguments.bytes(path.toBytes()).call("claim(bytes,uint64,bytes)");
   }
 
-  Rpc provider() {
+  /** Returns the provider that is asked. */
+  public Rpc provider() {
     return contract.provider();
   }
 
-  EthereumAddress address() {
+  /** Returns the contract's address. */
+  public EthereumAddress address() {
     return contract.address();
   }
 
-  InboxContract queue() {
+  /** Returns its queue of messages. */
+  public InboxContract queue() {
     return queue;
   }
 
   /** Returns the constants. They are kept once the address has proved them. */
-  Terms terms() throws IOException {
+  public Terms terms() throws IOException {
     Terms known = verified;
     if (known == null) {
       try {
@@ -107,13 +111,15 @@ final class StateBridgeContract {
     return new Terms(code, genesis, bridge);
   }
 
-  void requireCode() throws IOException {
+  /** Throws unless the contract exists. */
+  public void requireCode() throws IOException {
     if (!BridgeCreation.exists(provider(), address())) {
       throw contract.noCode("genesis()");
     }
   }
 
-  boolean isOpen() throws IOException {
+  /** Returns whether it has ever accepted deposits. */
+  public boolean isOpen() throws IOException {
     return contract.number("isOpen()") != 0;
   }
 
@@ -122,7 +128,8 @@ final class StateBridgeContract {
     return contract.number("withdrawals()");
   }
 
-  boolean isPaid(long index) throws IOException {
+  /** Returns whether a withdrawal has been claimed. */
+  public boolean isPaid(long index) throws IOException {
     return Contract.number(contract.read("paid(uint64)", new AbiWriter().number(index), 1), 0) != 0;
   }
 }

@@ -1,15 +1,11 @@
-package io.hotshot4j.rollup;
+package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Bridge;
-import io.hotshot4j.node.Node;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.node.members.Members;
-import io.hotshot4j.settlement.internal.l1.BridgeCheck;
-import io.hotshot4j.settlement.internal.l1.ChainKind;
-import io.hotshot4j.settlement.internal.l1.StateUpdates;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Destination;
@@ -23,26 +19,17 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /** A state machine, whose bridge checks proofs of its state. Thread-safe. */
-final class StateKind implements ChainKind {
+public final class StateKind implements ChainKind {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  final StateBridgeContract contract;
+  private final StateBridgeContract contract;
   private final L1Client l1;
   private final BridgeAccess node;
   private final Members members;
   private volatile long confirmed = -1;
 
-  /** Recognizes the nodes of a {@code StateBuilder}. Public for the service loader. */
-  public static final class Service implements ChainKind.Provider {
-    @Override
-    public Optional<ChainKind> of(Node.Builder node, L1Client l1, EthereumAddress bridge) {
-      return node.findAll(BridgeAccess.class).stream()
-          .findFirst()
-          .map(access -> new StateKind(l1, bridge, access, node.findAll(Members.class).get(0)));
-    }
-  }
-
-  private StateKind(L1Client l1, EthereumAddress bridge, BridgeAccess node, Members members) {
+  /** Creates the kind of one node. */
+  public StateKind(L1Client l1, EthereumAddress bridge, BridgeAccess node, Members members) {
     this.contract = new StateBridgeContract(l1, bridge);
     this.l1 = l1;
     this.node = node;
@@ -112,7 +99,12 @@ final class StateKind implements ChainKind {
   }
 
   /** Returns the number of withdrawals that the bridge had confirmed at the last poll, or -1. */
-  long confirmed() {
+  public long confirmed() {
     return confirmed;
+  }
+
+  /** Returns the bridge. */
+  public StateBridgeContract contract() {
+    return contract;
   }
 }

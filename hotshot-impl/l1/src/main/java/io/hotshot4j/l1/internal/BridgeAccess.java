@@ -1,21 +1,20 @@
-package io.hotshot4j.state.internal.bridge;
+package io.hotshot4j.l1.internal;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Position;
-import io.hotshot4j.state.ReplicatedState;
-import io.hotshot4j.state.StateBuilder;
-import io.hotshot4j.state.internal.front.Reads;
-import io.hotshot4j.state.request.RequestException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Proves a node's account to the bridge. The futures fail like those of {@link
- * ReplicatedState#read}, with a {@link RequestException}. Thread-safe.
+ * Proves a state machine's account to the bridge. The futures fail like those of {@code
+ * ReplicatedState.read}, with a {@code RequestException}. Thread-safe.
  */
 public interface BridgeAccess {
   /**
@@ -32,13 +31,11 @@ public interface BridgeAccess {
       Bytes positionProof,
       Bytes accountProof) {}
 
-  /** Returns the access to a node that a {@link StateBuilder} has started. */
-  static BridgeAccess of(ReplicatedState<?> node) {
-    if (node instanceof Reads.Source source) {
-      return new BridgeReads(source);
-    }
-    throw new IllegalArgumentException("the node must be one that StateBuilder.start returned");
-  }
+  /** Returns whether a block has neither a request nor a message from L1. */
+  boolean isIdle(Payload payload) throws DecodeException;
+
+  /** Returns whether a future has failed with {@code NOT_RETAINED}. */
+  boolean isNotRetained(HotShotException failure);
 
   /** Returns the number of withdrawals and refunds in the latest applied state. */
   CompletableFuture<Long> withdrawals();

@@ -1,9 +1,7 @@
-package io.hotshot4j.rollup;
+package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.settlement.internal.l1.BridgeKind;
-import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -12,9 +10,9 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** This release's {@code StateBridge} for one L1. */
-record StateBridgeCode(long chainId) implements BridgeKind {
+public record StateBridgeCode(long chainId) implements BridgeKind {
   /** Returns the code for the L1 that a provider serves. */
-  static StateBridgeCode of(Rpc provider) throws IOException {
+  public static StateBridgeCode of(Rpc provider) throws IOException {
     return new StateBridgeCode(provider.call("eth_chainId").counter());
   }
 

@@ -1,16 +1,10 @@
-package io.hotshot4j.rollup;
+package io.hotshot4j.settlement.internal.l1;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.settlement.internal.l1.AcceptedState;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
-import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.state.internal.bridge.BridgeAccess;
-import io.hotshot4j.state.internal.wire.EntryForm;
-import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
@@ -32,7 +26,7 @@ import java.util.stream.Stream;
  * first and has the members sign that height, so it needs no old version of the state. It stores
  * nothing: after any failure, the next round starts from what L1 shows. Not thread-safe.
  */
-final class BridgeWriter implements Destination, ConfirmCalls {
+public final class BridgeWriter implements Destination, ConfirmCalls {
   /** How many states of other writers may come between this writer's state and its confirm. */
   static final int SEARCHED_SLOTS = 32;
 
@@ -64,17 +58,11 @@ final class BridgeWriter implements Destination, ConfirmCalls {
   /** The last such height that has left the history. */
   private long dropped = -1;
 
-  BridgeWriter(StateBridgeContract bridge, BridgeAccess node, StateUpdates updates) {
+  /** Creates the calls for one node. */
+  public BridgeWriter(StateBridgeContract bridge, BridgeAccess node, StateUpdates updates) {
     this.bridge = bridge;
     this.node = node;
-    this.updates = updates.idleIf(BridgeWriter::isIdle);
-  }
-
-  /** Returns whether a state machine's block has neither a request nor a message from L1. */
-  static boolean isIdle(Payload payload) throws DecodeException {
-    return EntryForm.requests(payload.transactions()).isEmpty()
-        && EntryForm.entry(payload.transactions()).stream()
-            .allMatch(it -> it.batch().messages().isEmpty());
+    this.updates = updates.idleIf(node::isIdle);
   }
 
   /** A machine may withdraw in a block without requests, so the blocks alone are not enough. */
@@ -89,7 +77,7 @@ final class BridgeWriter implements Destination, ConfirmCalls {
         && !hasLeftHistory(updates.settled(), proved.get());
   }
 
-  /** {@link Rollup#proveSettled} then needs a new state. A node without history never has it. */
+  /** {@code Rollup.proveSettled} then needs a new state. A node without history never has it. */
   private boolean hasLeftHistory(long settled, BridgeAccess.Account top)
       throws IOException, InterruptedException {
     if (settled >= heightOf(top)) {
@@ -217,9 +205,9 @@ final class BridgeWriter implements Destination, ConfirmCalls {
                   + " s; it may be migrating or behind, or the chain has stopped");
       return Optional.empty();
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof RequestException refusal) {
+      if (e.getCause() instanceof HotShotException refusal) {
         // The height of another writer's state is often gone, and this writer's next one will do.
-        if (refusal.reason() != RequestException.Reason.NOT_RETAINED || proving.equals(latest)) {
+        if (!node.isNotRetained(refusal) || proving.equals(latest)) {
           unproved = Optional.of(String.valueOf(refusal.getMessage()));
         }
         return Optional.empty();
