@@ -20,6 +20,7 @@ import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -101,7 +102,7 @@ record DispersedMode(
     try {
       return log.block(block.commitment());
     } catch (UncheckedIOException e) {
-      node.reports().trouble("cannot read a stored block: " + e.getMessage());
+      node.reports().trouble("cannot read a stored block: " + Problems.message(e));
       return Optional.empty();
     }
   }

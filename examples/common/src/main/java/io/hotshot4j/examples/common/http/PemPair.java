@@ -151,7 +151,8 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
         return key;
       }
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-      throw new IllegalArgumentException(foreign(files, owner) + " (" + e.getMessage() + ")", e);
+      throw new IllegalArgumentException(
+          foreign(files, owner) + " (" + Problems.message(e) + ")", e);
     }
     throw new IllegalArgumentException(foreign(files, owner));
   }

@@ -251,7 +251,7 @@ public final class Inspector {
           ? Optional.of(StoredRecords.block(stored.get().block()))
           : Optional.empty();
     } catch (DecodeException | UncheckedIOException e) {
-      problems.add("block " + height + " cannot be read: " + e.getMessage());
+      problems.add("block " + height + " cannot be read: " + Problems.message(e));
       return Optional.empty();
     }
   }
@@ -319,7 +319,7 @@ public final class Inspector {
               .filter(Files::isRegularFile)
               .forEach(file -> bytes.merge(kind(place, file), size(file), Long::sum));
         } catch (IOException | UncheckedIOException e) {
-          problems.add("the files in " + place + " cannot be listed: " + e.getMessage());
+          problems.add("the files in " + place + " cannot be listed: " + Problems.message(e));
         }
       }
     }

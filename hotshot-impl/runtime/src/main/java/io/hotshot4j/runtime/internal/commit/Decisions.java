@@ -24,6 +24,7 @@ import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -352,7 +353,7 @@ public final class Decisions {
       return read.get();
     } catch (UncheckedIOException e) {
       misread = e;
-      node.reports().trouble("cannot read a stored block: " + e.getMessage());
+      node.reports().trouble("cannot read a stored block: " + Problems.message(e));
       return Optional.empty();
     }
   }

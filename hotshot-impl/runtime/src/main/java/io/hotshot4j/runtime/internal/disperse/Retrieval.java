@@ -20,6 +20,7 @@ import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.verify.KnownEpochs;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
@@ -389,7 +390,7 @@ public final class Retrieval implements Wanted {
     try {
       return log.decided(height).map(BlockLog.Decided::record);
     } catch (UncheckedIOException e) {
-      LOG.warn("Cannot retrieve the payload at height {}: {}", height, e.getMessage());
+      LOG.warn("Cannot retrieve the payload at height {}: {}", height, Problems.message(e));
       if (unreadable.isEmpty()) {
         rereadAtNanos = scheduling.nanoTime() + rereads.next();
       }

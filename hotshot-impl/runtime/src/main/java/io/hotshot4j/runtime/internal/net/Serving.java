@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.net;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -126,7 +127,7 @@ public final class Serving {
     try {
       answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.mostPayloadBytes()));
     } catch (UncheckedIOException e) {
-      LOG.warn("Cannot read a block requested by peer {}: {}", peer, e.getMessage());
+      LOG.warn("Cannot read a block requested by peer {}: {}", peer, Problems.message(e));
       answer = Optional.empty();
     }
     long bytes = REQUEST_WORK;

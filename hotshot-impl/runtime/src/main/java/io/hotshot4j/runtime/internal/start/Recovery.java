@@ -25,6 +25,7 @@ import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public final class Recovery {
       throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
     } catch (UncheckedIOException | DecodeException e) {
       throw new HotShotException(
-          "The storage contains data that this version cannot read: " + e.getMessage(), e);
+          "The storage contains data that this version cannot read: " + Problems.message(e), e);
     }
   }
 

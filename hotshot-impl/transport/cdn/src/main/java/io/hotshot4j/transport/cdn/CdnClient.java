@@ -2,6 +2,7 @@ package io.hotshot4j.transport.cdn;
 
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.cdn.internal.client.RelayClient;
@@ -71,7 +72,7 @@ public final class CdnClient implements AutoCloseable {
       client.close();
       throw e.getCause() instanceof TransportException refusal
           ? refusal
-          : new TransportException("cannot join through " + server + ": " + e.getMessage(), e);
+          : new TransportException("cannot join through " + server + ": " + Problems.message(e), e);
     } catch (InterruptedException e) {
       client.close();
       Thread.currentThread().interrupt();
