@@ -5,7 +5,6 @@ module io.hotshot4j.rollup {
   requires transitive io.hotshot4j.state;
   requires transitive io.hotshot4j.transport.tcp;
   requires io.hotshot4j.support;
-  requires org.slf4j;
 
   exports io.hotshot4j.rollup;
 }

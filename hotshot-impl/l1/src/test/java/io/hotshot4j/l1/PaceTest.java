@@ -1,17 +1,20 @@
 package io.hotshot4j.l1;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.L1Fault;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -121,6 +124,18 @@ class PaceTest {
     spare.fork = 0;
     run(1);
     assertEquals(Optional.empty(), fault());
+  }
+
+  @Test
+  void aStaleSpareCannotHideThatL1IsAheadOfTheNode() {
+    List<Rpc> asked = new ArrayList<>();
+    Rpc.Read<Void> read =
+        provider -> {
+          asked.add(provider);
+          throw new L1Fault(L1Fault.Kind.NODE_BEHIND, "the messages were delivered before");
+        };
+    assertThrows(L1Fault.class, () -> clients.get(0).fromOne(read));
+    assertEquals(1, asked.size());
   }
 
   @Test

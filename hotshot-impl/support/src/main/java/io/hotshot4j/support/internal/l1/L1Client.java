@@ -201,7 +201,7 @@ public final class L1Client implements Rpc, AutoCloseable {
               throw e;
             }
           },
-          failure -> isAnswer(method, failure));
+          failure -> isAnswer(method, (RpcException) failure));
     } catch (IOException e) {
       throw ((RpcException) e)
           .withArrival(failures.stream().anyMatch(RpcException::mayHaveArrived));
@@ -215,7 +215,10 @@ public final class L1Client implements Rpc, AutoCloseable {
   @Override
   public <T> T fromOne(Read<T> read) throws IOException {
     Pinned provider = pinned.get();
-    return provider != null ? read.from(provider) : failOver(read, failure -> false);
+    // Evidence that L1 is ahead of this node stands, or a stale provider could hide it.
+    return provider != null
+        ? read.from(provider)
+        : failOver(read, failure -> L1Fault.of(failure).kind() == L1Fault.Kind.NODE_BEHIND);
   }
 
   /** Like {@link #fromOne}, but gives up after a time. The read runs as another task. */
@@ -244,7 +247,7 @@ public final class L1Client implements Rpc, AutoCloseable {
   }
 
   /** Tries each provider briefly, and then waits longer for those that may only need time. */
-  private <T> T failOver(Read<T> read, Predicate<RpcException> isAnswer) throws IOException {
+  private <T> T failOver(Read<T> read, Predicate<IOException> isAnswer) throws IOException {
     List<Endpoint> order = providers.inOrder();
     Map<Endpoint, IOException> failures = new LinkedHashMap<>();
     for (Duration retryTime :
@@ -262,8 +265,7 @@ public final class L1Client implements Rpc, AutoCloseable {
               .ifPresent(first -> providers.use(provider, Problems.text(first)));
           return result;
         } catch (IOException e) {
-          if (Thread.currentThread().isInterrupted()
-              || (e instanceof RpcException failure && isAnswer.test(failure))) {
+          if (Thread.currentThread().isInterrupted() || isAnswer.test(e)) {
             throw e;
           }
           failures.put(provider, e);
