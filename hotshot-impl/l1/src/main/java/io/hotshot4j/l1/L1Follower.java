@@ -5,11 +5,11 @@ import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.l1.internal.FollowerAccess;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ProviderUrls;
 import io.hotshot4j.support.internal.l1.L1Client;
-import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -50,20 +50,6 @@ public final class L1Follower implements L1Source {
 
   private static final Duration CHECK_LIMIT = Duration.ofSeconds(10);
 
-  /** Read by {@link FollowerAccess}. */
-  static final FollowerAccess ACCESS =
-      new FollowerAccess() {
-        @Override
-        public Builder builder(EthereumAddress inbox, Supplier<L1Client> client) {
-          return new Builder(inbox, client, false);
-        }
-
-        @Override
-        public Optional<L1Fault> fault(L1Follower follower) {
-          return Optional.ofNullable(follower.signing).flatMap(Signing::fault);
-        }
-      };
-
   private final EthereumAddress inbox;
   private final Supplier<L1Client> client;
   private final boolean ownsClient;
@@ -99,8 +85,16 @@ public final class L1Follower implements L1Source {
    * @throws IllegalArgumentException if the address or the URL is malformed
    */
   public static Builder builder(String inbox, URI provider) {
+    return builder(inbox, Collections.singletonList(provider));
+  }
+
+  /** Like {@link #builder(String, URI)}, for a follower that fails over among providers. */
+  public static Builder builder(String inbox, List<URI> providers) {
     EthereumAddress address = EthereumAddress.parse(inbox);
-    List<URI> urls = ProviderUrls.of(Collections.singletonList(provider));
+    if (providers instanceof SharedClient) {
+      return new Builder(address, () -> SharedClient.open(providers), false);
+    }
+    List<URI> urls = ProviderUrls.of(providers);
     return new Builder(address, () -> L1Client.open(urls, TIMEOUT), true);
   }
 
@@ -311,11 +305,7 @@ public final class L1Follower implements L1Source {
      * Members should use the same.
      */
     public Builder pollInterval(Duration interval) {
-      if (interval.compareTo(TICK) < 0 || interval.compareTo(Duration.ofMinutes(1)) > 0) {
-        throw new IllegalArgumentException(
-            "the poll interval must be 100 ms to 1 minute, not " + interval);
-      }
-      this.pollInterval = Optional.of(interval);
+      pollInterval = Optional.of(MessageQueue.requirePollInterval(interval));
       return this;
     }
 

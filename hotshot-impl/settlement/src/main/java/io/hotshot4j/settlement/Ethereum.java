@@ -6,7 +6,6 @@ import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.l1.internal.BridgeAccess;
-import io.hotshot4j.l1.internal.FollowerAccess;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
@@ -15,6 +14,8 @@ import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -46,33 +47,32 @@ import java.util.stream.Stream;
  */
 public final class Ethereum implements NodeExtension {
   private final L1Client l1;
-  private final Optional<EthereumAddress> inbox;
   private final Optional<EthereumAddress> table;
   private final Optional<Duration> pollInterval;
   private final boolean isBridge;
   private final Optional<Function<L1Bridge, Optional<String>>> bridgeCheck;
   private final Optional<L1Follower> follower;
-  private final Settling settling;
+  private final LightClient.Settings settings;
+  private final Monitor monitor;
   private final List<Object> parts = new CopyOnWriteArrayList<>();
 
   private final AtomicBoolean isUsed = new AtomicBoolean();
 
-  /** Takes over a client, in whose scheduler's time all parts run. */
-  private Ethereum(Builder builder, L1Client l1) {
-    this.l1 = l1;
-    inbox = builder.inbox;
+  private Ethereum(Builder builder) {
+    settings = builder.posting.connect();
+    l1 = settings.l1();
     table = builder.table;
     pollInterval = builder.pollInterval;
     isBridge = builder.isBridge;
     bridgeCheck = builder.bridgeCheck;
-    follower = inbox.map(address -> follower(address, builder.trusted));
+    follower = settings.inbox().map(address -> follower(address, builder.trusted));
     parts.addAll(List.of(this, l1, l1.scheduler()));
     follower.ifPresent(parts::add);
-    settling = new Settling(builder.posting.settings(l1), pollInterval, follower);
+    monitor = new Monitor(settings, () -> pollInterval.orElseGet(l1::pace), follower);
   }
 
   private L1Follower follower(EthereumAddress address, Optional<Epoch> trusted) {
-    L1Follower.Builder builder = FollowerAccess.INSTANCE.builder(address, () -> l1);
+    L1Follower.Builder builder = L1Follower.builder(address.toString(), new SharedClient(l1));
     pollInterval.ifPresent(builder::pollInterval);
     Function<L1Bridge, Optional<String>> objection =
         bridge ->
@@ -121,7 +121,7 @@ public final class Ethereum implements NodeExtension {
     }
     Optional<Members> members = find(Members.class);
     members
-        .filter(any -> mayHaveBridge && inbox.isPresent())
+        .filter(any -> mayHaveBridge && follower.isPresent())
         .ifPresent(it -> it.keepAddresses(() -> true));
     Settlement.Builder signing = Settlement.builder();
     members.ifPresent(signing::members);
@@ -130,18 +130,17 @@ public final class Ethereum implements NodeExtension {
         settlement.members().equals(members),
         "add Members to the node and pass them to Settlement.Builder.members, or settlement would"
             + " stop at the first change of members");
-    inbox.ifPresent(address -> parts.add(kind(node, settlement, address)));
+    settings.inbox().ifPresent(address -> parts.add(kind(node, settlement, address)));
     follower.map(NodeExtension::following).ifPresent(node::with);
-    table.ifPresent(
-        address ->
-            node.with(
-                new StakedMembers(
-                    address,
-                    members.orElseThrow(),
-                    follower.orElseThrow(),
-                    pollInterval,
-                    run -> l1)));
-    node.with(settling);
+    if (table.isPresent()) {
+      var stakes =
+          new StakedMembers.Builder(
+              table.get(), run -> l1, members.orElseThrow(), follower.orElseThrow());
+      pollInterval.ifPresent(stakes::pollInterval);
+      node.with(stakes.build());
+    }
+    node.with(
+        new Settling(settings, pollInterval.orElse(L1Client.FASTEST_PACE), follower, monitor));
   }
 
   /** Returns the node's extension of a type, and adds one if it has none. */
@@ -178,7 +177,7 @@ public final class Ethereum implements NodeExtension {
 
   /** Returns the current status, also before the node has started. Does not block or ask L1. */
   public EthereumStatus status() {
-    return settling.status();
+    return monitor.status();
   }
 
   /**
@@ -187,9 +186,7 @@ public final class Ethereum implements NodeExtension {
    * IllegalArgumentException}. Not thread-safe.
    */
   public static final class Builder {
-
     private final LightClient.Builder posting;
-    private Optional<EthereumAddress> inbox = Optional.empty();
     private Optional<EthereumAddress> table = Optional.empty();
     private Optional<Epoch> trusted = Optional.empty();
     private Optional<Duration> pollInterval = Optional.empty();
@@ -197,7 +194,6 @@ public final class Ethereum implements NodeExtension {
     private boolean isBridge;
 
     private Builder(List<URI> providers) {
-
       posting = new LightClient.Builder(providers);
     }
 
@@ -214,7 +210,6 @@ public final class Ethereum implements NodeExtension {
 
     /** Follows an inbox instead of a {@link #bridge}. The first batch fixes it for good. */
     public Builder inbox(String address) {
-      inbox = Optional.of(EthereumAddress.parse("the inbox", address));
       posting.inbox(address);
       isBridge = false;
       return this;
@@ -282,7 +277,7 @@ public final class Ethereum implements NodeExtension {
      * default, polls follow the pace at which L1 finalizes blocks.
      */
     public Builder pollInterval(Duration period) {
-      pollInterval = Optional.of(StakedMembers.requirePollInterval(period));
+      pollInterval = Optional.of(MessageQueue.requirePollInterval(period));
       return this;
     }
 
@@ -320,11 +315,12 @@ public final class Ethereum implements NodeExtension {
      *     inbox
      */
     public Ethereum build() {
-      check(inbox.isPresent() || table.isEmpty(), "a stake table needs a bridge or an inbox");
       check(
-          inbox.isPresent() || posting.address.isPresent(),
+          posting.inbox.isPresent() || table.isEmpty(), "a stake table needs a bridge or an inbox");
+      check(
+          posting.inbox.isPresent() || posting.address.isPresent(),
           "set a bridge, an inbox or a light client");
-      return new Ethereum(this, posting.connect());
+      return new Ethereum(this);
     }
   }
 }

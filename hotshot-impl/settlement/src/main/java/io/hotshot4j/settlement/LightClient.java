@@ -17,7 +17,6 @@ import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Destination;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.l1.L1Client;
-import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.SharedClient;
@@ -45,9 +44,9 @@ import org.slf4j.LoggerFactory;
 public final class LightClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LightClient.class);
 
-  private final FinalityPoller follower;
+  final FinalityPoller follower;
   private final Optional<HttpCertificates> sequencers;
-  private final Optional<BatchWriter> writer;
+  final Optional<BatchWriter> writer;
   private final Runnable onClose;
 
   /**
@@ -135,10 +134,7 @@ public final class LightClient implements AutoCloseable {
   private static String deploy(URI provider, String payer, Membership first, Hash committee)
       throws IOException, InterruptedException {
     try (L1Contracts l1 =
-        L1Contracts.connect(
-            Collections.singletonList(provider),
-            payer,
-            LoggerFactory.getLogger(LightClient.class)::info)) {
+        L1Contracts.connect(Collections.singletonList(provider), payer, LOG::info)) {
       return l1.deploy(ContractCode.lightClient(first.genesis().hash(), first.epoch(), committee));
     }
   }
@@ -175,18 +171,6 @@ public final class LightClient implements AutoCloseable {
                 unlessEmpty(it.problem())));
   }
 
-  boolean isLow() {
-    return writer.filter(BatchWriter::isLow).isPresent();
-  }
-
-  Optional<L1Fault> fault() {
-    return follower.fault();
-  }
-
-  Optional<L1Fault> failure() {
-    return writer.flatMap(BatchWriter::failure);
-  }
-
   private static Optional<String> unlessEmpty(String problem) {
     return Optional.of(problem).filter(text -> !text.isEmpty());
   }
@@ -205,7 +189,7 @@ public final class LightClient implements AutoCloseable {
     Optional<EthereumAddress> address = Optional.empty();
     private final List<URI> providers;
     private Optional<Payer> payer = Optional.empty();
-    private Optional<EthereumAddress> inbox = Optional.empty();
+    Optional<EthereumAddress> inbox = Optional.empty();
     private Optional<Supplier<List<URI>>> sequencers = Optional.empty();
     private Optional<Duration> interval = Optional.empty();
     private long gasPerDay = WriterSettings.GAS_PER_DAY;
@@ -301,16 +285,14 @@ public final class LightClient implements AutoCloseable {
      */
     public LightClient start(Settlement node) {
       node.exchange(); // It throws before anything is open.
-      L1Client l1 = connect();
+      Settings settings = connect();
+      L1Client l1 = settings.l1();
       Optional<ChainKind> kind = inbox.map(at -> new BlockTreeKind(node, l1, at));
-      return new LightClient(settings(l1), address.orElseThrow(), node, kind, l1::close);
+      return new LightClient(settings, address.orElseThrow(), node, kind, l1::close);
     }
 
-    L1Client connect() {
-      return SharedClient.open(providers);
-    }
-
-    Settings settings(L1Client l1) {
+    Settings connect() {
+      L1Client l1 = SharedClient.open(providers);
       Optional<Sender> sender =
           payer.map(it -> Sender.writer(l1, it, WriterSettings.PATIENCE, maxGasPrice, gasPerDay));
       return new Settings(l1, address, inbox, sender, interval, sequencers, onSettled);

@@ -6,6 +6,7 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.text.Problems;
@@ -113,7 +114,7 @@ final class Monitor {
     alarms.observe(
         Cause.PAYER_LOW,
         balance
-            .filter(any -> client.filter(LightClient::isLow).isPresent())
+            .filter(any -> client.flatMap(it -> it.writer).filter(BatchWriter::isLow).isPresent())
             .map(
                 wei ->
                     "the payer has "
@@ -145,7 +146,7 @@ final class Monitor {
   }
 
   private void observeFinality(Duration retry) {
-    Optional<L1Fault> fault = client.flatMap(LightClient::fault);
+    Optional<L1Fault> fault = client.flatMap(it -> it.follower.fault());
     boolean isOther = fault.filter(it -> it.kind() == L1Fault.Kind.OTHER_HISTORY).isPresent();
     Optional<String> message = fault.map(L1Fault::getMessage);
     Duration nextPoll = retry.plus(settings.interval().orElseGet(settings.l1()::pace));
@@ -158,7 +159,7 @@ final class Monitor {
   }
 
   private void observeWriter(Duration retry) {
-    Optional<L1Fault> failure = client.flatMap(LightClient::failure);
+    Optional<L1Fault> failure = client.flatMap(it -> it.writer).flatMap(BatchWriter::failure);
     Optional<String> problem = failure.map(L1Fault::getMessage);
     if (settings.payer().isPresent() && known.isPresent() && client.isEmpty()) {
       problem =

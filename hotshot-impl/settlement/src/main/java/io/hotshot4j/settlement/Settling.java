@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Settling implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Settling.class);
-  private static final Duration ROUND = Duration.ofSeconds(4);
 
   private final LightClient.Settings settings;
   private final Duration round;
@@ -45,12 +44,13 @@ final class Settling implements NodeExtension {
 
   Settling(
       LightClient.Settings settings,
-      Optional<Duration> pollInterval,
-      Optional<L1Follower> follower) {
+      Duration round,
+      Optional<L1Follower> follower,
+      Monitor monitor) {
     this.settings = settings;
-    this.round = pollInterval.orElse(ROUND);
+    this.round = round;
     this.follower = follower;
-    monitor = new Monitor(settings, () -> pollInterval.orElseGet(settings.l1()::pace), follower);
+    this.monitor = monitor;
   }
 
   @Override
@@ -71,10 +71,6 @@ final class Settling implements NodeExtension {
     Optional<Bytes> followed =
         follower.flatMap(it -> it.status().position()).map(L1Position::inbox);
     return followed.isPresent() && followed.equals(settings.inbox().map(EthereumAddress::bytes));
-  }
-
-  EthereumStatus status() {
-    return monitor.status();
   }
 
   private final class Rounds implements Worker.Round, AutoCloseable {

@@ -21,6 +21,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ProviderUrls;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -54,7 +55,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StakedMembers implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(StakedMembers.class);
-  private static final Duration SHORTEST_POLL = Duration.ofMillis(100);
   private static final Duration LONGEST_ROUND = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Duration LOG_PAUSE = Duration.ofSeconds(5);
@@ -72,17 +72,6 @@ public final class StakedMembers implements NodeExtension {
   private volatile StakeStatus status =
       new StakeStatus(
           OptionalLong.empty(), 0, List.of(), false, "the node has not started", Optional.empty());
-
-  StakedMembers(
-      EthereumAddress table,
-      Members members,
-      L1Follower follower,
-      Optional<Duration> pollInterval,
-      Function<NodeRun, L1Client> client) {
-    this(
-        new Builder(table, client, members, follower, pollInterval),
-        rpc -> TableReader.Source.of(rpc, table));
-  }
 
   StakedMembers(Builder builder, Function<Rpc, TableReader.Source> sources) {
     this.table = builder.table;
@@ -107,16 +96,7 @@ public final class StakedMembers implements NodeExtension {
         EthereumAddress.parse("the stake table", table),
         run -> run.own(L1Client.open(providers)),
         members,
-        follower,
-        Optional.empty());
-  }
-
-  static Duration requirePollInterval(Duration period) {
-    if (period.compareTo(SHORTEST_POLL) < 0 || period.compareTo(Duration.ofMinutes(1)) > 0) {
-      throw new IllegalArgumentException(
-          "the poll interval must be 100 ms to 1 minute, not " + period);
-    }
-    return period;
+        follower);
   }
 
   /** Returns how far the members are from the table, and why. Does not block. */
@@ -277,17 +257,15 @@ public final class StakedMembers implements NodeExtension {
     private final Function<NodeRun, L1Client> client;
     private final Members members;
     private final L1Follower follower;
-    private Optional<Duration> pollInterval;
+    private Optional<Duration> pollInterval = Optional.empty();
 
-    private Builder(
+    Builder(
         EthereumAddress table,
         Function<NodeRun, L1Client> client,
         Members members,
-        L1Follower follower,
-        Optional<Duration> pollInterval) {
+        L1Follower follower) {
       this.table = table;
       this.client = client;
-      this.pollInterval = pollInterval;
       this.members = Objects.requireNonNull(members, "members");
       this.follower = Objects.requireNonNull(follower, "follower");
     }
@@ -298,7 +276,7 @@ public final class StakedMembers implements NodeExtension {
      * use the same.
      */
     public Builder pollInterval(Duration interval) {
-      pollInterval = Optional.of(requirePollInterval(interval));
+      pollInterval = Optional.of(MessageQueue.requirePollInterval(interval));
       return this;
     }
 

@@ -6,7 +6,6 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.evmnode.bridge.DepositProgram;
 import io.hotshot4j.examples.evmnode.bridge.WithdrawProgram;
 import io.hotshot4j.examples.evmnode.node.EngineExecution;
-import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
 import io.hotshot4j.examples.evmnode.settlement.ProveProgram;
 import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
 import io.hotshot4j.examples.sequencer.cli.MemberKey;
@@ -152,12 +151,15 @@ public final class EvmNodeProgram extends NodeProgram {
   private Sequencer start(Consumer<SequencerSettings> preparation) {
     NodeOptions.PROGRAM.requireNoRefusedOption(program());
     SequencerSettings settings = settings();
-    ExecutionSettings execution = blocks.get();
+    var execution = blocks.get();
     l1.check(l1Inbox().isPresent());
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
     EngineExecution executor = new EngineExecution(blocks.connect(engine), execution, l1);
-    settings.l1().ifPresent(ethereum -> executor.addTo(ethereum, stakeTable(), blocks.funding()));
+    if (settings.l1().isPresent()) {
+      executor.addTo(settings.l1().get(), stakeTable(), blocks.funding());
+      Optional.ofNullable(blocks.bridgeEpoch).ifPresent(settings.l1().get()::trustedEpoch);
+    }
     return Sequencer.start(settings, executor);
   }
 }

@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.evmnode.cli;
 
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.EngineClient;
 import io.hotshot4j.engine.EngineException;
 import io.hotshot4j.engine.ForkSchedule;
@@ -10,7 +12,6 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
 import io.hotshot4j.examples.evmnode.bridge.Funding;
-import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import java.net.URI;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -105,29 +107,33 @@ final class ExecutionArguments {
       description =
           "Activate a bridge that was deployed in this epoch or later. The members of those epochs"
               + " could take its funds. [default: the current epoch]")
-  private @Nullable Epoch bridgeEpoch;
+  @Nullable Epoch bridgeEpoch;
 
   /**
-   * Returns the settings.
+   * Returns what creates the builder of an application with these options.
    *
    * @throws ParameterException if options contradict each other
    */
-  ExecutionSettings get() {
+  BiFunction<EngineClient, Genesis, EngineApplication.Builder> get() {
     if (buildTime != null && buildTime.compareTo(blockPeriod) >= 0) {
       throw wrong("--build-time %s must be shorter than --block-period %s", buildTime);
     }
     if (idlePeriod != null && idlePeriod.compareTo(blockPeriod) < 0) {
       throw wrong("--idle-period %s must be at least --block-period %s", idlePeriod);
     }
-    return new ExecutionSettings(
+    ForkSchedule forks =
         Programs.expecting(
-            () -> ForkSchedule.read(Objects.requireNonNull(evmGenesis)), EngineException.class),
-        blockPeriod,
-        Optional.ofNullable(buildTime),
-        idlePeriod == null ? blockPeriod : idlePeriod,
-        Optional.ofNullable(feeAddress).map(EthereumAddress::toString),
-        approvesFeeAddresses,
-        Optional.ofNullable(bridgeEpoch));
+            () -> ForkSchedule.read(Objects.requireNonNull(evmGenesis)), EngineException.class);
+    return (client, genesis) -> {
+      EngineApplication.Builder builder =
+          EngineApplication.builder(client, genesis, forks)
+              .blockPeriod(blockPeriod)
+              .idlePeriod(idlePeriod == null ? blockPeriod : idlePeriod)
+              .approveFeeAddresses(approvesFeeAddresses);
+      Optional.ofNullable(buildTime).ifPresent(builder::buildTime);
+      Optional.ofNullable(feeAddress).map(EthereumAddress::toString).ifPresent(builder::feeAddress);
+      return builder;
+    };
   }
 
   /** Returns the check of a bridge's funding. */

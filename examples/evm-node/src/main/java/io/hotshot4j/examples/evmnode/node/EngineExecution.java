@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.engine.EngineApplication;
@@ -41,6 +42,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -52,7 +54,7 @@ public final class EngineExecution implements Execution {
   private static final Logger LOG = LoggerFactory.getLogger(EngineExecution.class);
 
   private final EngineClient client;
-  private final ExecutionSettings settings;
+  private final BiFunction<EngineClient, Genesis, EngineApplication.Builder> builders;
   private final SettlementArguments settlement;
 
   /** That of the latest run, which may have ended. */
@@ -66,9 +68,11 @@ public final class EngineExecution implements Execution {
 
   /** Creates an execution, which takes over the client. */
   public EngineExecution(
-      EngineClient client, ExecutionSettings settings, SettlementArguments settlement) {
+      EngineClient client,
+      BiFunction<EngineClient, Genesis, EngineApplication.Builder> builders,
+      SettlementArguments settlement) {
     this.client = client;
-    this.settings = settings;
+    this.builders = builders;
     this.settlement = settlement;
   }
 
@@ -77,7 +81,6 @@ public final class EngineExecution implements Execution {
       Ethereum.Builder ethereum, Optional<EthereumAddress> stakeTable, Funding funding) {
     ethereum.allowBridge(
         bridge -> client.objectionToExit(bridge.exit()).or(() -> underfunding(funding, bridge)));
-    settings.bridgeEpoch().ifPresent(ethereum::trustedEpoch);
     table = stakeTable.flatMap(settlement::seats);
     settlement.applyTo(ethereum, table.map(any -> () -> seats.get()));
     if (settlement.finalizes()) {
@@ -111,15 +114,11 @@ public final class EngineExecution implements Execution {
     latest = Optional.of(run);
     table.ifPresent(it -> followSeats(run, it));
     EngineApplication.Builder builder =
-        EngineApplication.builder(client, run.genesis(), settings.forks())
+        builders
+            .apply(client, run.genesis())
             .snapshots(true) // The engine sees them only if the node prunes.
-            .blockPeriod(settings.blockPeriod())
-            .idlePeriod(settings.idlePeriod())
-            .approveFeeAddresses(settings.approvesFeeAddresses())
             .finalizeOnSettlement(settlement.finalizes())
             .feeRecipients((epoch, proposer) -> feeRecipient(rosters, epoch, proposer));
-    settings.buildTime().ifPresent(builder::buildTime);
-    settings.feeAddress().ifPresent(builder::feeAddress);
     followL1(builder, run.l1Source());
     EngineApplication begun = builder.build();
     application = Optional.of(begun);
@@ -213,7 +212,6 @@ public final class EngineExecution implements Execution {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-
     new EngineMeters(this::status).bindTo(registry);
   }
 

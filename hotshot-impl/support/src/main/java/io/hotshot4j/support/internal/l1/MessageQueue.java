@@ -124,4 +124,14 @@ public class MessageQueue {
     return Optional.of(contract.address(function))
         .filter(found -> !found.equals(EthereumAddress.ZERO));
   }
+
+  /** Returns the time between a member's polls, if it is 100 ms to a minute. */
+  public static Duration requirePollInterval(Duration period) {
+    if (period.compareTo(Duration.ofMillis(100)) < 0
+        || period.compareTo(Duration.ofMinutes(1)) > 0) {
+      throw new IllegalArgumentException(
+          "the poll interval must be 100 ms to 1 minute, not " + period);
+    }
+    return period;
+  }
 }
