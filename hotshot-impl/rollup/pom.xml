@@ -29,10 +29,6 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-tcp</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
 
     <dependency>
       <groupId>io.hotshot4j</groupId>

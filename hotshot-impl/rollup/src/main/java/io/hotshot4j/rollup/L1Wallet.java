@@ -94,7 +94,7 @@ public final class L1Wallet implements AutoCloseable {
   /** Returns whether the bridge accepts deposits now: it has opened, and no message is overdue. */
   public boolean isOpen() throws IOException {
     bridge.terms();
-    return bridge.isOpen() && !bridge.queue().isOverdue();
+    return bridge.isOpen() && !bridge.isOverdue();
   }
 
   /**
@@ -160,7 +160,7 @@ public final class L1Wallet implements AutoCloseable {
     }
     BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
     return sender.pay(
-        payment -> bridge.queue().indexIn(send(payment, StateBridgeContract.deposit(data), wei)));
+        payment -> bridge.indexIn(send(payment, StateBridgeContract.deposit(data), wei)));
   }
 
   /** Returns whether the bridge has paid the withdrawal with the claim's index. */

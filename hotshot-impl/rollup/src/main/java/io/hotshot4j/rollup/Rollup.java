@@ -19,7 +19,7 @@ import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.StateBridgeCode;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.state.Consistency;
@@ -28,7 +28,7 @@ import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.l1.Payer;
@@ -149,7 +149,8 @@ public final class Rollup<R> implements AutoCloseable {
     }
     Payer account = Payer.of(payer);
     try (L1Client l1 = SharedClient.open(providers)) {
-      BridgeCreation contracts = StateBridgeCode.of(l1).startingWith(first, step, window);
+      BridgeCreation contracts =
+          BridgeKind.state(l1.call("eth_chainId").counter()).startingWith(first, step, window);
       return Sender.wallet(l1, account)
           .pay(
               payment -> {
@@ -227,9 +228,9 @@ public final class Rollup<R> implements AutoCloseable {
   public SettledProof proveSettled(Bytes key) throws IOException {
     StateBridgeContract bridge = kind.contract();
     StateBridgeContract.Terms terms = bridge.terms();
-    String head = Json.quantity(bridge.provider().call("eth_blockNumber").counter());
+    Rpc l1 = bridge.contract().provider();
     AcceptedState accepted =
-        AcceptedState.read(bridge.provider(), terms.lightClient(), terms.genesis(), head)
+        AcceptedState.read(l1, terms.lightClient(), terms.genesis(), l1.head())
             .orElseThrow(
                 () ->
                     new IOException(

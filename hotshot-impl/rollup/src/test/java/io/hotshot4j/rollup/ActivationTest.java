@@ -25,7 +25,6 @@ import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
-import io.hotshot4j.settlement.internal.l1.StateBridgeCode;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -95,7 +94,7 @@ class ActivationTest {
   void refusesALightClientWithOtherMembers() throws Exception {
     BridgeCreation backDoor =
         new BridgeCreation(
-            new StateBridgeCode(FakeBridge.CHAIN_ID),
+            BridgeKind.state(FakeBridge.CHAIN_ID),
             genesis.hash(),
             Epoch.FIRST,
             Hash.ZERO,

@@ -76,7 +76,11 @@ class BridgeWriterTest {
     return new BridgeWriter(
         rollup.ethereum.find(StateKind.class).orElseThrow().contract(),
         proofs,
-        new StateUpdates(Scheduler.SYSTEM, () -> run, Optional.empty(), Optional.empty()));
+        new StateUpdates(
+            Scheduler.SYSTEM,
+            () -> run.requireRunning().chain(),
+            run::certificates,
+            Optional.empty()));
   }
 
   private BridgeWriter newWriter() {

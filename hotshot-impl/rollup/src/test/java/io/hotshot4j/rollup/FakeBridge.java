@@ -10,8 +10,8 @@ import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.harness.FakeL1Provider.Behavior;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
-import io.hotshot4j.settlement.internal.l1.StateBridgeCode;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Http;
@@ -74,7 +74,7 @@ final class FakeBridge implements AutoCloseable {
   }
 
   static BridgeCreation genuine(Genesis genesis) {
-    return new StateBridgeCode(CHAIN_ID).startingWith(Membership.of(genesis), 1, WINDOW);
+    return BridgeKind.state(CHAIN_ID).startingWith(Membership.of(genesis), 1, WINDOW);
   }
 
   URI url() {

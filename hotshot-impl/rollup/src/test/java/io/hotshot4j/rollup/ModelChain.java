@@ -25,11 +25,11 @@ import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.BridgeWriter;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
-import io.hotshot4j.settlement.internal.l1.StateBridgeCode;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.Certificates;
@@ -87,8 +87,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
   ModelChain(Kind kind, long seed, Duration window) throws IOException {
     this.kind = kind;
     time = new VirtualTime(seed);
-    BridgeCreation contracts =
-        new StateBridgeCode(FakeBridge.CHAIN_ID).startingWith(epoch, 1, window);
+    BridgeCreation contracts = BridgeKind.state(FakeBridge.CHAIN_ID).startingWith(epoch, 1, window);
     l1 = new ModelL1(time, contracts, height -> states.get((int) height));
     var committee = Optional.of(Committees.of(Roster.of(GENESIS)));
     Object epochs =

@@ -80,9 +80,7 @@ final class ContractCheck {
   private long checkLightClient(EthereumAddress address, Optional<Duration> window, long decided)
       throws IOException {
     LightClientContract.Newest newest =
-        new LightClientContract(settings.l1(), address)
-            .newest("latest")
-            .orElseThrow(() -> new IOException("L1 has no light client at " + address));
+        new LightClientContract(settings.l1(), address).requireNewest("latest");
     stateMillis = newest.timestampMillis();
     // A short window's heartbeat may be faster than the blocks of an idle chain.
     boolean hasGrown = decided > newest.height();

@@ -388,7 +388,7 @@ public final class L1Contracts implements AutoCloseable {
         LightClientContract.usedBy(l1, EthereumAddress.parse(contract)).address();
     Hash genesis = new Contract(l1, lightClient).hash("genesis()");
     AcceptedState accepted =
-        AcceptedState.read(l1, lightClient, genesis, Json.quantity(l1Block))
+        AcceptedState.read(l1, lightClient, genesis, l1Block)
             .orElseThrow(() -> new IOException("the light client has no state yet"));
     return new SettledBlock(accepted.state(top), accepted.slot(), block, path);
   }

@@ -10,6 +10,7 @@ import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ProviderUrls;
@@ -83,14 +84,18 @@ public final class LightClient implements AutoCloseable {
     this.onClose = onClose;
     L1Client l1 = settings.l1();
     Genesis genesis = node.exchange().chain().epochs().latest().genesis();
-    SettledHeights heights =
-        new SettledHeights(
-            address, () -> node.exchange().requireRunning().chain(), settings.onSettled());
+    SettledHeights.Source chain = () -> node.exchange().requireRunning().chain();
+    SettledHeights heights = new SettledHeights(address, chain, settings.onSettled());
     follower = new FinalityPoller(l1, settings.interval(), heights);
     sequencers = settings.sequencers().map(urls -> new HttpCertificates(genesis, urls));
     Optional<EthereumAddress> onDemand =
         settings.inbox().filter(any -> settings.interval().isEmpty());
-    StateUpdates updates = new StateUpdates(l1.scheduler(), node::exchange, sequencers, onDemand);
+    Supplier<Certificates> certificates =
+        () -> {
+          Certificates peers = node.exchange().certificates();
+          return sequencers.map(http -> http.after(peers)).orElse(peers);
+        };
+    StateUpdates updates = new StateUpdates(l1.scheduler(), chain, certificates, onDemand);
     Function<Destination, BatchWriter> create =
         to -> new BatchWriter(l1, address, settings.round(), settings.payer().orElseThrow(), to);
     writer =

@@ -251,7 +251,7 @@ class InboxContractTest {
 
   private InboxContract bridge(SettledChain chain) throws Exception {
     l1.rpc().call("evm_setAutomine", true);
-    Bytes creation = InboxContract.bridge(GENESIS, chain.lightClient, 1, InboxContract.WINDOW);
+    Bytes creation = BridgeKind.EVM.creation(GENESIS, chain.lightClient, 1, InboxContract.WINDOW);
     return new InboxContract(l1.rpc(), wallet().pay(payment -> payment.create(creation, ETHER)));
   }
 

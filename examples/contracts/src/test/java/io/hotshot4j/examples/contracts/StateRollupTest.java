@@ -47,8 +47,10 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.testkit.FreePorts;
@@ -339,7 +341,13 @@ class StateRollupTest {
     SettledProof settled = rollup.proveSettled(ALICE);
     LightClientContract lightClient =
         LightClientContract.usedBy(rpc, EthereumAddress.parse(bridge));
-    assertTrue(lightClient.has(settled.state(), settled.slot(), "latest"));
+    AbiWriter arguments = new AbiWriter();
+    settled.state().words().forEach(arguments::word);
+    String function = "isFinalized(" + LightClientContract.STATE + ",uint256)";
+    assertEquals(
+        1,
+        Contract.number(
+            lightClient.contract().read(function, arguments.number(settled.slot()), 1), 0));
     BlockHeight height = new BlockHeight(settled.state().height());
     Block block = rollup.state().prove(Consistency.at(height), ALICE).join().block();
     assertEquals(block.header().stateCommitment(), settled.state().blocks());

@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,8 +30,8 @@ import java.util.Optional;
  * none is used until all of them match the contract's accumulator. Not thread-safe.
  */
 public final class PostedBlocks implements AutoCloseable {
-  private static final String FORCED =
-      Keccak.hash(Bytes.ofUtf8("Forced(uint64,uint64,uint32,bytes)")).toString();
+  private static final Hash FORCED =
+      Keccak.hash(Bytes.ofUtf8("Forced(uint64,uint64,uint32,bytes)"));
   private static final int WORD = Hash.LENGTH;
 
   /** The most L1 blocks in one request. A provider that refuses is asked for half as many. */
@@ -104,7 +103,7 @@ public final class PostedBlocks implements AutoCloseable {
       long to = from + Math.min(page - 1, last - from);
       List<Json> events;
       try {
-        events = events(contract, from, to);
+        events = contract.logs(FORCED, from, to);
       } catch (IOException e) {
         if (++failures == MAX_FAILURES) {
           throw new IOException(
@@ -133,20 +132,6 @@ public final class PostedBlocks implements AutoCloseable {
               + " or L1 was reorganised meanwhile");
     }
     out.flush();
-  }
-
-  private static List<Json> events(Contract contract, long from, long to) throws IOException {
-    Map<String, Object> filter =
-        Map.of(
-            "address",
-            contract.address().toString(),
-            "topics",
-            List.of(FORCED),
-            "fromBlock",
-            Json.quantity(from),
-            "toBlock",
-            Json.quantity(to));
-    return contract.provider().call("eth_getLogs", filter).items();
   }
 
   /** An event's data is the height, the part's number, an offset, a length and the part. */

@@ -3,28 +3,33 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** A light client's newest state, as the proofs for other contracts need it. */
-public final class AcceptedState {
+/**
+ * A light client's newest state, as the proofs for other contracts need it.
+ *
+ * @param l1Block the block in which it was read
+ * @param slot its place in the light client's history
+ */
+public record AcceptedState(
+    Contract contract,
+    String l1Block,
+    LightClientContract.Newest newest,
+    Hash committee,
+    long slot) {
   private static final long HISTORY = 8192;
-
-  private final LightClientContract.Newest newest;
-  private final Hash committee;
-  private final long slot;
-
-  private AcceptedState(LightClientContract.Newest newest, Hash committee, long slot) {
-    this.newest = newest;
-    this.committee = committee;
-    this.slot = slot;
-  }
 
   /** Reads the state in an L1 block, if the light client of this network has one. */
   public static Optional<AcceptedState> read(
-      Rpc provider, EthereumAddress address, Hash genesis, String block) throws IOException {
+      Rpc provider, EthereumAddress address, Hash genesis, long l1Block) throws IOException {
+    String block = Json.quantity(l1Block);
     LightClientContract lightClient = new LightClientContract(provider, address);
     lightClient.requireGenesis(genesis);
     Optional<LightClientContract.Newest> newest =
@@ -40,9 +45,9 @@ public final class AcceptedState {
             .quantity()
             .shiftRight(3 * Long.SIZE)
             .longValue();
-    return Optional.of(
-        new AcceptedState(
-            newest.get(), lightClient.committee(block), Math.floorMod(count - 1, HISTORY)));
+    long slot = Math.floorMod(count - 1, HISTORY);
+    Hash committee = lightClient.committee(block);
+    return newest.map(it -> new AcceptedState(lightClient.contract(), block, it, committee, slot));
   }
 
   /** Returns the height of the state's block. */
@@ -50,14 +55,19 @@ public final class AcceptedState {
     return newest.height();
   }
 
-  /** Returns the state's slot in the light client's history. */
-  public long slot() {
-    return slot;
-  }
-
-  /** Returns the slot of the state that the light client accepted so many states earlier. */
-  public long slotBefore(int states) {
-    return Math.floorMod(slot - states, HISTORY);
+  /** Returns the slot of a state, if it is this one or one of so many before it. */
+  OptionalLong slotOf(FinalizedState state, int earlier) throws IOException {
+    String function = "isFinalized(" + LightClientContract.STATE + ",uint256)";
+    for (int back = 0; back <= earlier; back++) {
+      long candidate = Math.floorMod(slot - back, HISTORY);
+      AbiWriter arguments = new AbiWriter();
+      state.words().forEach(arguments::word);
+      if (Contract.number(contract.read(l1Block, function, arguments.number(candidate), 1), 0)
+          != 0) {
+        return OptionalLong.of(candidate);
+      }
+    }
+    return OptionalLong.empty();
   }
 
   /** Puts the state together from its block, because the members that signed it may be gone. */

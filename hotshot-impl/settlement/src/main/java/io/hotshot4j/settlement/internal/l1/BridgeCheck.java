@@ -85,7 +85,7 @@ public record BridgeCheck(
                 ("the light client of the bridge %s trusts the members from epoch %d on, but the"
                         + " chain is in epoch %s; if you trust those members too, start the node"
                         + " with %s")
-                    .formatted(address, e, current, kind.trustSetting(e)));
+                    .formatted(address, e, current, kind.trustSetting().formatted(e)));
       }
     }
     return forged(bridge);

@@ -3,45 +3,48 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.OptionalLong;
 
-/** What differs between the bridge of an EVM chain and that of a state machine. */
-public interface BridgeKind {
-  /** The contract {@code Bridge}. */
-  BridgeKind EVM =
-      new BridgeKind() {
-        @Override
-        public Bytes creation(Hash genesis, EthereumAddress lightClient, long step, Duration window)
-            throws IOException {
-          return InboxContract.bridge(genesis, lightClient, step, window);
-        }
+/**
+ * What differs between the bridge of an EVM chain and that of a state machine.
+ *
+ * @param contract the name of its code
+ * @param chainId that of L1, if the constructor takes it
+ * @param deployCommand what deploys it, for messages
+ * @param trustSetting the setting that trusts the members from epoch {@code %d} on, for messages
+ */
+public record BridgeKind(
+    String contract, OptionalLong chainId, String deployCommand, String trustSetting) {
+  /** The bridge of an EVM chain. */
+  public static final BridgeKind EVM =
+      new BridgeKind(
+          "Bridge", OptionalLong.empty(), "'evm-node deploy --bridge'", "--bridge-epoch %d");
 
-        @Override
-        public String deployCommand() {
-          return "'evm-node deploy --bridge'";
-        }
-
-        @Override
-        public String trustSetting(long epoch) {
-          return "--bridge-epoch " + epoch;
-        }
-      };
+  /** Returns the bridge of a state machine, on the L1 with this chain ID. */
+  public static BridgeKind state(long chainId) {
+    return new BridgeKind(
+        "StateBridge",
+        OptionalLong.of(chainId),
+        "Rollup.deploy",
+        "Rollup.Builder.trustedEpoch(new Epoch(%d))");
+  }
 
   /** Returns the contract's creation code with its arguments. */
-  Bytes creation(Hash genesis, EthereumAddress lightClient, long step, Duration window)
-      throws IOException;
+  public Bytes creation(Hash genesis, EthereumAddress lightClient, long step, Duration window)
+      throws IOException {
+    AbiWriter arguments = InboxContract.arguments(genesis, lightClient, step, window);
+    chainId.ifPresent(arguments::number);
+    return Payment.creation(ContractCode.code(contract), arguments);
+  }
 
   /** Returns the contracts whose light client starts with these members. */
-  default BridgeCreation startingWith(Membership first, long step, Duration window) {
+  public BridgeCreation startingWith(Membership first, long step, Duration window) {
     Hash committee = Committees.hashOf(first);
     return new BridgeCreation(this, first.genesis().hash(), first.epoch(), committee, step, window);
   }
-
-  /** Names what deploys such a bridge, for messages. */
-  String deployCommand();
-
-  /** Names the setting that trusts the members from an epoch on, for messages. */
-  String trustSetting(long epoch);
 }

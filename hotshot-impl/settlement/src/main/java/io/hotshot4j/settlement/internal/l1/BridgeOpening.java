@@ -9,8 +9,6 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.L1Client;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Finds out whether the bridge of an EVM chain has opened, without the state of old blocks. */
@@ -54,17 +52,7 @@ public final class BridgeOpening {
     boolean wasOpen = isOpen(bridge, Json.quantity(recent));
     for (long to = recent; wasOpen && to > finalized; to -= BLOCKS_PER_QUERY) {
       long from = Math.max(finalized, to - BLOCKS_PER_QUERY) + 1;
-      Map<String, Object> filter =
-          Map.of(
-              "address",
-              bridge.address().toString(),
-              "topics",
-              List.of(OPENED.toString()),
-              "fromBlock",
-              Json.quantity(from),
-              "toBlock",
-              Json.quantity(to));
-      wasOpen = l1.call("eth_getLogs", filter).items().isEmpty();
+      wasOpen = bridge.logs(OPENED, from, to).isEmpty();
     }
     return wasOpen;
   }

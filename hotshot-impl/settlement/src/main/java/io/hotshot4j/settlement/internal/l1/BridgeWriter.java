@@ -7,7 +7,6 @@ import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.ConfirmCalls;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Destination;
@@ -139,7 +138,7 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
     if (call.isEmpty() && unproved.isPresent()) {
       throw new IOException("this node cannot prove the bridge's account: " + unproved.get());
     }
-    if (call.isEmpty() && bridge.queue().isOverdue()) {
+    if (call.isEmpty() && bridge.isOverdue()) {
       throw new IOException(
           ("message %d is overdue, and no state that this node can prove to the light client has"
                   + " delivered it; check that a quorum of members follows L1 and signs states")
@@ -152,10 +151,8 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
       Rpc provider, Confirmed confirmed, Optional<BridgeAccess.Account> proved)
       throws IOException, InterruptedException {
     StateBridgeContract.Terms terms = bridge.terms();
-    // The requests must see one L1 block.
-    String head = Json.quantity(provider.call("eth_blockNumber").counter());
     Optional<AcceptedState> accepted =
-        AcceptedState.read(provider, terms.lightClient(), terms.genesis(), head);
+        AcceptedState.read(provider, terms.lightClient(), terms.genesis(), provider.head());
     if (accepted.isEmpty()) {
       return Optional.empty();
     }
@@ -178,12 +175,9 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
             .chain()
             .stateAt(proofs.get().block())
             .orElseThrow(() -> new IOException("this node does not know the members' addresses"));
-    LightClientContract lightClient = new LightClientContract(provider, terms.lightClient());
-    for (int back = 0; back <= (atNewest.isPresent() ? 0 : SEARCHED_SLOTS); back++) {
-      long slot = accepted.get().slotBefore(back);
-      if (lightClient.has(state, slot, head)) {
-        return Optional.of(StateBridgeContract.confirm(state, slot, proofs.get()));
-      }
+    OptionalLong slot = accepted.get().slotOf(state, atNewest.isPresent() ? 0 : SEARCHED_SLOTS);
+    if (slot.isPresent()) {
+      return Optional.of(StateBridgeContract.confirm(state, slot.getAsLong(), proofs.get()));
     }
     offered = Optional.empty(); // A later state came first, so this one will never be accepted.
     return Optional.empty();
@@ -229,8 +223,8 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
           bridge.address().bytes(),
           bridge.isOpen(),
           bridge.withdrawals(),
-          bridge.queue().next(),
-          bridge.queue().age().compareTo(half) > 0);
+          bridge.next(),
+          bridge.age().compareTo(half) > 0);
     }
 
     /** Returns whether a state is worth the gas of a confirm. */

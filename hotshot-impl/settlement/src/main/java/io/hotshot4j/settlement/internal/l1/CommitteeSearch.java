@@ -8,12 +8,12 @@ import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -47,11 +47,8 @@ public record CommitteeSearch(
   /** Returns the encoded committee, from the staker's sources, the latest update or a seal. */
   public Bytes find() throws IOException {
     LightClientContract contract = new LightClientContract(provider, lightClient);
-    long head = provider.call("eth_blockNumber").counter();
-    LightClientContract.Newest newest =
-        contract
-            .newest(Json.quantity(head))
-            .orElseThrow(() -> new IOException(lightClient + " has no code"));
+    long head = provider.head();
+    LightClientContract.Newest newest = contract.requireNewest(Json.quantity(head));
     Hash hash = contract.committee(Json.quantity(head));
     List<String> problems = new ArrayList<>();
     Optional<Bytes> found =
@@ -80,17 +77,8 @@ public record CommitteeSearch(
   /** Returns the input of the transaction that brought the newest state. */
   private Optional<Bytes> latestUpdate(long head) throws IOException {
     for (long to = head; to >= Math.max(0, head - MAX_BLOCKS); to -= WINDOW) {
-      Map<String, Object> filter =
-          Map.of(
-              "address",
-              lightClient.toString(),
-              "topics",
-              List.of(FINALIZED.toString()),
-              "fromBlock",
-              Json.quantity(Math.max(0, to - WINDOW + 1)),
-              "toBlock",
-              Json.quantity(to));
-      List<Json> logs = provider.call("eth_getLogs", filter).items();
+      List<Json> logs =
+          new Contract(provider, lightClient).logs(FINALIZED, Math.max(0, to - WINDOW + 1), to);
       if (!logs.isEmpty()) {
         String hash = logs.get(logs.size() - 1).field("transactionHash").hash().toString();
         return Optional.of(provider.call("eth_getTransactionByHash", hash).field("input").bytes());

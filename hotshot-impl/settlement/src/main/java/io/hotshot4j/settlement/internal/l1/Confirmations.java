@@ -11,7 +11,6 @@ import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.support.internal.chain.PositionSearch;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.ConfirmCalls;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -79,14 +78,12 @@ public final class Confirmations implements ConfirmCalls {
     if (!isDue) {
       return Optional.empty();
     }
-    // The state takes several requests, which must see the same L1 block.
-    String head = Json.quantity(provider.call("eth_blockNumber").counter());
-    Optional<AcceptedState> state = AcceptedState.read(provider, lightClient.get(), genesis, head);
+    Optional<AcceptedState> state =
+        AcceptedState.read(provider, lightClient.get(), genesis, provider.head());
     Optional<SettledBlock> proof = Optional.empty();
     if (state.isPresent()) {
       Block top = chain.block(state.get().height());
-      if (!new LightClientContract(provider, lightClient.get())
-          .has(state.get().state(top), state.get().slot(), head)) {
+      if (state.get().slotOf(state.get().state(top), 0).isEmpty()) {
         throw new IOException("a node returned another block than the light client has accepted");
       }
       proof = proof(state.get(), top, next);

@@ -37,7 +37,7 @@ public final class EpochEnds {
   /** Returns the end of the light client's epoch if that has ended, or else the call within it. */
   public Optional<Batch> next(LightClientContract lightClient, Within within)
       throws IOException, InterruptedException {
-    LightClientContract.Newest newest = lightClient.newest();
+    LightClientContract.Newest newest = lightClient.requireNewest("latest");
     long epoch = newest.epoch();
     Membership latest = epochs().latest();
     if (epoch > latest.epoch().value()) {

@@ -27,21 +27,17 @@ public final class InboxContract extends MessageQueue {
   /** Returns the data that creates an inbox. The light client may be address zero. */
   public static Bytes inbox(Hash genesis, EthereumAddress lightClient, long step, Duration window)
       throws IOException {
-    return creation("Inbox", genesis, lightClient, step, window);
-  }
-
-  /** Returns the data that creates a bridge. The transaction's value funds it. */
-  public static Bytes bridge(Hash genesis, EthereumAddress lightClient, long step, Duration window)
-      throws IOException {
-    return creation("Bridge", genesis, lightClient, step, window);
-  }
-
-  private static Bytes creation(
-      String name, Hash genesis, EthereumAddress lightClient, long step, Duration window)
-      throws IOException {
     return Payment.creation(
-        ContractCode.code(name),
-        new AbiWriter().word(genesis).address(lightClient).number(step).number(window.toSeconds()));
+        ContractCode.code("Inbox"), arguments(genesis, lightClient, step, window));
+  }
+
+  static AbiWriter arguments(
+      Hash genesis, EthereumAddress lightClient, long step, Duration window) {
+    return new AbiWriter()
+        .word(genesis)
+        .address(lightClient)
+        .number(step)
+        .number(window.toSeconds());
   }
 
   /** Returns the exit address that a bridge at this address has, also before it is deployed. */

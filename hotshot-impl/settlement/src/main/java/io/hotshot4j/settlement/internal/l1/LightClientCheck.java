@@ -31,8 +31,7 @@ public record LightClientCheck(
   public Optional<String> doubt() throws IOException {
     LightClientContract contract = new LightClientContract(provider, address);
     String block = provider.call("eth_blockNumber").text(); // An epoch may end between two calls.
-    Optional<LightClientContract.Newest> newest = contract.newest(block);
-    long epoch = newest.orElseThrow(() -> new IOException(address + " has no code")).epoch();
+    long epoch = contract.requireNewest(block).epoch();
     List<String> problems = new ArrayList<>();
     Optional<EthereumCommittee> current = known.find(epoch, any -> true, problems);
     if (current.isPresent() && !current.get().hash().equals(contract.committee(block))) {

@@ -2,7 +2,6 @@ package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -13,14 +12,12 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Reads a {@code LightClient} contract. Blocks are named by a tag or a hex number. */
-public final class LightClientContract {
+public record LightClientContract(Contract contract) {
   /** The type of a finalized state in a function's signature. */
   public static final String STATE = "(uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32)";
 
   /** The parameters of the functions that take a state with its certificate. */
   public static final String ARGUMENTS = "(" + STATE + ",bytes,bytes)";
-
-  private final Contract contract;
 
   /**
    * The newest state that the contract has accepted. Before the first, all but the epoch is zero.
@@ -33,10 +30,6 @@ public final class LightClientContract {
   /** Creates a reader for the contract at an address. */
   public LightClientContract(Rpc provider, EthereumAddress address) {
     this(new Contract(provider, address));
-  }
-
-  LightClientContract(Contract contract) {
-    this.contract = contract;
   }
 
   /** Returns the light client that a contract names with its function {@code lightClient()}. */
@@ -67,8 +60,9 @@ public final class LightClientContract {
     return words.isEmpty() ? Optional.empty() : Optional.of(newest(words.get()));
   }
 
-  Newest newest() throws IOException {
-    return newest(contract.read("newest()", 4));
+  /** Like {@link #newest(String)}, for a contract that must exist. */
+  public Newest requireNewest(String block) throws IOException {
+    return newest(contract.read(block, "newest()", new AbiWriter(), 4));
   }
 
   private static Newest newest(Bytes words) throws IOException {
@@ -82,14 +76,6 @@ public final class LightClientContract {
   /** Returns the hash of the committee that signs the next state, as of an L1 block. */
   public Hash committee(String block) throws IOException {
     return hashAt(contract.read(block, "committee()", new AbiWriter(), 1), 0);
-  }
-
-  /** Returns whether a slot of the history holds this state, as of an L1 block. */
-  public boolean has(FinalizedState state, long slot, String block) throws IOException {
-    AbiWriter arguments = new AbiWriter();
-    state.words().forEach(arguments::word);
-    String function = "isFinalized(" + STATE + ",uint256)";
-    return Contract.number(contract.read(block, function, arguments.number(slot), 1), 0) != 0;
   }
 
   /** Returns the call that gives the contract a state with its certificate. */

@@ -34,7 +34,7 @@ public final class SealedUrls {
 
   /** Returns the URLs as they were registered, those of the latest seal first. */
   public List<String> read() throws IOException {
-    return l1.fromOne(one -> read(one.call("eth_blockNumber").counter()));
+    return l1.fromOne(one -> read(one.head()));
   }
 
   private List<String> read(long head) throws IOException {

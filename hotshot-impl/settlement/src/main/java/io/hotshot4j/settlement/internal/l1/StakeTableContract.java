@@ -168,7 +168,7 @@ public final class StakeTableContract {
 
   /** Returns the latest seal. It names the block, which "latest" lacks at a back end that lags. */
   public Optional<Seal> lastSeal(Hash genesis) throws IOException {
-    long head = contract.provider().call("eth_blockNumber").counter();
+    long head = contract.provider().head();
     return sealed(Json.quantity(head), head, genesis);
   }
 

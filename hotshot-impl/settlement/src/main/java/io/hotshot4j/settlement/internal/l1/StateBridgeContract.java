@@ -12,17 +12,16 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@code StateBridge} in the latest L1 block, and builds its calls. Thread-safe. */
-public final class StateBridgeContract {
-  private final Contract contract;
-  private final InboxContract queue;
+public final class StateBridgeContract extends MessageQueue {
   private volatile @Nullable Terms verified;
 
   /** The contract's constants, which its address proves. */
-  public record Terms(StateBridgeCode code, Hash genesis, L1Bridge bridge) {
+  public record Terms(BridgeKind code, Hash genesis, L1Bridge bridge) {
     /** Returns the light client's address. */
     public EthereumAddress lightClient() {
       return new EthereumAddress(bridge.lightClient());
@@ -45,8 +44,7 @@ public final class StateBridgeContract {
 
   /** Creates a reader for the contract at an address. */
   public StateBridgeContract(Rpc provider, EthereumAddress address) {
-    contract = new Contract(provider, address);
-    queue = new InboxContract(provider, address);
+    super(provider, address);
   }
 
   /** Returns the call that deposits. */
@@ -69,27 +67,12 @@ public final class StateBridgeContract {
     return arguments.bytes(path.toBytes()).call("claim(bytes,uint64,bytes)");
   }
 
-  /** Returns the provider that is asked. */
-  public Rpc provider() {
-    return contract.provider();
-  }
-
-  /** Returns the contract's address. */
-  public EthereumAddress address() {
-    return contract.address();
-  }
-
-  /** Returns its queue of messages. */
-  public InboxContract queue() {
-    return queue;
-  }
-
   /** Returns the constants. They are kept once the address has proved them. */
   public Terms terms() throws IOException {
     Terms known = verified;
     if (known == null) {
       try {
-        known = provider().fromOne(one -> readConstants());
+        known = contract().provider().fromOne(one -> readConstants());
       } catch (Contract.Refused e) {
         // The genuine contract's getters never revert, but a back end may not have it yet.
         throw e.hasNoCode() ? e : new NotGenuineException(address());
@@ -100,11 +83,11 @@ public final class StateBridgeContract {
   }
 
   private Terms readConstants() throws IOException {
-    Hash genesis = queue.genesis();
-    Bytes lightClient = queue.lightClient().orElse(EthereumAddress.ZERO).bytes();
+    Hash genesis = genesis();
+    Bytes lightClient = lightClient().orElse(EthereumAddress.ZERO).bytes();
     Bytes own = address().bytes();
-    L1Bridge bridge = new L1Bridge(own, own, lightClient, queue.step(), queue.window(), false);
-    StateBridgeCode code = StateBridgeCode.of(provider());
+    L1Bridge bridge = new L1Bridge(own, own, lightClient, step(), window(), false);
+    BridgeKind code = BridgeKind.state(contract().provider().call("eth_chainId").counter());
     if (!BridgeCreation.isGenuine(code, genesis, bridge)) {
       throw new NotGenuineException(address());
     }
@@ -113,23 +96,24 @@ public final class StateBridgeContract {
 
   /** Throws unless the contract exists. */
   public void requireCode() throws IOException {
-    if (!BridgeCreation.exists(provider(), address())) {
-      throw contract.noCode("genesis()");
+    if (!BridgeCreation.exists(contract().provider(), address())) {
+      throw contract().noCode("genesis()");
     }
   }
 
   /** Returns whether it has ever accepted deposits. */
   public boolean isOpen() throws IOException {
-    return contract.number("isOpen()") != 0;
+    return contract().number("isOpen()") != 0;
   }
 
   /** Returns the highest number of withdrawals whose root is stored. */
   long withdrawals() throws IOException {
-    return contract.number("withdrawals()");
+    return contract().number("withdrawals()");
   }
 
   /** Returns whether a withdrawal has been claimed. */
   public boolean isPaid(long index) throws IOException {
-    return Contract.number(contract.read("paid(uint64)", new AbiWriter().number(index), 1), 0) != 0;
+    return Contract.number(contract().read("paid(uint64)", new AbiWriter().number(index), 1), 0)
+        != 0;
   }
 }

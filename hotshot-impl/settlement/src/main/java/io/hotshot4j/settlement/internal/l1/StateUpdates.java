@@ -2,7 +2,6 @@ package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
-import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.Destination;
@@ -40,26 +39,8 @@ public final class StateUpdates implements Destination {
   /**
    * Creates the destination of a node.
    *
-   * @param node gives the node's latest run
-   * @param sequencers the source of the signatures that the node's peers do not send
    * @param onDemand states are posted on demand if this is a bridge that uses the light client
    */
-  public StateUpdates(
-      Scheduler scheduler,
-      Supplier<SignatureExchange> node,
-      Optional<HttpCertificates> sequencers,
-      Optional<EthereumAddress> onDemand) {
-    this(
-        scheduler,
-        () -> node.get().requireRunning().chain(),
-        () -> {
-          Certificates peers = node.get().certificates();
-          return sequencers.map(http -> http.after(peers)).orElse(peers);
-        },
-        onDemand);
-  }
-
-  /** Creates a destination from a chain and a source of signatures. */
   public StateUpdates(
       Scheduler scheduler,
       SettledHeights.Source node,
@@ -96,7 +77,7 @@ public final class StateUpdates implements Destination {
   public long writtenUntil(Contract contract) throws IOException {
     LightClientContract lightClient = new LightClientContract(contract);
     lightClient.requireGenesis(chain().genesis());
-    return lightClient.newest().height();
+    return lightClient.requireNewest("latest").height();
   }
 
   @Override

@@ -28,4 +28,9 @@ public interface Rpc {
   default <T> T fromOne(Read<T> read) throws IOException {
     return read.from(this);
   }
+
+  /** Returns the number of the latest block. Reads that must agree use it as their block. */
+  default long head() throws IOException {
+    return call("eth_blockNumber").counter();
+  }
 }

@@ -7,9 +7,11 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -113,6 +115,21 @@ public record Contract(Rpc provider, EthereumAddress address) {
     return new RpcException(
         "%s gave a malformed answer for %s: %s".formatted(provider, what, why),
         RpcException.Kind.MALFORMED);
+  }
+
+  /** Returns the contract's events with a signature's hash, in an inclusive range of blocks. */
+  public List<Json> logs(Hash event, long from, long to) throws IOException {
+    Map<String, Object> filter =
+        Map.of(
+            "address",
+            address.toString(),
+            "topics",
+            List.of(event.toString()),
+            "fromBlock",
+            Json.quantity(from),
+            "toBlock",
+            Json.quantity(to));
+    return provider.call("eth_getLogs", filter).items();
   }
 
   /** Calls a getter that returns a hash. */

@@ -45,7 +45,7 @@ public final class FinalizedValue<T> {
   }
 
   private void remember(Rpc provider, At<T> value) throws IOException {
-    long number = provider.call("eth_blockNumber").counter();
+    long number = provider.head();
     L1Header head = L1Header.read(provider, number);
     Optional<T> found = value.read(Json.quantity(number));
     if (found.isPresent() && L1Header.read(provider, number).equals(head)) {

@@ -135,11 +135,6 @@ public final class L1Client implements Rpc, AutoCloseable {
     providers.endPreference();
   }
 
-  /** Returns the number of the latest block. Reads that must agree use it as their block. */
-  public long head() throws IOException {
-    return call("eth_blockNumber").counter();
-  }
-
   /** Returns the number of the finalized block. All callers share one request in each pace. */
   public long finalized() throws IOException {
     Finality known = finality;

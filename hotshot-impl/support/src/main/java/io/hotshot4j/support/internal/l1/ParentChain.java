@@ -48,7 +48,7 @@ public final class ParentChain {
    */
   public static void requireFollowable(Rpc l1) throws IOException {
     // The call names its block, so a server that lags fails instead of returning another number.
-    long head = l1.call("eth_blockNumber").counter();
+    long head = l1.head();
     Bytes seen = probe(l1, Json.quantity(head));
     requireSame("block number", Contract.number(seen, 1), head);
     requireSame("chain id", Contract.number(seen, 0), l1.call("eth_chainId").counter());
