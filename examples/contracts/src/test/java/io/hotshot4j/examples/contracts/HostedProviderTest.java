@@ -70,7 +70,7 @@ class HostedProviderTest {
     time.sleep(Duration.ofMillis(999));
     HttpURLConnection http = (HttpURLConnection) l1.url().toURL().openConnection();
     http.setDoOutput(true);
-    http.getOutputStream().write(Json.write(Map.of("method", "eth_chainId")));
+    http.getOutputStream().write(Json.write(Map.of("id", 1, "method", "eth_blockNumber")));
     assertEquals(429, http.getResponseCode());
     assertEquals("1", http.getHeaderField("Retry-After"));
     time.sleep(Duration.ofMillis(1));
