@@ -140,7 +140,7 @@ public final class EvmNodeProgram extends NodeProgram {
 
   @Override
   protected List<URI> l1Providers() {
-    return l1.providers();
+    return l1Inbox().isPresent() || l1.hasLightClient() ? l1.providers() : List.of();
   }
 
   @Override
@@ -152,7 +152,9 @@ public final class EvmNodeProgram extends NodeProgram {
     NodeOptions.PROGRAM.requireNoRefusedOption(program());
     SequencerSettings settings = settings();
     var execution = blocks.get();
-    l1.check(l1Inbox().isPresent());
+    // A provider in the environment may be meant for other commands.
+    l1.check(
+        l1Inbox().isPresent() || !program().getParseResult().hasMatchedOption("--l1-provider"));
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
     EngineExecution executor = new EngineExecution(blocks.connect(engine), execution, l1);

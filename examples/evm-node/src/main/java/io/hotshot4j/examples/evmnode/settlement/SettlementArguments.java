@@ -101,18 +101,23 @@ public final class SettlementArguments {
     return l1.providers();
   }
 
+  /** Returns whether {@code --light-client} is set. */
+  public boolean hasLightClient() {
+    return lightClient != null;
+  }
+
   /** Returns whether the execution client's finalized block follows L1. */
   public boolean finalizes() {
     return finalized == Finalized.SETTLED;
   }
 
   /** Throws a {@link ProgramException} if an option lacks another that it needs. */
-  public void check(boolean hasInbox) {
+  public void check(boolean allowsProvider) {
     boolean hasPayer = l1.mnemonic().isPresent();
     if (lightClient == null) {
       refuseWithoutLightClient(finalizes(), "--finalized settled");
       refuseWithoutLightClient(hasPayer, "--sequencer-mnemonic");
-      refuseWithoutLightClient(!hasInbox && !l1.providers().isEmpty(), "--l1-provider");
+      refuseWithoutLightClient(!allowsProvider && !l1.providers().isEmpty(), "--l1-provider");
     } else if (l1.providers().isEmpty()) {
       throw new ProgramException("--light-client requires --l1-provider, the JSON-RPC URL of L1");
     }

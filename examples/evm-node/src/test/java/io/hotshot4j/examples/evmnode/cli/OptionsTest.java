@@ -186,4 +186,11 @@ class OptionsTest {
   void thePortIsRequired() {
     Command.run("--cdn-url=tcp://127.0.0.1:4").assertFails(2, "missing", "--port");
   }
+
+  @Test
+  void aProviderWithoutAContractIsRefusedOnlyAsAnOption() {
+    environment.put(PREFIX + "L1_PROVIDER", "http://127.0.0.1:5");
+    run().assertFails(1, "cannot read the JWT secret");
+    run("--l1-provider=http://127.0.0.1:5").assertFails(1, "requires --light-client");
+  }
 }
