@@ -17,11 +17,11 @@ import java.util.function.Function;
 /** Reads the batches that may follow a position. Not thread-safe. */
 final class BatchReader {
   /** The provider's answers show that the follower is configured for the wrong inbox. */
-  static final class WrongInbox extends L1Fault {
+  static final class WrongInbox extends IOException {
     private static final long serialVersionUID = 1L;
 
     WrongInbox(String message) {
-      super(Kind.CONTRACT, message);
+      super(message);
     }
   }
 
@@ -194,7 +194,7 @@ final class BatchReader {
   private void requireAllowed(L1Bridge found) throws IOException {
     Optional<String> objection = bridge.orElseThrow().apply(found);
     if (objection.isPresent()) {
-      throw new L1Fault(L1Fault.Kind.OBJECTION, objection.get());
+      throw new IOException(objection.get());
     }
   }
 

@@ -119,7 +119,7 @@ final class PacedProvider implements Provider {
   @Override
   public long count() throws IOException {
     if (count == null || hasPassed(COUNT_AGE, countedNanos)) {
-      long sent = rpc.count();
+      long sent = rpc.queue().count();
       // While a message waits, an answer that left it out may have been false.
       withoutMessages.removeIf(range -> range.first() < sent);
       countedNanos = l1.scheduler().nanoTime();
@@ -131,7 +131,7 @@ final class PacedProvider implements Provider {
   @Override
   public long confirmed() throws IOException {
     if (confirmed == null) {
-      confirmed = rpc.confirmed();
+      confirmed = rpc.queue().next();
     }
     return confirmed;
   }

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.Provider.Terms;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -23,13 +24,12 @@ import java.util.Optional;
  * word their errors differently (doc/guide/l1.md#providers), so an error's text only selects the
  * advice that is added to it.
  */
-record RpcProvider(Rpc rpc, EthereumAddress inbox) implements Provider {
+record RpcProvider(Rpc rpc, EthereumAddress inbox) {
 
   private static final int WORD = 32;
   private static final String READ = "read(uint64,uint64)";
 
-  @Override
-  public Terms terms() throws IOException {
+  Terms terms() throws IOException {
     MessageQueue queue = queue();
     try {
       Hash genesis = queue.genesis();
@@ -50,19 +50,12 @@ record RpcProvider(Rpc rpc, EthereumAddress inbox) implements Provider {
     }
   }
 
-  @Override
-  public long finalized() throws IOException {
-    return L1Header.read(rpc, L1Header.FINALIZED).number();
-  }
-
-  @Override
-  public L1Block block(long number) throws IOException {
+  L1Block block(long number) throws IOException {
     L1Header block = L1Header.read(rpc, number);
     return new L1Block(number, block.hash(), block.timeSeconds());
   }
 
-  @Override
-  public List<L1Message> read(long first, long until) throws IOException {
+  List<L1Message> read(long first, long until) throws IOException {
     Contract contract = queue().contract();
     try {
       Bytes result = contract.call("latest", READ, new AbiWriter().number(first).number(until));
@@ -101,17 +94,7 @@ record RpcProvider(Rpc rpc, EthereumAddress inbox) implements Provider {
         : "";
   }
 
-  @Override
-  public long count() throws IOException {
-    return queue().count();
-  }
-
-  @Override
-  public long confirmed() throws IOException {
-    return queue().next();
-  }
-
-  private MessageQueue queue() {
+  MessageQueue queue() {
     return new MessageQueue(rpc, inbox);
   }
 }

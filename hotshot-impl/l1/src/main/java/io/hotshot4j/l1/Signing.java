@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
-import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -59,7 +58,7 @@ final class Signing {
   private volatile long undelivered;
   private volatile long malformed;
   private volatile boolean signs;
-  private volatile Optional<L1Fault> problem = Optional.empty();
+  private volatile Optional<String> problem = Optional.empty();
 
   Signing(
       BatchReader reader,
@@ -101,10 +100,7 @@ final class Signing {
       }
       signs = isMember;
       undelivered = reading.undelivered();
-      problem =
-          ignored < PATIENCE
-              ? Optional.empty()
-              : Optional.of(new L1Fault(L1Fault.Kind.NOT_INCLUDED, NOT_INCLUDED));
+      problem = ignored < PATIENCE ? Optional.empty() : Optional.of(NOT_INCLUDED);
     } catch (IOException e) {
       malformed = malformed + (Provider.isMalformed(e) ? 1 : 0);
       fail(e);
@@ -114,11 +110,7 @@ final class Signing {
   /** Reports a failure until the next poll succeeds. */
   void fail(Exception failure) {
     signs = false;
-    problem = Optional.of(L1Fault.of(failure));
-  }
-
-  Optional<L1Fault> fault() {
-    return problem;
+    problem = Optional.of(Problems.text(failure));
   }
 
   /**
@@ -160,8 +152,7 @@ final class Signing {
           crypto.signer().sign(L1Batch.statement(domain, batch)).toCompletableFuture(),
           SIGNER_TIMEOUT);
     } catch (ExecutionException | TimeoutException e) {
-      throw new L1Fault(
-          L1Fault.Kind.SIGNER, "the node's signer did not sign the batch: " + Problems.describe(e));
+      throw new IOException("the node's signer did not sign the batch: " + Problems.describe(e));
     }
   }
 
@@ -187,11 +178,6 @@ final class Signing {
 
   L1Status status(Optional<L1Position> position) {
     List<PublicKey> missing = signs ? signed.missing() : List.of();
-    return new L1Status(
-        position,
-        undelivered,
-        missing,
-        malformed + mailbox.dropped(),
-        problem.map(L1Fault::getMessage));
+    return new L1Status(position, undelivered, missing, malformed + mailbox.dropped(), problem);
   }
 }

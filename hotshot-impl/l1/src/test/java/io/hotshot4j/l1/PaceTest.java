@@ -61,8 +61,8 @@ class PaceTest {
     }
   }
 
-  private Optional<L1Fault.Kind> fault() {
-    return network.members.get(0).fault().map(L1Fault::kind);
+  private String problem() {
+    return network.members.get(0).status(Optional.empty()).problem().orElse("");
   }
 
   @Test
@@ -107,7 +107,7 @@ class PaceTest {
     providers.get(0).fork = 1;
     spare.fork = 1;
     run(1);
-    assertEquals(Optional.of(L1Fault.Kind.OTHER_HISTORY), fault());
+    assertTrue(problem().contains("L1 has reverted a finalized block"), problem());
   }
 
   @Test
@@ -116,14 +116,14 @@ class PaceTest {
     providers.get(0).otherwise = TimedProvider.error(402, 402, "daily quota used up", "");
     spare.genesis = Hash.ZERO;
     run(7);
-    assertEquals(Optional.of(L1Fault.Kind.CONTRACT), fault());
+    assertTrue(problem().contains("belongs to the genesis"), problem());
     spare.genesis = Samples.GENESIS.hash();
     spare.fork = 1;
     run(1);
-    assertEquals(Optional.of(L1Fault.Kind.OTHER_HISTORY), fault());
+    assertTrue(problem().contains("L1 has reverted a finalized block"), problem());
     spare.fork = 0;
     run(1);
-    assertEquals(Optional.empty(), fault());
+    assertEquals("", problem());
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.L1Header;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -97,7 +98,7 @@ class RpcProviderTest {
     assertEquals(SENDER, bridge.exit().toHex());
     assertEquals(60, bridge.window().toSeconds());
     assertEquals("00".repeat(19) + "09", bridge.lightClient().toHex());
-    assertEquals(3, provider.confirmed());
+    assertEquals(3, provider.queue().next());
   }
 
   @Test
@@ -258,18 +259,18 @@ class RpcProviderTest {
     assertTrue(failure(error(3, "revert\\n".repeat(9999), ""), "read").toString().length() < 1000);
 
     answers.add(result(word(9)));
-    assertEquals(9, provider.count());
+    assertEquals(9, provider.queue().count());
   }
 
   private IOException failure(String answer, String request) {
     answers.add(answer);
     Executable call =
         switch (request) {
-          case "finalized" -> provider::finalized;
+          case "finalized" -> () -> L1Header.read(provider.rpc(), L1Header.FINALIZED);
           case "block" -> () -> provider.block(5);
           case "read" -> () -> provider.read(0, 5);
           case "terms" -> provider::terms;
-          default -> provider::count;
+          default -> provider.queue()::count;
         };
     IOException failure = assertThrows(IOException.class, call, answer);
     StringWriter trace = new StringWriter();
