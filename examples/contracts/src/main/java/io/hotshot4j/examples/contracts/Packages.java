@@ -11,24 +11,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The packages of a lock file, installed into a directory by npm. */
-final class Packages {
+/** The packages of the lock file next to {@code owner}, installed into a directory by npm. */
+record Packages(Path directory, Path npm, Class<?> owner) {
   private static final String LOCK = "package-lock.json";
-
-  private final Path directory;
-  private final Path npm;
-  private final Class<?> owner;
 
   /** The packages of this module. */
   Packages(Path directory, Path npm) {
     this(directory, npm, Packages.class);
-  }
-
-  /** The packages of the lock file that is a resource next to {@code owner}. */
-  Packages(Path directory, Path npm, Class<?> owner) {
-    this.owner = owner;
-    this.directory = directory;
-    this.npm = npm;
   }
 
   /** Where they are. */

@@ -1,15 +1,12 @@
 package io.hotshot4j.examples.l2adaptor;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.light.Checkpoint;
-import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.http.Http;
-import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.net.URI;
@@ -49,7 +46,8 @@ public final class KnownNetwork {
               .formatted(told.get(), file.get(), kept.get()));
     }
     Hash genesis = told.or(() -> kept).orElseGet(() -> ask(nodes));
-    file.filter(path -> kept.isEmpty()).ifPresent(path -> keep(path, genesis));
+    file.filter(path -> kept.isEmpty())
+        .ifPresent(path -> Directories.storeLine(path, genesis.toString()));
     return genesis;
   }
 
@@ -96,15 +94,6 @@ public final class KnownNetwork {
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
           file + " does not contain a genesis hash: " + e.getMessage(), e);
-    }
-  }
-
-  private static void keep(Path file, Hash genesis) {
-    try {
-      Directories.createForState(file.resolveSibling(""));
-      DurableFiles.write(file, Bytes.ofUtf8(genesis + "\n").toByteArray());
-    } catch (IOException e) {
-      throw new IllegalArgumentException("cannot write " + file + ": " + Problems.describe(e), e);
     }
   }
 

@@ -1,7 +1,10 @@
 package io.hotshot4j.examples.common.file;
 
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.Mounts;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -25,6 +28,16 @@ public final class Directories {
       Mounts.SYSTEM.requireMounted(directory);
     }
     create(directory);
+  }
+
+  /** Stores one line in a file of a state directory, or throws {@link IllegalArgumentException}. */
+  public static void storeLine(Path file, String line) {
+    try {
+      createForState(file.resolveSibling(""));
+      DurableFiles.write(file, (line + "\n").getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot write " + file + ": " + Problems.describe(e), e);
+    }
   }
 
   /** Returns whether a sequencer or an L2 adaptor keeps its state in a directory. */

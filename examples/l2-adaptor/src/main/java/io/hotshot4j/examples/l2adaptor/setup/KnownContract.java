@@ -1,11 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.setup;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.Problems;
@@ -81,7 +79,7 @@ public final class KnownContract {
     }
     ContractFacts facts = read(providers, address);
     require(facts, expected);
-    file.ifPresent(path -> store(path, facts));
+    file.ifPresent(path -> Directories.storeLine(path, line(facts)));
     return Optional.of(facts);
   }
 
@@ -170,19 +168,12 @@ public final class KnownContract {
     return field.equals(ABSENT) ? Optional.empty() : Optional.of(parser.apply(field));
   }
 
-  private static void store(Path file, ContractFacts facts) {
-    String line =
-        String.join(
-            " ",
-            facts.address().toString(),
-            Long.toUnsignedString(facts.namespace()),
-            facts.genesis().map(Hash::toString).orElse(ABSENT),
-            facts.firstHeight().map(String::valueOf).orElse(ABSENT));
-    try {
-      Directories.createForState(file.resolveSibling(""));
-      DurableFiles.write(file, Bytes.ofUtf8(line + "\n").toByteArray());
-    } catch (IOException e) {
-      throw new IllegalArgumentException("cannot write " + file + ": " + Problems.describe(e), e);
-    }
+  private static String line(ContractFacts facts) {
+    return String.join(
+        " ",
+        facts.address().toString(),
+        Long.toUnsignedString(facts.namespace()),
+        facts.genesis().map(Hash::toString).orElse(ABSENT),
+        facts.firstHeight().map(String::valueOf).orElse(ABSENT));
   }
 }

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -40,13 +39,12 @@ public record ContractFacts(
     Contract rollup = new Contract(provider, address);
     long namespace = rollup.read("namespace()", 1).asReadOnlyBuffer().getLong(Hash.LENGTH - 8);
     if (has(code, FIRST_HEIGHT)) {
-      long firstHeight = Contract.number(rollup.read(FIRST_HEIGHT, 1), 0);
+      long firstHeight = rollup.number(FIRST_HEIGHT);
       return new ContractFacts(address, namespace, genesis(rollup), Optional.of(firstHeight));
     }
     Optional<Hash> genesis = Optional.empty();
     if (operator(rollup).isEmpty()) {
-      EthereumAddress lightClient = Contract.addressAt(rollup.read("lightClient()", 1), 0);
-      genesis = genesis(new Contract(provider, lightClient));
+      genesis = genesis(new Contract(provider, rollup.address("lightClient()")));
     }
     return new ContractFacts(address, namespace, genesis, Optional.empty());
   }
@@ -63,7 +61,7 @@ public record ContractFacts(
 
   /** Returns a rollup contract's operator; empty in phase 2. */
   static Optional<EthereumAddress> operator(Contract rollup) throws IOException {
-    return Optional.of(Contract.addressAt(rollup.read("operator()", 1), 0))
+    return Optional.of(rollup.address("operator()"))
         .filter(operator -> !operator.equals(EthereumAddress.ZERO));
   }
 
@@ -72,7 +70,6 @@ public record ContractFacts(
   }
 
   private static Optional<Hash> genesis(Contract contract) throws IOException {
-    Bytes word = contract.read("genesis()", 1);
-    return Optional.of(Hash.of(word.toByteArray()));
+    return Optional.of(contract.hash("genesis()"));
   }
 }

@@ -12,10 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Looks up in a rollup contract where blocks of HotShot are fixed. */
-public final class FixedBlocks {
+public record FixedBlocks(Rpc provider, EthereumAddress rollup) {
   private static final String SEQUENCED = "Sequenced(uint64,uint64,uint64,bytes32)";
-
-  private final Contract contract;
 
   /**
    * Where a block is fixed.
@@ -26,17 +24,11 @@ public final class FixedBlocks {
    */
   public record Fixed(String transaction, String what, Hash accumulator) {}
 
-  /** Of the contract at an address. */
-  public FixedBlocks(Rpc provider, EthereumAddress rollup) {
-    this.contract = new Contract(provider, rollup);
-  }
-
   /** The L1 transaction that has fixed what the block at a height has of the rollup. */
   public Optional<Fixed> find(long height) throws IOException {
     String sequenced = Keccak.hash(Bytes.ofUtf8(SEQUENCED)) + "";
-    Map<String, String> filter =
-        Map.of("address", contract.address().toString(), "fromBlock", "0x0");
-    Json events = contract.provider().call("eth_getLogs", filter);
+    Map<String, String> filter = Map.of("address", rollup.toString(), "fromBlock", "0x0");
+    Json events = provider.call("eth_getLogs", filter);
     for (Json event : events.items()) {
       Bytes words = event.field("data").bytes();
       long from = Contract.number(words, 0);
@@ -47,7 +39,7 @@ public final class FixedBlocks {
             isRange
                 ? "a commitment to blocks " + from + " up to but excluding " + until
                 : "the transactions of block " + from;
-        Hash accumulator = Hash.of(contract.read("accumulator()", 1).toByteArray());
+        Hash accumulator = new Contract(provider, rollup).hash("accumulator()");
         return Optional.of(new Fixed(event.field("transactionHash").text(), what, accumulator));
       }
     }

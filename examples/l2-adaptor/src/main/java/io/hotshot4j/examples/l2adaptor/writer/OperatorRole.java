@@ -10,35 +10,27 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Reads and transfers the operator's role in a phase 1 contract. */
-public final class OperatorRole {
-  private final Contract contract;
-  private final boolean isFixed;
-
-  private OperatorRole(Contract contract, boolean isFixed) {
-    this.contract = contract;
-    this.isFixed = isFixed;
-  }
-
+public record OperatorRole(Contract contract, boolean isFixed) {
   /** Returns the role in this contract, which must be of phase 1. */
   public static OperatorRole of(Rpc provider, EthereumAddress rollup) throws IOException {
     boolean isFixed = ContractFacts.read(provider, rollup).isOfRelease2();
-    OperatorRole role = new OperatorRole(new Contract(provider, rollup), isFixed);
-    if (role.operator().equals(EthereumAddress.ZERO)) {
+    Contract contract = new Contract(provider, rollup);
+    if (ContractFacts.operator(contract).isEmpty()) {
       throw new IOException(rollup + " is a phase 2 contract: it has no operator");
     }
-    return role;
+    return new OperatorRole(contract, isFixed);
   }
 
   /** Returns the account that posts batches. */
   public EthereumAddress operator() throws IOException {
-    return Contract.addressAt(contract.read("operator()", 1), 0);
+    return contract.address("operator()");
   }
 
   /** Returns the account that may accept the role. */
   public Optional<EthereumAddress> proposed() throws IOException {
     return isFixed
         ? Optional.empty()
-        : Optional.of(Contract.addressAt(contract.read("proposedOperator()", 1), 0))
+        : Optional.of(contract.address("proposedOperator()"))
             .filter(address -> !address.equals(EthereumAddress.ZERO));
   }
 

@@ -32,14 +32,14 @@ record StateBatches(
 
   @Override
   public Optional<Batch> next(Contract rollup) throws IOException, InterruptedException {
-    EthereumAddress address = Contract.addressAt(rollup.read("lightClient()", 1), 0);
+    EthereumAddress address = rollup.address("lightClient()");
     Optional<Bytes> end = updates.towards(address.toString(), 0);
     if (end.isPresent()) {
       return Optional.of(batch(end.get(), false, address));
     }
     Contract lightClient = new Contract(rollup.provider(), address);
     long height = hotshotHeight.getAsLong();
-    long written = Contract.number(rollup.read("sequencedUntil()", 1), 0);
+    long written = rollup.number("sequencedUntil()");
     boolean hasBatch = backlog.hasTransaction(written, height);
     // The backlog's blocks may have shown that the epoch has ended.
     Optional<Bytes> update =
