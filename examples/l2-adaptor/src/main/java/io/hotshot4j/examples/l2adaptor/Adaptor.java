@@ -12,7 +12,6 @@ import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.examples.l2adaptor.rpc.Backend;
 import io.hotshot4j.examples.l2adaptor.rpc.RpcServer;
-import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.examples.l2adaptor.writer.RollupPhases;
@@ -60,12 +59,11 @@ public final class Adaptor implements AutoCloseable {
     try {
       Hash genesis =
           KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers());
+      Optional<EthereumAddress> contract = settings.contract();
       Optional<L1Client> l1 =
-          settings
-              .contract()
-              .map(ContractSettings::providers)
-              .filter(urls -> !urls.isEmpty())
-              .or(() -> settings.table().map(TableSettings::providers))
+          Optional.of(settings.providers())
+              .filter(
+                  urls -> !urls.isEmpty() && (contract.isPresent() || settings.table().isPresent()))
               .map(urls -> parts.add(L1Client.open(urls)));
       Supplier<List<URI>> seats = seats(l1, settings, genesis);
       HotShotClient anybody =
@@ -74,7 +72,6 @@ public final class Adaptor implements AutoCloseable {
       JsonRpc rollup = new JsonRpc(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));
       long namespace = settings.namespace().orElse(rules.chainId());
-      Optional<EthereumAddress> contract = settings.contract().map(ContractSettings::address);
       List<Rpc> providers = l1.map(L1Client::providers).orElse(List.of());
       var expected = new KnownContract.Expected(genesis, namespace, settings.firstHeight());
       Optional<ContractFacts> facts =
@@ -103,7 +100,7 @@ public final class Adaptor implements AutoCloseable {
         writer = Optional.of(parts.add(started));
       }
       if (contract.isPresent() && l1.isPresent()) {
-        Optional<Duration> interval = settings.contract().map(ContractSettings::interval);
+        Optional<Duration> interval = Optional.of(settings.interval());
         RollupReader reader = new RollupReader(contract.get(), phase1.get()::parts);
         settlement = Optional.of(parts.add(new FinalityPoller(l1.get(), interval, reader)).start());
       }

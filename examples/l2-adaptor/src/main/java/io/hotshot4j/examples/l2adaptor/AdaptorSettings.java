@@ -4,11 +4,12 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
-import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +27,9 @@ import java.util.Optional;
  * @param storage the directory for pending transactions; empty to keep them in memory
  * @param writer the L1 batch writer's settings; empty to write nothing to L1
  * @param key the account that pays for L1 transactions
+ * @param providers JSON-RPC URLs of L1; empty if the adaptor has no access to L1
  * @param contract the rollup's contract, if it has one; the same as the writer's
+ * @param interval the time between readings of the contract
  * @param firstHeight the first HotShot block of the rollup; empty to use the contract's, or else 1
  * @param opening the terms with which an adaptor without a contract activates a new rollup
  * @param table the stake table whose URLs are used after the {@code sequencers}
@@ -43,13 +46,16 @@ public record AdaptorSettings(
     Optional<Path> storage,
     Optional<WriterSettings> writer,
     Optional<EthereumKey> key,
-    Optional<ContractSettings> contract,
+    List<URI> providers,
+    Optional<EthereumAddress> contract,
+    Duration interval,
     Optional<Long> firstHeight,
     Terms opening,
     Optional<TableSettings> table) {
-  /** Copies the list, and checks that a writer has an account. */
+  /** Copies the lists, and checks that a writer has an account. */
   public AdaptorSettings {
     sequencers = List.copyOf(sequencers);
+    providers = List.copyOf(providers);
     if (writer.isPresent() && key.isEmpty()) {
       throw new IllegalArgumentException(
           "writing to L1 requires a funded account: set --sequencer-mnemonic");

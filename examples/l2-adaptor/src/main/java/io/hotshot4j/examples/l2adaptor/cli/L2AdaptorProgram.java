@@ -9,7 +9,6 @@ import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
-import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -128,8 +127,9 @@ public final class L2AdaptorProgram extends Program {
         arguments.storageDirectory(),
         writer(),
         l1.key(),
-        Optional.ofNullable(arguments.contract)
-            .map(address -> new ContractSettings(address, l1.providers(), arguments.interval)),
+        l1.providers(),
+        Optional.ofNullable(arguments.contract),
+        arguments.interval,
         Optional.ofNullable(arguments.firstHeight),
         opening.terms(l1.key().map(EthereumKey::address).orElse(EthereumAddress.ZERO)),
         Optional.ofNullable(arguments.stakeTable).map(this::table));
@@ -139,7 +139,7 @@ public final class L2AdaptorProgram extends Program {
     if (l1.providers().isEmpty()) {
       throw new ProgramException("--stake-table requires --l1-provider, the JSON-RPC URL of L1");
     }
-    return new TableSettings(address, l1.providers(), arguments.reach.get(), arguments.interval);
+    return new TableSettings(address, arguments.reach.get(), arguments.interval);
   }
 
   private Optional<WriterSettings> writer() {

@@ -5,12 +5,12 @@ import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
-import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,8 +43,9 @@ final class Adaptors {
             Optional.empty(),
             writer,
             key,
-            writer.map(
-                it -> new ContractSettings(it.contract(), List.of(providers), it.interval())),
+            List.of(providers),
+            writer.map(WriterSettings::contract),
+            writer.map(WriterSettings::interval).orElse(Duration.ZERO),
             Optional.empty(),
             new Terms(recipient, Terms.DEFAULT_BLOCK_SECONDS),
             Optional.empty()),

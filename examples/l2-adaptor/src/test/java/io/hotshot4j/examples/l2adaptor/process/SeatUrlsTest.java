@@ -53,15 +53,13 @@ class SeatUrlsTest {
       String client = LightClient.deploy(l1.url(), Wallet.MNEMONIC, genesis);
       String address = StakeTable.deploy(l1.url(), Wallet.MNEMONIC, client, StakeTerms.open(1, 1));
       // The first provider is no L1 node.
+      List<URI> providers = List.of(base, l1.url());
       TableSettings settings =
-          new TableSettings(
-              EthereumAddress.parse(address),
-              List.of(base, l1.url()),
-              Reach.LOOPBACK,
-              Duration.ZERO);
+          new TableSettings(EthereumAddress.parse(address), Reach.LOOPBACK, Duration.ZERO);
+
       try (StakeTable table =
               StakeTable.builder(address, l1.url()).payer(Wallet.MNEMONIC).connect();
-          L1Client rpc = L1Client.open(settings.providers());
+          L1Client rpc = L1Client.open(providers);
           TableUrls urls = urls(rpc, settings, genesis.hash());
           TableUrls foreign = urls(rpc, settings, Hash.ZERO)) {
         table.register(leaver, 1, base + "leaver");

@@ -28,7 +28,6 @@ import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
 import io.hotshot4j.examples.l2adaptor.feed.Position;
 import io.hotshot4j.examples.l2adaptor.feed.RollupNode;
 import io.hotshot4j.examples.l2adaptor.feed.Skip;
-import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract.Expected;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
@@ -375,7 +374,9 @@ class SetupTest {
                 storage,
                 key.map(present -> writer),
                 key,
-                Optional.of(new ContractSettings(rollup, providers, INTERVAL)),
+                providers,
+                Optional.of(rollup),
+                INTERVAL,
                 Optional.empty(),
                 new Terms(EthereumAddress.ZERO, 1),
                 Optional.empty()),

@@ -22,10 +22,6 @@ public class L1Fault extends IOException {
     NODE_BEHIND,
     /** This member has an objection to the bridge or the stake table. */
     OBJECTION,
-    /** The node's signer does not sign. */
-    SIGNER,
-    /** A batch has a quorum, but no block includes it. */
-    NOT_INCLUDED,
     /** The payer cannot afford the transaction. */
     NO_FUNDS,
     /** The base fee has reached the maximum gas price. */
