@@ -41,9 +41,6 @@ final class ModelL1 implements Rpc {
   private static final long UPDATE_GAS = 98_735;
   private static final long CONFIRM_GAS = 193_357;
 
-  /** A client takes a longer run of late answers for a reorganization, which costs a round. */
-  private static final int MAX_LATE_IN_A_ROW = 9;
-
   private static final int STATE_BYTES = 7 * 32;
   private static final Map<Bytes, String> FUNCTIONS =
       Stream.of(
@@ -91,7 +88,6 @@ final class ModelL1 implements Rpc {
   private final List<Storage> blocks = new ArrayList<>();
   private final List<Sent> pool = new ArrayList<>();
   private final Map<String, Object> receipts = new HashMap<>();
-  private int lateInARow;
 
   /** {@code chain} gives what a confirm proves for the state at a height. */
   ModelL1(Scheduler time, BridgeCreation contracts, LongFunction<BridgeAccess.Account> chain)
@@ -172,9 +168,7 @@ final class ModelL1 implements Rpc {
   public Json call(String method, @Nullable Object... parameters) throws RpcException {
     requests++;
     latest();
-    boolean isLate = time.random().nextDouble() < lateShare && lateInARow < MAX_LATE_IN_A_ROW;
-    lateInARow = isLate ? lateInARow + 1 : 0;
-    int head = Math.max(0, blocks.size() - (isLate ? 2 : 1));
+    int head = Math.max(0, blocks.size() - (time.random().nextDouble() < lateShare ? 2 : 1));
     try {
       Object answer =
           answer(method, Arrays.stream(parameters).map(Objects::requireNonNull).toList(), head);
