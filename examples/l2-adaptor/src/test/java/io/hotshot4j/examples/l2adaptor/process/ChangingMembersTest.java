@@ -13,6 +13,7 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Envelope;
+import io.hotshot4j.examples.l2adaptor.SignedStates;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
@@ -23,7 +24,6 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -97,16 +97,13 @@ class ChangingMembersTest {
 
       FinalizedState forged =
           new FinalizedState(1, 1 << 30, Hash.ZERO, Hash.ZERO, 1, 1, founders.hash());
-      StateCertificate certificate = new StateCertificate(genesis.hash(), forged, founders);
-      for (int i = 0; i < 4; i++) {
-        certificate.add(
-            EthereumKey.ofMember(hotshot.key(i)::deriveSecret)
-                .sign(forged.signingHash(genesis.hash())));
-      }
       Bytes update =
-          certificate
-              .arguments()
-              .call("update((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)");
+          SignedStates.call(
+              "update",
+              genesis.hash(),
+              forged,
+              founders,
+              List.of(hotshot.key(0), hotshot.key(1), hotshot.key(2)));
       assertThrows(RpcErrorException.class, () -> call(l1, lightClient, update));
       call(l1, deployment.lightClient(Membership.of(genesis), urls), update); // Still in epoch 1.
 

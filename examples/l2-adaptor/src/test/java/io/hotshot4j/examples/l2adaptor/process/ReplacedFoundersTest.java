@@ -17,7 +17,6 @@ import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
-import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.l1.Contract;
@@ -75,7 +74,7 @@ class ReplacedFoundersTest {
   private Anvil l1;
   private Anvil l2;
   private String table = "";
-  private LightClientContract lightClient;
+  private Contract lightClient;
   private Contract rollup;
   private Program adaptor;
   private JsonRpc wallets;
@@ -156,7 +155,7 @@ class ReplacedFoundersTest {
     String hash = "--genesis=" + network.hash();
     String contracts = deploy("deploy", urls, hash, "--namespace=" + Wallet.CHAIN);
     String client = address("light client", contracts);
-    lightClient = new LightClientContract(l1.rpc(), EthereumAddress.parse(client));
+    lightClient = new Contract(l1.rpc(), EthereumAddress.parse(client));
     rollup = new Contract(l1.rpc(), EthereumAddress.parse(address("rollup", contracts)));
     String inbox = address("inbox", deploy("deploy-inbox", hash, "--light-client=" + client));
     String terms = "--open --minimum=1 --floor=4 --period=1s --light-client=" + client;
@@ -269,7 +268,7 @@ class ReplacedFoundersTest {
     Eventually.retryUntil(
         "a batch beyond " + height,
         () -> Contract.number(rollup.read("sequencedUntil()", 1), 0) > height);
-    long epoch = lightClient.newest("latest").orElseThrow().epoch();
+    long epoch = Contract.number(lightClient.read("newest()", 4), 0);
     assertEquals(status(node).path("epoch").asLong(), epoch);
     step("settled height %d in epoch %d".formatted(height, epoch));
   }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.harness.Anvil;
-import io.hotshot4j.settlement.internal.l1.ContractCode;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import java.io.InputStream;
@@ -75,7 +75,7 @@ class WalletsTest {
                 library,
                 url,
                 Wallet.MNEMONIC,
-                "0x" + ContractCode.lightClientCode().toHex(),
+                "0x" + Contracts.lightClient().toHex(),
                 GENESIS.toString(),
                 COMMITTEE.toString())
             .directory(packages.toFile())
@@ -102,7 +102,7 @@ class WalletsTest {
     Web3j web3j = Web3j.build(new HttpService(url));
     try {
       AbiWriter arguments = new AbiWriter().word(GENESIS).number(1).word(COMMITTEE);
-      String data = "0x" + ContractCode.lightClientCode().toHex() + arguments.toBytes().toHex();
+      String data = "0x" + Contracts.lightClient().toHex() + arguments.toBytes().toHex();
       long chainId = web3j.ethChainId().send().getChainId().longValueExact();
       String hash =
           new RawTransactionManager(web3j, account, chainId)

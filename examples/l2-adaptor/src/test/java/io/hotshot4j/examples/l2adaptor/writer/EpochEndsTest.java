@@ -26,18 +26,17 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
+import io.hotshot4j.examples.l2adaptor.SignedStates;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClientCalls;
-import io.hotshot4j.settlement.internal.l1.HttpCertificates;
-import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.l1.Batches;
@@ -72,8 +71,6 @@ import org.junit.jupiter.api.Timeout;
  */
 class EpochEndsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String ARGUMENTS =
-      "((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)";
   private static final EthereumAddress LIGHT_CLIENT = EthereumAddress.parse("0x" + "22".repeat(20));
   private static final List<List<KeyPair>> MEMBERS = List.of(keys(0), keys(4), keys(4), keys(8));
   private static final List<EthereumCommittee> COMMITTEES =
@@ -222,14 +219,10 @@ class EpochEndsTest {
             .toHex();
   }
 
-  private Bytes call(String function, FinalizedState state) throws DecodeException {
+  private Bytes call(String function, FinalizedState state) {
     int epoch = (int) state.epoch() - 1;
-    StateCertificate certificate =
-        new StateCertificate(genesis.hash(), state, COMMITTEES.get(epoch));
-    for (KeyPair key : MEMBERS.get(epoch).subList(0, 3)) {
-      certificate.add(EthereumSignature.decode(Bytes.ofHex(sign(key, state))));
-    }
-    return certificate.arguments().call(function + ARGUMENTS);
+    return SignedStates.call(
+        function, genesis.hash(), state, COMMITTEES.get(epoch), MEMBERS.get(epoch).subList(0, 3));
   }
 
   private List<URI> urls(String... names) {
@@ -345,7 +338,7 @@ class EpochEndsTest {
   void aBatchUpToAnEndNeedsNoSigners() throws Exception {
     height = 30;
     Bytes call = next(batches("gone"), 4, 30).orElseThrow().call();
-    assertEquals(new AbiWriter().call("sequence" + ARGUMENTS), call.slice(0, 4));
+    assertEquals(new AbiWriter().call("sequence" + SignedStates.ARGUMENTS), call.slice(0, 4));
     assertEquals(0, Contract.number(call.slice(4, call.length() - 4), 1), "the state's height");
     assertEquals(
         Optional.empty(), next(batches("gone"), 4, 0), "deployed in an epoch without blocks");
@@ -388,14 +381,19 @@ class EpochEndsTest {
   }
 
   @Test
-  void aDeploymentTakesOnlyTheCommitteeThatTheChainNames() throws IOException {
-    for (int epoch = 0; epoch < 4; epoch++) {
-      assertEquals(
-          COMMITTEES.get(epoch).hash(),
-          new HttpCertificates(genesis, urls("liar", "8")).committee(epochs.get(epoch)));
+  void aDeploymentTakesOnlyTheCommitteeThatTheChainNames() throws Exception {
+    try (L1Contracts contracts =
+        L1Contracts.connect(List.of(l1.url()), "%064x".formatted(1), notice -> {})) {
+      for (int epoch = 0; epoch < 4; epoch++) {
+        contracts.deployLightClient(epochs.get(epoch), urls("liar", "8"));
+        Bytes creation = l1.mined.get(epoch).transaction().data();
+        assertEquals(
+            COMMITTEES.get(epoch).hash(),
+            Hash.of(creation.slice(creation.length() - 32, 32).toByteArray()));
+      }
+      assertThrows(
+          IOException.class, () -> contracts.deployLightClient(epochs.get(3), urls("liar")));
+      assertEquals(4, l1.mined.size());
     }
-    assertThrows(
-        IOException.class,
-        () -> new HttpCertificates(genesis, urls("liar")).committee(epochs.get(3)));
   }
 }

@@ -1,14 +1,24 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RollupReaderTest {
@@ -49,6 +59,68 @@ class RollupReaderTest {
       assertEquals(5, poll(settlement));
       l1.view("finalized", "nextBatch()", 5, 2);
       assertEquals(6, poll(settlement));
+    }
+  }
+
+  @Test
+  void withoutOldStateAReadingOfTheHeadCountsOnceItsBlockIsFinal() throws Exception {
+    Pruning l1 = new Pruning();
+    RollupReader reader = new RollupReader(ScriptedL1.ROLLUP, height -> 2);
+    List<Long> found = new ArrayList<>();
+    for (l1.head = 300; l1.head <= 600; l1.head += 100) {
+      reader.read(l1, 0, found::add);
+    }
+    assertEquals(List.of(0L, 0L, 300L, 400L), found);
+    l1.fork++;
+    reader.read(l1, 400, height -> assertEquals(0, height, "the block that was read is gone"));
+  }
+
+  /**
+   * Has only its head's state, in which the cursor is the block's number. Finality is 150 behind.
+   */
+  private static final class Pruning implements Rpc {
+    long head;
+    long fork;
+
+    @Override
+    public Json call(String method, @Nullable Object... parameters) throws RpcException {
+      if (method.equals("eth_blockNumber")) {
+        return json(Json.quantity(head));
+      }
+      if (method.equals("eth_getBlockByNumber")) {
+        long number = number(parameters[0]);
+        return json(
+            Map.of(
+                "number",
+                Json.quantity(number),
+                "hash",
+                "0x%032x%032x".formatted(fork, number),
+                "timestamp",
+                "0x1"));
+      }
+      if (number(parameters[1]) != head) {
+        throw new RpcErrorException("pruned", -32_000, "missing trie node", json("0x"));
+      }
+      boolean isOperator =
+          String.valueOf(parameters[0]).contains(AbiWriter.selector("operator()").toHex());
+      return json("0x%064x".formatted(isOperator ? 0 : head));
+    }
+
+    private long number(@Nullable Object block) {
+      return switch (String.valueOf(block)) {
+        case "latest" -> head;
+        case "finalized" -> head - 150;
+        default -> Long.decode(String.valueOf(block));
+      };
+    }
+
+    private static Json json(Object value) {
+      return assertDoesNotThrow(() -> Json.parse("the response", Json.write(value)));
+    }
+
+    @Override
+    public URI server() {
+      return URI.create("http://l1.invalid");
     }
   }
 

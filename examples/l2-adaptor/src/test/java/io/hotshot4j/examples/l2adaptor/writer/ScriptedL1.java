@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -32,6 +33,16 @@ final class ScriptedL1 implements AutoCloseable {
   static final long GAS_USED = 90_000;
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** The result of the program that tests the EVM before a deployment. */
+  private static final String PROBED =
+      "0x"
+          + new AbiWriter()
+              .number(1)
+              .number(1)
+              .word(new CanonicalWriter(1).sha256())
+              .toBytes()
+              .toHex();
 
   /** Methods that fail, each with a code and a message. */
   final Map<String, String> errors = new ConcurrentHashMap<>();
@@ -132,7 +143,10 @@ final class ScriptedL1 implements AutoCloseable {
       case "eth_gasPrice" -> hex(baseFee + tip);
       case "eth_getBlockByNumber" ->
           Map.of("number", hex(1), "transactions", List.of(), "baseFeePerGas", hex(baseFee));
-      case "eth_call" -> views.getOrDefault(block + parameters.at("/0/data").asText(), "0x");
+      case "eth_call" ->
+          !parameters.path(0).has("to")
+              ? PROBED
+              : views.getOrDefault(block + parameters.at("/0/data").asText(), "0x");
       case "eth_estimateGas" -> {
         if (waiting != null && block.equals("pending")) {
           throw new IllegalStateException(client.reverted);
@@ -186,6 +200,8 @@ final class ScriptedL1 implements AutoCloseable {
         hash,
         "blockNumber",
         hex(1),
+        "contractAddress",
+        ROLLUP.toString(),
         "gasUsed",
         hex(GAS_USED),
         "status",
