@@ -13,8 +13,10 @@ import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeWriter;
+import io.hotshot4j.settlement.internal.l1.Demand;
 import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.Http;
@@ -164,6 +166,24 @@ class BridgeWriterTest {
     assertEquals(newest, confirm().orElseThrow().height());
     writer = newWriter();
     assertEquals(post(writer, OneMember.OTHER), confirm().orElseThrow().height());
+  }
+
+  @Test
+  @Tag("slow")
+  void onlyTheBlocksWithARequestOrAMessageAreActive() throws Exception {
+    Settlement settlement = rollup.ethereum.find(Settlement.class).orElseThrow();
+    OwnChain chain = settlement.find(SignatureExchange.class).orElseThrow().chain();
+    Demand demand = new Demand(rollup.ethereum.find(BridgeAccess.class).orElseThrow()::isIdle);
+    long start = demand.lastActivity(chain);
+    execute(OneMember.OTHER);
+    Eventually.until("the request", () -> demand.lastActivity(chain) > start);
+    long request = demand.lastActivity(chain);
+    bridge.l1.deposit(OneMember.BOB, 1);
+    bridge.l1.finalizeAll();
+    Eventually.until("the message", () -> demand.lastActivity(chain) > request);
+    long message = demand.lastActivity(chain);
+    Eventually.until("an idle block", () -> chain.decidedHeight().getAsLong() > message);
+    assertEquals(message, demand.lastActivity(chain));
   }
 
   @Test

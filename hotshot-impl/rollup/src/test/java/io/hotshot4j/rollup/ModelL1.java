@@ -117,6 +117,12 @@ final class ModelL1 implements Rpc {
     blocks.set(blocks.size() - 1, storage);
   }
 
+  /** Returns the data of the transactions that wait to be mined. */
+  List<Bytes> pending() {
+    latest();
+    return pool.stream().map(it -> it.signed().transaction().data()).toList();
+  }
+
   private Storage mine(Storage before, Sent sent) {
     Optional<Storage> result =
         execute(before, sent.signed().transaction().data()).filter(any -> !revertsAll);
@@ -196,7 +202,11 @@ final class ModelL1 implements Rpc {
       case "eth_getBlockByNumber" ->
           number(first, head) > head ? null : header(number(first, head));
       case "eth_getTransactionCount" ->
-          Json.quantity(at(tag, head).senders().stream().filter(first::equals).count());
+          Json.quantity(
+              at(tag, head).senders().stream().filter(first::equals).count()
+                  + pool.stream()
+                      .filter(it -> tag.equals("pending") && it.sender().equals(first))
+                      .count());
       case "eth_getStorageAt" -> "0x%016x%048x".formatted(at(tag, head).states().size(), 0);
       case "eth_call" -> "0x" + view(at(tag, head), Bytes.ofHex(first)).toBytes().toHex();
       case "eth_getTransactionReceipt", "eth_getTransactionByHash" -> receipts.get(first);

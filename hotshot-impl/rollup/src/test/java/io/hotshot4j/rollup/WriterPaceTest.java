@@ -202,6 +202,85 @@ class WriterPaceTest {
     assertEquals(0, chain.l1.reverts + chain.l1.repeats);
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void longRunsOfLateReadsCostNoRound(Kind kind) throws Exception {
+    ModelChain chain = chain(kind);
+    open(chain, ON_DEMAND);
+    chain.l1.lateShare = 0.9;
+    for (int i = 0; i < 8; i++) {
+      assertAtMost(ROUND + 36, chain.withdraw());
+    }
+    assertEquals(0, chain.l1.reverts + chain.l1.repeats);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aLonePayerDoesNotStandByAfterAStaleFirstRead(Kind kind) throws Exception {
+    ModelChain chain = chain(kind);
+    BatchWriter payer = open(chain, ON_DEMAND);
+    // It matters only if the chain has not grown since the last state.
+    for (int restart = 0; restart < 4; restart++) {
+      chain.secondsUntilSettled(chain.transact());
+      payer.close();
+      chain.l1.lateShare = 1;
+      payer = chain.payer(1, ON_DEMAND);
+      chain.time.sleep(Duration.ofMillis(100));
+      chain.l1.lateShare = 0;
+      assertAtMost(1, minutes(chain, 1));
+      assertAtMost(ROUND, chain.withdraw());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aRestartedPayerDoesNotStandByForItsOwnTransaction(Kind kind) throws Exception {
+    ModelChain chain = chain(kind);
+    BatchWriter payer = open(chain, ON_DEMAND);
+    chain.transact();
+    chain.secondsUntil(() -> !chain.l1.pending().isEmpty());
+    payer.close();
+    chain.payer(1, ON_DEMAND);
+    assertAtMost(ROUND - 60, chain.withdraw());
+  }
+
+  @Test
+  void aStrangerWhoCopiesEachStateCannotHoldBackItsConfirm() throws Exception {
+    ModelChain chain = chain(Kind.STATE_MACHINE);
+    assertConfirmedDespite(
+        chain,
+        () ->
+            chain.l1.pending().stream()
+                .flatMap(call -> chain.l1.execute(chain.l1.latest(), call).stream())
+                .filter(it -> it.withdrawals() == 0)
+                .forEach(chain.l1::replace));
+  }
+
+  @Test
+  void aStrangerWhoIsUpToDateInEveryOtherRoundCannotHoldBackAConfirm() throws Exception {
+    ModelChain chain = chain(Kind.STATE_MACHINE);
+    assertConfirmedDespite(
+        chain,
+        () -> {
+          chain.postAsStranger(
+              chain.height() - Duration.ofNanos(chain.time.nanoTime()).toMinutes() % 2 * 100);
+        });
+  }
+
+  /** On a busy chain, the height of another writer's state soon leaves the history. */
+  private static void assertConfirmedDespite(ModelChain chain, Runnable stranger) throws Exception {
+    chain.history = 0;
+    open(chain, ON_DEMAND);
+    minutes(chain, 50);
+    chain.withdrawals++;
+    for (int second = 0; second < 360 + ROUND; second++) {
+      chain.transact();
+      stranger.run();
+      chain.time.sleep(Duration.ofSeconds(1));
+    }
+    assertEquals(1, chain.l1.latest().withdrawals());
+  }
+
   @Test
   void aProviderThatCallsEverythingSettledCostsARound() throws Exception {
     ModelChain chain = chain(Kind.EVM);

@@ -59,6 +59,11 @@ public final class BatchWriter implements AutoCloseable {
   /** How many rounds in a row have found nothing to do. */
   private long quietRounds;
 
+  /** The account's nonce, which is read only until this writer has a receipt. */
+  private long lastNonce = -1;
+
+  private boolean hasReceipt;
+
   private volatile BigInteger gasPrice = BigInteger.ZERO;
 
   /** When the balance was read; empty if it has changed since. */
@@ -157,8 +162,11 @@ public final class BatchWriter implements AutoCloseable {
       turn = (turn + 1) % providers;
       l1.prefer(turn);
       Optional<Duration> sooner = post();
-      retry = FIRST_RETRY;
       confirm();
+      if (confirming.failure.filter(it -> it.kind() == Kind.PROVIDER).isPresent()) {
+        return sooner.orElseGet(this::nextRetry);
+      }
+      retry = FIRST_RETRY;
       return sooner.orElseGet(standby::delay);
     } catch (IOException | IllegalArgumentException e) {
       Kind kind = kindOf(e, Kind.POST);
@@ -168,12 +176,16 @@ public final class BatchWriter implements AutoCloseable {
       if (!(e instanceof RpcException)) {
         confirm(); // An earlier state may be enough, if members have stopped signing.
       }
-      Duration delay = isPaused ? interval : retry;
-      if (turn == providers - 1 && retry.multipliedBy(2).compareTo(interval) <= 0) {
-        retry = retry.multipliedBy(2); // Every provider has had its turn.
-      }
-      return delay;
+      return isPaused ? interval : nextRetry();
     }
+  }
+
+  private Duration nextRetry() {
+    Duration delay = retry;
+    if (turn == l1.providers().size() - 1 && retry.multipliedBy(2).compareTo(interval) <= 0) {
+      retry = retry.multipliedBy(2); // Every provider has had its turn.
+    }
+    return delay;
   }
 
   private static Kind kindOf(Exception failure, Kind otherwise) {
@@ -216,16 +228,32 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Unlike the latest block, the client's head is never behind what it has read before. */
   private void readHeight() throws IOException {
-    writtenUntil = heightAt(l1, Json.quantity(l1.head()));
+    String head = Json.quantity(l1.head());
+    writtenUntil = heightAt(l1, head);
+    if (!hasReceipt) {
+      long nonce = nonceAt(l1, head);
+      if (nonce > lastNonce) { // The first read, or a transaction from before the start.
+        standby.claim(Math.max(writtenUntil, standby.own()));
+        lastNonce = nonce;
+      }
+    }
     standby.onRead(turn, writtenUntil);
+  }
+
+  private long nonceAt(Rpc provider, String block) throws IOException {
+    return provider.call("eth_getTransactionCount", sender.address().toString(), block).counter();
   }
 
   /** Returns a delay if the next round should come early. */
   private Optional<Duration> post() throws IOException, InterruptedException {
     readHeight();
     Optional<Batches.Batch> next = destination.next(contract);
+    // Mere progress is not enough: anyone could hold this writer back with old states.
+    standby
+        .awaited()
+        .filter(it -> (next.isEmpty() || it <= writtenUntil) && !destination.isUnconfirmed(it))
+        .ifPresent(any -> standby.stopWaiting(Standby.Duty.POST));
     if (next.isEmpty()) {
-      standby.stopWaiting(Standby.Duty.POST);
       if (posting.failure.filter(it -> it.kind() == Kind.REVERTED).isPresent()) {
         standby.claim(writtenUntil - 1); // Another writer has done the work.
       }
@@ -241,13 +269,6 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   private boolean isLeftToAnother(long height) throws IOException {
-    // Mere progress is not enough: anyone could hold this writer back with old states.
-    if (standby
-        .awaited()
-        .filter(it -> it <= writtenUntil && !destination.isUnconfirmed(it))
-        .isPresent()) {
-      standby.stopWaiting(Standby.Duty.POST);
-    }
     return height > 0
         && standby.leaves(
             Standby.Duty.POST, Math.max(height, writtenUntil + 1), isAnotherPending());
@@ -260,7 +281,8 @@ public final class BatchWriter implements AutoCloseable {
       Rpc provider =
           l1.providers().stream().filter(it -> it.server().equals(inUse)).findFirst().orElse(l1);
       long height = heightAt(provider, "pending");
-      return height > Math.max(writtenUntil, standby.own());
+      return height > Math.max(writtenUntil, standby.own())
+          && (hasReceipt || nonceAt(provider, "pending") <= lastNonce);
     } catch (IOException e) {
       return false; // Not every provider has a pending block.
     }
@@ -338,6 +360,7 @@ public final class BatchWriter implements AutoCloseable {
   /** Logs a mined call, and raises or ends its alarm. */
   private boolean succeeded(String effect, Json receipt, Alarm alarm) throws IOException {
     balanceNanos = Optional.empty();
+    hasReceipt = true;
     long used = receipt.field("gasUsed").counter();
     Hash hash = receipt.field("transactionHash").hash();
     if (receipt.field("status").quantity().signum() == 0) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BinaryOperator;
 
 /**
@@ -41,10 +40,13 @@ final class Standby {
   private final Map<Key, Wait> waits = new HashMap<>();
 
   /** If the contract is above this height, another writer has written last. */
-  private OptionalLong own = OptionalLong.empty();
+  private long own;
 
   private boolean isStandby;
   private int provider;
+
+  /** Whether the last wait has run out, until no confirm is due. */
+  private boolean hasTakenOver;
 
   Standby(L1Client l1, Duration interval) {
     this.l1 = l1;
@@ -58,17 +60,16 @@ final class Standby {
   /** Takes note of the contract's height, as the provider with an index reports it. */
   void onRead(int index, long written) {
     provider = index;
-    own = OptionalLong.of(own.orElse(written));
-    isStandby = written > own();
+    isStandby = written > own;
   }
 
   long own() {
-    return own.orElseThrow();
+    return own;
   }
 
   /** Makes this writer the active one, until the contract is above a height. */
   void claim(long height) {
-    own = OptionalLong.of(height);
+    own = height;
     isStandby = false;
     waits.clear();
   }
@@ -80,6 +81,7 @@ final class Standby {
 
   void stopWaiting(Duty duty) {
     waits.remove(new Key(duty, provider));
+    hasTakenOver &= duty != Duty.CONFIRM;
   }
 
   /**
@@ -89,7 +91,8 @@ final class Standby {
    */
   boolean leaves(Duty duty, long height, boolean isPending) throws IOException {
     isStandby |= isPending;
-    if (!isStandby) {
+    // After a second wait, a busy node could no longer prove the state.
+    if (!isStandby || (duty == Duty.CONFIRM && hasTakenOver)) {
       return false;
     }
     Key key = new Key(duty, provider);
@@ -98,7 +101,8 @@ final class Standby {
       wait = new Wait(height, l1.scheduler().nanoTime(), newWait().toNanos());
       waits.put(key, wait);
     }
-    return left(wait) + (isPending ? wait.nanos() : 0) > 0;
+    hasTakenOver = left(wait) + (isPending ? wait.nanos() : 0) <= 0;
+    return !hasTakenOver;
   }
 
   /**
