@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1Provider;
@@ -181,9 +182,10 @@ class BridgeWriterTest {
     bridge.l1.deposit(OneMember.BOB, 1);
     bridge.l1.finalizeAll();
     Eventually.until("the message", () -> demand.lastActivity(chain) > request);
-    long message = demand.lastActivity(chain);
-    Eventually.until("an idle block", () -> chain.decidedHeight().getAsLong() > message);
-    assertEquals(message, demand.lastActivity(chain));
+    Payload between = chain.payloads().apply(request + 1).orElseThrow();
+    assertTrue(
+        rollup.ethereum.find(BridgeAccess.class).orElseThrow().isIdle(between),
+        "the block that has decided the request");
   }
 
   @Test

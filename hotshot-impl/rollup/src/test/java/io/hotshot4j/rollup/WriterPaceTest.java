@@ -209,7 +209,8 @@ class WriterPaceTest {
     open(chain, ON_DEMAND);
     chain.l1.lateShare = 0.9;
     for (int i = 0; i < 8; i++) {
-      assertAtMost(ROUND + 36, chain.withdraw());
+      // For each of two transactions, the reads before it and its receipt may wait for a block.
+      assertAtMost(ROUND + 4 * 12, chain.withdraw());
     }
     assertEquals(0, chain.l1.reverts + chain.l1.repeats);
   }

@@ -44,7 +44,8 @@ final class Endpoint {
 
   /** Calls a method, and repeats it until the time for retries has passed. */
   Json call(Duration retryTime, String method, @Nullable Object... parameters) throws RpcException {
-    long deadline = time.nanoTime() + retryTime.toNanos();
+    long began = time.nanoTime();
+    long deadline = began + retryTime.toNanos();
     Backoff pauses = pauses();
     Map<Failure, Integer> failures = new TreeMap<>();
     try {
@@ -55,14 +56,19 @@ final class Endpoint {
         } catch (RpcException e) {
           Failure failure = Failure.of(method, e);
           int count = failures.merge(failure, 1, Integer::sum);
+          // A back end that is one block late lacks that block for a whole slot.
+          boolean repeats =
+              count < failure.attempts
+                  || (failure == Failure.LAGGING
+                      && time.nanoTime() - began < Heights.SLOT.toNanos());
           Duration asked = retryAfter(e.retryAfter());
           if (failure == Failure.RATE_LIMITED || (failure != Failure.ANSWER && !asked.isZero())) {
             long own = TimeUnit.MILLISECONDS.toNanos(pauses.next());
             extend(new Pause(time.nanoTime() + Math.max(asked.toNanos(), own), e));
-          } else if (count < failure.attempts) {
+          } else if (repeats) {
             backOff(pauses);
           }
-          if (count >= failure.attempts || time.nanoTime() - deadline >= 0) {
+          if (!repeats || time.nanoTime() - deadline >= 0) {
             throw e;
           }
         }

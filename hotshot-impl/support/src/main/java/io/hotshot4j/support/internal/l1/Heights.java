@@ -31,7 +31,7 @@ final class Heights {
   private static final int LAG_BLOCKS = 4;
 
   /** How long a back end that is one block late may lack a new block. */
-  private static final Duration SLOT = Duration.ofSeconds(15);
+  static final Duration SLOT = Duration.ofSeconds(15);
 
   /** An address without code is more often wrong than new, so this wait is under a second. */
   private static final int ATTEMPTS_FOR_CODE = 5;
