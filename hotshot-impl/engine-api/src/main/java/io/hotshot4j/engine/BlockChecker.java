@@ -117,7 +117,7 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
     try {
       return Optional.of(parts.follower().execute(proposed));
     } catch (JsonException e) {
-      if (e instanceof RpcException failure && failure.isTimeout()) {
+      if (e instanceof RpcException failure && failure.kind() == RpcException.Kind.TIMEOUT) {
         parts.worker().resynchronize();
         throw e; // A second attempt would hold up the next view's block as well.
       }

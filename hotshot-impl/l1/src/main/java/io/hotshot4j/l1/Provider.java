@@ -17,7 +17,9 @@ interface Provider {
 
   /** Returns whether the provider answered, but not in the form that was asked for. */
   static boolean isMalformed(IOException failure) {
-    return failure instanceof RpcException call && (call.isMalformed() || call.isTooLarge());
+    return failure instanceof RpcException call
+        && (call.kind() == RpcException.Kind.MALFORMED
+            || call.kind() == RpcException.Kind.TOO_LARGE);
   }
 
   /** The reads of one poll. */

@@ -164,8 +164,9 @@ class L1ClientTest {
     first.otherwise = error(429, 0, "", "20");
     assertTrue(
         assertThrows(
-                RpcException.class, () -> one.within(Duration.ofSeconds(5), L1ClientTest::read))
-            .isTimeout());
+                    RpcException.class, () -> one.within(Duration.ofSeconds(5), L1ClientTest::read))
+                .kind()
+            == RpcException.Kind.TIMEOUT);
     assertEquals(5, seconds());
   }
 

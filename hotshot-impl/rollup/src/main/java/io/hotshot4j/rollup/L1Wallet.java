@@ -87,7 +87,7 @@ public final class L1Wallet implements AutoCloseable {
   }
 
   private long gweiOf(EthereumAddress owner) throws IOException {
-    BigInteger wei = l1.call("eth_getBalance", owner.toString(), "latest").quantity();
+    BigInteger wei = l1.balance(owner.toString());
     return wei.divide(GWEI).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
   }
 

@@ -185,8 +185,7 @@ public final class L1Contracts implements AutoCloseable {
         .pay(
             payment -> {
               contracts.create(payment);
-              BigInteger balance =
-                  l1.call("eth_getBalance", contracts.bridge().toString(), "latest").quantity();
+              BigInteger balance = l1.balance(contracts.bridge().toString());
               if (balance.compareTo(funding) < 0) {
                 contracts.fund(payment, balance, funding.subtract(balance));
               }

@@ -21,11 +21,12 @@ class ContractsTest {
   @Test
   void bytecodeCanBeDeployed() throws IOException {
     for (Bytes code :
-        List.of(ContractCode.lightClientCode(), Contracts.rollup(), Contracts.executionBlocks())) {
+        List.of(
+            ContractCode.code("LightClient"), Contracts.rollup(), Contracts.executionBlocks())) {
       assertTrue(code.length() > 1000 && code.length() <= 48 * 1024, code::toString);
       assertNotEquals((byte) 0xef, code.get(0));
     }
-    assertNotEquals(ContractCode.lightClientCode(), Contracts.rollup());
+    assertNotEquals(ContractCode.code("LightClient"), Contracts.rollup());
   }
 
   /** Nodes recognize these contracts by addresses that follow from their code. */
@@ -51,7 +52,7 @@ class ContractsTest {
   /** Users' scripts deploy these files, so their paths must not change. */
   @Test
   void everyContractOfTheLibraryIsAlsoOfferedHere() throws IOException {
-    assertEquals(ContractCode.lightClientCode(), Contracts.lightClient());
+    assertEquals(ContractCode.code("LightClient"), Contracts.lightClient());
     try (Stream<Path> files = Files.list(ForgeTest.PUBLISHED)) {
       for (Path file : files.toList()) {
         Path copy = ForgeTest.COMMITTED.resolve(file.getFileName());

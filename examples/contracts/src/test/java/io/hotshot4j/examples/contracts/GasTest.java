@@ -77,7 +77,7 @@ class GasTest {
     String client =
         chain.deploy(
             with(
-                ContractCode.lightClientCode(),
+                ContractCode.code("LightClient"),
                 new AbiWriter().word(GENESIS).number(1).word(committee.hash())));
     String rollup =
         chain.deploy(

@@ -55,7 +55,7 @@ final class SettledChain implements Confirmations.Chain {
     this.l1 = l1;
     Bytes arguments = new AbiWriter().word(GENESIS).number(1).word(COMMITTEE.hash()).toBytes();
     Bytes code =
-        new CanonicalWriter(64).raw(ContractCode.lightClientCode()).raw(arguments).toBytes();
+        new CanonicalWriter(64).raw(ContractCode.code("LightClient")).raw(arguments).toBytes();
     lightClient = EthereumAddress.parse(l1.deploy(code));
     idle(1);
   }

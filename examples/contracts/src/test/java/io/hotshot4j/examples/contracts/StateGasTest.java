@@ -70,7 +70,7 @@ class StateGasTest {
   void aMillionKeysCostWhatTheReadmeSays() throws Exception {
     EthereumAddress client =
         deploy(
-            ContractCode.lightClientCode(),
+            ContractCode.code("LightClient"),
             new AbiWriter().word(GENESIS).number(1).word(COMMITTEE.hash()));
     EthereumAddress bridge =
         deploy(

@@ -165,7 +165,7 @@ final class GethNode {
     try {
       SignedTransaction signed = SignedTransaction.decode(raw);
       String from = signed.sender().toString();
-      BigInteger balance = anvil.rpc().call("eth_getBalance", from, "latest").quantity();
+      BigInteger balance = anvil.rpc().balance(from);
       return pool(from)
           .add(signed, nonce(from, head), balance)
           .map(GethNode::error)

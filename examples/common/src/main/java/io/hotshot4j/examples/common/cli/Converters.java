@@ -6,6 +6,8 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.common.log.LogOutput;
+import io.hotshot4j.examples.common.text.Urls;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ProviderUrls;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.net.InetAddress;
@@ -40,11 +42,26 @@ public final class Converters {
   public static final class Provider implements ITypeConverter<URI> {
     @Override
     public URI convert(String value) {
-      try {
-        return ProviderUrls.join(ProviderUrls.parse(value));
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
+      return parsed(value, urls -> ProviderUrls.join(ProviderUrls.parse(urls)));
+    }
+  }
+
+  /** The address of an HTTP server. */
+  public static final class Http implements ITypeConverter<URI> {
+    @Override
+    public URI convert(String value) {
+      // A provider's API key may be in the path, also where the scheme is missing.
+      String shown = Urls.origins(value).replaceFirst("(?s)(?<![:/])/.+", "/...");
+      String refusal = "'" + shown + "' is not a URL such as http://localhost:8545";
+      return httpUrl(value).orElseThrow(() -> new TypeConversionException(refusal));
+    }
+  }
+
+  /** An address of Ethereum. */
+  public static final class Account implements ITypeConverter<EthereumAddress> {
+    @Override
+    public EthereumAddress convert(String value) {
+      return parsed(value, EthereumAddress::parse);
     }
   }
 
@@ -262,7 +279,8 @@ public final class Converters {
     }
   }
 
-  private static <T> T parse(String value, Supplier<T> parser, String expected) {
+  /** Returns the parser's result, or says what the value was expected to be. */
+  public static <T> T parse(String value, Supplier<T> parser, String expected) {
     try {
       return parser.get();
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.cli;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.support.internal.http.RpcException;
@@ -54,9 +55,9 @@ public abstract class Subcommand extends Program {
       run();
       return 0;
     } catch (RpcException e) {
-      String advice = e.isUnreachable() ? "; check the provider's URL" : "";
+      String advice = e.kind() == RpcException.Kind.UNREACHABLE ? "; check the provider's URL" : "";
       throw new ProgramException(e.getMessage() + advice, e);
-    } catch (IOException | ClientException | IllegalArgumentException e) {
+    } catch (IOException | ClientException | HotShotException | IllegalArgumentException e) {
       throw new ProgramException(String.valueOf(e.getMessage()), e);
     } finally {
       opened.values().forEach(L1Client::close);

@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.common.seats;
 
-import java.util.stream.Stream;
+import io.hotshot4j.examples.common.cli.Converters;
+import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The option that limits where the URLs of a stake table may lead. */
 public final class ReachArgument {
@@ -26,13 +26,8 @@ public final class ReachArgument {
   private static final class Value implements ITypeConverter<Reach> {
     @Override
     public Reach convert(String value) {
-      return Stream.of(Reach.values())
-          .filter(it -> it.toString().equals(value.strip()))
-          .findAny()
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "'" + value + "' is not public, private or loopback"));
+      String name = value.strip().toUpperCase(Locale.ROOT);
+      return Converters.parse(value, () -> Reach.valueOf(name), "public, private or loopback");
     }
   }
 }

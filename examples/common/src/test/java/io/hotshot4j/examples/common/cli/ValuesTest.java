@@ -9,7 +9,7 @@ import picocli.CommandLine.TypeConversionException;
 class ValuesTest {
   @Test
   void aUrlNeedsAValidPortAndItsRefusalHidesThePath() {
-    Values.Http parser = new Values.Http();
+    Converters.Http parser = new Converters.Http();
     assertEquals(65_535, parser.convert(" https://l1:65535/KEY ").getPort());
     assertEquals(
         "'https://l1:65536/...' is not a URL such as http://localhost:8545",

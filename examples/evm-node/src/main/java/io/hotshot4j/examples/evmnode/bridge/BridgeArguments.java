@@ -9,7 +9,6 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Progress;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
@@ -59,7 +58,7 @@ public final class BridgeArguments {
   @Option(
       names = "--eth-url",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description = "JSON-RPC URL of an execution client that you trust. Required with --bridge.")
   private @Nullable URI ethUrl;
 
@@ -140,7 +139,7 @@ public final class BridgeArguments {
       L1Bridge bridge, Membership first, BigInteger funding, BigInteger missing, BigInteger fees) {
     /** Throws unless the account can pay for all of it. */
     public void requireFunds(Rpc l1, String payer) throws IOException {
-      BigInteger balance = Checks.balance(l1, payer);
+      BigInteger balance = l1.balance(payer);
       if (balance.compareTo(missing.add(fees)) < 0) {
         String result =
             missing.signum() == 0
@@ -197,7 +196,7 @@ public final class BridgeArguments {
       L1Bridge bridge =
           contracts.planBridge(epochs, height, nodes, Optional.ofNullable(epoch), blocks, window);
       int first = epoch == null ? epochs.size() : (int) epoch.value();
-      BigInteger held = Checks.balance(l1, new EthereumAddress(bridge.address()).toString());
+      BigInteger held = l1.balance(new EthereumAddress(bridge.address()).toString());
       BigInteger missing = funding.subtract(held).max(BigInteger.ZERO);
       BigInteger fees = contracts.estimateFees(bridge, Contracts.executionBlocks());
       return new Plan(bridge, epochs.get(first - 1), funding, missing, fees);

@@ -7,7 +7,6 @@ import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.common.cli.Subcommand;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.examples.evmnode.settlement.Nodes;
 import io.hotshot4j.l1.L1Position;
@@ -35,7 +34,7 @@ abstract class BridgeCommand extends Subcommand {
       names = "--bridge",
       required = true,
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description = "The 'bridge' address that 'evm-node deploy --bridge' printed. Required.")
   private EthereumAddress address = EthereumAddress.ZERO;
 
@@ -44,7 +43,7 @@ abstract class BridgeCommand extends Subcommand {
       required = true,
       split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description = "Comma-separated API URLs of nodes, used for failover. Required.")
   private List<URI> urls = new ArrayList<>();
 

@@ -6,15 +6,10 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
-import java.math.BigInteger;
 
 /** Reads and checks that work on any execution client. */
 final class Checks {
   private Checks() {}
-
-  static BigInteger balance(Rpc chain, String address) throws IOException {
-    return chain.call("eth_getBalance", address, "latest").quantity();
-  }
 
   /**
    * Returns a node's latest block, if the client has it too.

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Progress;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -34,7 +34,7 @@ public final class DepositProgram extends BridgeCommand {
   @Option(
       names = "--to",
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description = "The recipient on the EVM chain. [default: the account that pays]")
   private @Nullable EthereumAddress to;
 

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Progress;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -47,7 +46,7 @@ public final class WithdrawProgram extends BridgeCommand {
       names = "--eth-url",
       required = true,
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description = "JSON-RPC URL of one of the chain's execution clients. Required.")
   private URI ethUrl = URI.create("");
 
@@ -144,20 +143,20 @@ public final class WithdrawProgram extends BridgeCommand {
     NodeApi.Tip tip = nodes().ask(NodeApi::tip);
     progress.await("the client", "Nothing has been sent", () -> Checks.require(client, tip));
     Checks.requireNoCode(client, exit);
-    BigInteger locked = Checks.balance(provider(), bridge());
+    BigInteger locked = provider().balance(bridge());
     if (locked.compareTo(what.wei()) < 0) {
       throw new IOException(
           "the bridge has only %s; nothing has been sent".formatted(Ether.format(locked)));
     }
     Sender wallet = Sender.wallet(client, Payer.of(secret()), this::onNotice);
     String from = wallet.address().toString();
-    BigInteger coins = Checks.balance(client, from);
+    BigInteger coins = client.balance(from);
     if (coins.compareTo(what.wei()) <= 0) {
       throw new IOException(
           "%s has %s on the EVM chain, but needs %s and the fee; choose a lower amount"
               .formatted(from, Ether.format(coins), Ether.format(what.wei())));
     }
-    if (Checks.balance(provider(), from).signum() == 0) {
+    if (provider().balance(from).signum() == 0) {
       tell("warning: %s has no ether on L1, so another account must claim".formatted(from));
     }
     tell(

@@ -4,10 +4,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Subcommand;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
@@ -45,7 +45,7 @@ final class DeployProgram extends Subcommand {
       names = "--sequencer-url",
       split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description =
           "Comma-separated API URLs of nodes. The light client then starts in the current epoch"
               + " and trusts no former member. Required with --bridge once the chain has started."

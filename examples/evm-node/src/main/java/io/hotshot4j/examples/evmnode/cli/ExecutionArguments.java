@@ -9,7 +9,6 @@ import io.hotshot4j.engine.ForkSchedule;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.evmnode.bridge.BridgeArguments;
 import io.hotshot4j.examples.evmnode.bridge.Funding;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -83,7 +82,7 @@ final class ExecutionArguments {
   @Option(
       names = "--fee-address",
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description =
           "Account or contract that receives the fees of this member's blocks, if the chain allows"
               + " fee addresses. [default: the address of the member's key]")

@@ -231,10 +231,7 @@ public final class BridgeDemo {
   }
 
   private String balance(JsonRpc client, String account) {
-    return rounded(
-        await(
-            "balance",
-            () -> Optional.of(client.call("eth_getBalance", account, "latest").quantity())));
+    return rounded(await("balance", () -> Optional.of(client.balance(account))));
   }
 
   private static String rounded(BigInteger wei) {

@@ -92,8 +92,7 @@ public final class EngineExecution implements Execution {
     NodeRun run = latest.orElseThrow();
     L1Client l1 = run.find(L1Client.class).orElseThrow();
     String address = "0x" + bridge.address().toHex();
-    return funding.objection(
-        run.genesis(), bridge, () -> l1.call("eth_getBalance", address, "latest").quantity());
+    return funding.objection(run.genesis(), bridge, () -> l1.balance(address));
   }
 
   @Override

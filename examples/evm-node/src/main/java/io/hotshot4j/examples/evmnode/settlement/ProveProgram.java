@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Subcommand;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Contract;
@@ -41,7 +40,7 @@ public final class ProveProgram extends Subcommand {
       names = "--execution-blocks",
       required = true,
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description = "The 'execution blocks' address that 'evm-node deploy' printed. Required.")
   private EthereumAddress contract = EthereumAddress.ZERO;
 
@@ -58,7 +57,7 @@ public final class ProveProgram extends Subcommand {
       required = true,
       split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description = "Comma-separated API URLs of nodes, used for failover. Required.")
   private List<URI> nodes = new ArrayList<>();
 

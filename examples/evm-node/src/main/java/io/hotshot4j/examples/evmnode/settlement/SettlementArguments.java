@@ -4,7 +4,6 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.GasArguments;
 import io.hotshot4j.examples.common.cli.L1Arguments;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.common.seats.ReachArgument;
 import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.settlement.Ethereum;
@@ -38,7 +37,7 @@ public final class SettlementArguments {
   @Option(
       names = "--light-client",
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description =
           "Address of the light client on L1, from 'evm-node deploy'. The node follows it, and "
               + "with --sequencer-mnemonic also posts finalized states to it. [default: none]")
@@ -50,7 +49,7 @@ public final class SettlementArguments {
       names = "--sequencer-url",
       split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description =
           "Comma-separated API URLs of members, which are asked for the signatures that do not "
               + "arrive from peers. Earlier releases sign only there. [default: none]")

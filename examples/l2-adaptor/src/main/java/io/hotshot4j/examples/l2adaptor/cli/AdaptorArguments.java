@@ -7,7 +7,6 @@ import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Storage;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.common.seats.ReachArgument;
 import io.hotshot4j.examples.sequencer.cli.NodeConverters;
@@ -64,7 +63,7 @@ final class AdaptorArguments {
       required = true,
       split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description =
           "Comma-separated API URLs of HotShot nodes, used for failover. To write batches to "
               + "L1, list members that hold more than two thirds of the current stake. Required.")
@@ -93,7 +92,7 @@ final class AdaptorArguments {
       names = "--l2-provider",
       required = true,
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description =
           "JSON-RPC URL of the rollup node: anvil, started with --no-mining and --timestamp "
               + "1600000000. Only this adaptor may send it transactions. Required.")
@@ -118,7 +117,7 @@ final class AdaptorArguments {
   @Option(
       names = "--rollup-address",
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description =
           "Address of the L1 rollup contract, from 'l2-adaptor deploy'. Every adaptor of a "
               + "rollup should have it. Batches are written only with --sequencer-mnemonic.")
@@ -145,7 +144,7 @@ final class AdaptorArguments {
   @Option(
       names = "--l1-inbox",
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description =
           "Address of the network's inbox on L1. The batch writer proves to it which messages "
               + "have been delivered, so that it does not become overdue. [default: none]")
@@ -154,7 +153,7 @@ final class AdaptorArguments {
   @Option(
       names = "--stake-table",
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description =
           "Address of the network's stake table on L1, whose seats' URLs are used in addition to "
               + "--sequencer-url. They never get the submission token. [default: none]")

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import io.hotshot4j.examples.common.cli.Values;
+import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import picocli.CommandLine.Option;
 
@@ -10,7 +10,7 @@ final class ContractArgument {
       names = "--rollup-address",
       required = true,
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description = "Address of the L1 rollup contract. Required.")
   EthereumAddress address = EthereumAddress.ZERO;
 }

@@ -6,7 +6,6 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Subcommand;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -35,7 +34,7 @@ final class DeployInboxProgram extends Subcommand {
       names = "--sequencer-url",
       split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description = "Comma-separated API URLs of HotShot nodes. Required without --genesis.")
   private List<URI> sequencers = new ArrayList<>();
 
@@ -49,7 +48,7 @@ final class DeployInboxProgram extends Subcommand {
   @Option(
       names = "--light-client",
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description =
           "The network's light client, as 'l2-adaptor deploy' printed it. With it, deliveries can"
               + " be confirmed on L1. Forced transactions do not need that. [default: none]")

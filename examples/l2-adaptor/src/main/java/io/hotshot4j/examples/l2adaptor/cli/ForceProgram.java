@@ -8,7 +8,6 @@ import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.common.cli.Subcommand;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.force.Delivery;
 import io.hotshot4j.examples.l2adaptor.force.ForcedTransaction;
 import io.hotshot4j.l1.L1Position;
@@ -46,7 +45,7 @@ final class ForceProgram extends Subcommand {
       names = "--l1-inbox",
       required = true,
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description = "Address of the network's inbox; see /v0/status/l1 on any node. Required.")
   private EthereumAddress address = EthereumAddress.ZERO;
 
@@ -57,14 +56,14 @@ final class ForceProgram extends Subcommand {
       required = true,
       split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description = "Comma-separated API URLs of HotShot nodes, which are only read. Required.")
   private List<URI> sequencers = new ArrayList<>();
 
   @Option(
       names = "--l2-provider",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description =
           "JSON-RPC URL of an adaptor or node of the rollup. With it, the transaction is checked"
               + " against its sender's account before any gas is spent.")

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.l2adaptor.cli;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
 import io.hotshot4j.examples.sequencer.cli.NodeConverters;
 import io.hotshot4j.light.Checkpoint;
@@ -23,7 +22,7 @@ final class NetworkArguments {
       required = true,
       split = ",",
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description = "Comma-separated API URLs of HotShot nodes. Required.")
   List<URI> sequencers = new ArrayList<>();
 

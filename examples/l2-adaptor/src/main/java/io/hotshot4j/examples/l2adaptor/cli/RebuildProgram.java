@@ -4,7 +4,6 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Subcommand;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
@@ -48,7 +47,7 @@ final class RebuildProgram extends Subcommand {
       names = "--l2-provider",
       required = true,
       paramLabel = "URL",
-      converter = Values.Http.class,
+      converter = Converters.Http.class,
       description =
           "JSON-RPC URL of a new rollup node, started like any other of this rollup. No adaptor "
               + "may feed it meanwhile. Required.")

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Values;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -16,7 +15,7 @@ final class TermsArguments {
   @Option(
       names = "--fee-recipient",
       paramLabel = "ADDRESS",
-      converter = Values.Address.class,
+      converter = Converters.Account.class,
       description =
           "L2 account that receives the priority fees. Fixed when the rollup activates"
               + " derivation version 2. "

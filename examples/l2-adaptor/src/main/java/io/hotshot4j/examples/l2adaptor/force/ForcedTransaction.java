@@ -89,7 +89,7 @@ public final class ForcedTransaction {
           "%s has already used nonce %d on the rollup; sign a transaction with nonce %d"
               .formatted(sender, content.nonce(), next));
     }
-    BigInteger balance = rollup.call("eth_getBalance", sender, "latest").quantity();
+    BigInteger balance = rollup.balance(sender);
     if (content.upfrontCost().compareTo(balance) > 0) {
       throw new IOException(
           "the transaction costs up to %d wei, but %s has %d on the rollup; fund it there first"

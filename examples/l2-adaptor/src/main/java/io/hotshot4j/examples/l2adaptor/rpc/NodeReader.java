@@ -108,7 +108,9 @@ final class NodeReader {
     try {
       return checked(calls);
     } catch (RpcException e) {
-      throw e.isTooLarge() ? new RpcError(RpcError.LIMIT, TOO_LARGE) : unavailable();
+      throw e.kind() == RpcException.Kind.TOO_LARGE
+          ? new RpcError(RpcError.LIMIT, TOO_LARGE)
+          : unavailable();
     } catch (IOException e) {
       throw unavailable();
     } finally {

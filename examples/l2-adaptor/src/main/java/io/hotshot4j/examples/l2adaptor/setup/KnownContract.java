@@ -110,7 +110,8 @@ public final class KnownContract {
       try {
         answers.putIfAbsent(ContractFacts.read(provider, address), provider);
       } catch (IOException e) {
-        boolean unreachable = e instanceof RpcException rpc && rpc.isUnreachable();
+        boolean unreachable =
+            e instanceof RpcException rpc && rpc.kind() == RpcException.Kind.UNREACHABLE;
         problems.add(unreachable ? "cannot connect to " + provider : Problems.text(e));
       }
     }

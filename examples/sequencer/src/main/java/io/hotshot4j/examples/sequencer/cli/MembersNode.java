@@ -156,10 +156,12 @@ final class MembersNode {
   }
 
   private static String why(RpcException failure) {
-    if (failure.isNotHttp()) {
+    if (failure.kind() == RpcException.Kind.NOT_HTTP) {
       return "the answer is not HTTP; --url needs the --port of a sequencer, not of the CDN server";
     }
-    return failure.isUnreachable() ? "the connection failed" : String.valueOf(failure.getMessage());
+    return failure.kind() == RpcException.Kind.UNREACHABLE
+        ? "the connection failed"
+        : String.valueOf(failure.getMessage());
   }
 
   private <T> T parse(Supplier<T> parser) {

@@ -9,7 +9,6 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
-import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.time.Duration;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
@@ -159,19 +158,6 @@ public final class NodeConverters {
           ("'%s' is not 'all', a block count of at least %s, or a duration of at least 1h"
                   + " such as 30d or 12h; sizes and suffixes such as K are not supported")
               .formatted(value, LEAST_BLOCKS));
-    }
-  }
-
-  /** The message omits the value, which may be a provider's URL given to the wrong option. */
-  static final class ContractAddress implements ITypeConverter<EthereumAddress> {
-    @Override
-    public EthereumAddress convert(String value) {
-      try {
-        return EthereumAddress.parse(value.strip());
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(
-            "it is not an address: expected 0x and 40 hex digits, with a valid EIP-55 checksum");
-      }
     }
   }
 }

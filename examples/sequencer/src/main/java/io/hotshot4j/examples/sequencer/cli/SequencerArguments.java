@@ -291,7 +291,7 @@ final class SequencerArguments {
   @Option(
       names = "--stake-table",
       paramLabel = "ADDRESS",
-      converter = NodeConverters.ContractAddress.class,
+      converter = Converters.Account.class,
       description =
           "Address of the stake table on L1. As a member, this node approves the changes that lead"
               + " to the table's seats. A node that has registered a seat needs it to become a"

@@ -1,17 +1,15 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Passwords;
-import io.hotshot4j.examples.common.cli.Program;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
-import io.hotshot4j.support.internal.l1.SharedClient;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -20,23 +18,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The base class of the {@code stake} commands, and the options that they share. */
-@Command(sortOptions = false, usageHelpAutoWidth = true)
-abstract class StakeCommand extends Program {
+abstract class StakeCommand extends Subcommand {
   static final String PAYER_VARIABLE = "ESPRESSO_STAKE_PAYER";
 
   Map<String, String> environment = Map.of();
-  private Function<List<URI>, L1Client> connector = L1Client::open;
-  private @Nullable L1Client l1;
 
   @Option(
       names = "--l1-provider",
@@ -47,13 +40,10 @@ abstract class StakeCommand extends Program {
           "Comma-separated JSON-RPC URLs of L1 providers. If one fails, the next is used. Required.")
   private List<URI> providers = new ArrayList<>();
 
-  /** Does the job. */
-  abstract void run() throws IOException, InterruptedException;
-
   /** Options that a node also has take the node's environment variables. */
   final CommandLine commandLine(
       Map<String, String> given, Function<List<URI>, L1Client> connector) {
-    this.connector = connector;
+    runIn(Scheduler.SYSTEM, connector);
     environment = given;
     Map<String, String> variables = new HashMap<>(MemberKey.VARIABLES);
     variables.put("--l1-provider", "ESPRESSO_SEQUENCER_L1_PROVIDER");
@@ -62,22 +52,8 @@ abstract class StakeCommand extends Program {
     return Programs.commandLine(this, variables, given);
   }
 
-  @Override
-  public final Integer call() throws InterruptedException {
-    try (L1Client opened = connector.apply(providers)) {
-      l1 = opened;
-      run();
-      return 0;
-    } catch (RpcException e) {
-      String advice = e.isUnreachable() ? "; check --l1-provider" : "";
-      throw new ProgramException(e.getMessage() + advice, e);
-    } catch (IOException | HotShotException | IllegalArgumentException e) {
-      throw new ProgramException(String.valueOf(e.getMessage()), e);
-    }
-  }
-
   final List<URI> providers() {
-    return new SharedClient(Objects.requireNonNull(l1));
+    return share(providers);
   }
 
   static String ether(long gwei) {
@@ -119,7 +95,7 @@ abstract class StakeCommand extends Program {
             "give the secret of the L1 account that pays, with --payer-file or " + PAYER_VARIABLE);
       }
       Payer payer = file == null ? Payer.of(variable) : Payer.ofFile(Passwords.text("payer", file));
-      return payer.secret(Objects.requireNonNull(command.l1)).toHex();
+      return payer.secret(command.open(command.providers)).toHex();
     }
   }
 

@@ -119,7 +119,7 @@ final class StakeCommands {
     private boolean printing;
 
     @Override
-    void run() throws IOException, InterruptedException {
+    protected void run() throws IOException, InterruptedException {
       StakeTable.Builder builder = table.builder(this);
       try (StakeTable client = (printing ? builder : builder.payer(payer.secret(this))).connect()) {
         Bytes call;
@@ -176,7 +176,7 @@ final class StakeCommands {
     private boolean trusting;
 
     @Override
-    void run() throws IOException, InterruptedException {
+    protected void run() throws IOException, InterruptedException {
       KeyPair key = files.requiredKey(environment);
       String member = StakeTable.addressOf(key);
       try (StakeTable client =
@@ -208,7 +208,7 @@ final class StakeCommands {
     @Mixin private PayerFile payer = new PayerFile();
 
     @Override
-    void run() throws IOException, InterruptedException {
+    protected void run() throws IOException, InterruptedException {
       String member = requiredMember();
       try (StakeTable client =
           files.addTo(table.builder(this)).payer(payer.secret(this)).connect()) {
@@ -240,7 +240,7 @@ final class StakeCommands {
     @Mixin private PayerFile payer = new PayerFile();
 
     @Override
-    void run() throws IOException, InterruptedException {
+    protected void run() throws IOException, InterruptedException {
       try (StakeTable client = table.builder(this).payer(payer.secret(this)).connect()) {
         tell("Sealing the list...");
         StakeTable.Sealed seal = client.seal();
@@ -279,7 +279,7 @@ final class StakeCommands {
     @Mixin private PayerFile payer = new PayerFile();
 
     @Override
-    void run() throws IOException, InterruptedException {
+    protected void run() throws IOException, InterruptedException {
       String member = requiredMember();
       String secret = payer.secret(this);
       try (StakeTable client = files.addTo(table.builder(this)).payer(secret).connect()) {
@@ -296,7 +296,7 @@ final class StakeCommands {
               + " --member, also shows that stake and when it can be claimed. Sends nothing.")
   static final class Show extends OfMember {
     @Override
-    void run() throws IOException {
+    protected void run() throws IOException {
       Optional<String> member = member();
       try (StakeTable client = files.addTo(table.builder(this)).connect()) {
         Optional<String> doubt = client.verifyLightClient();

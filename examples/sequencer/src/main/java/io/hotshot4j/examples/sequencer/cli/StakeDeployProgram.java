@@ -82,7 +82,7 @@ final class StakeDeployProgram extends StakeCommand {
   private @Nullable Duration claimDelay;
 
   @Override
-  void run() throws IOException, InterruptedException {
+  protected void run() throws IOException, InterruptedException {
     if (open == (admitter != null)) {
       throw new ProgramException(
           "give either --admitter, or --open to let anyone register. " + OPEN);

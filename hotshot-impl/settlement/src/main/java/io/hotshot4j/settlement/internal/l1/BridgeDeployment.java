@@ -111,7 +111,7 @@ public final class BridgeDeployment {
       } catch (IllegalArgumentException e) {
         continue; // That epoch lacked the addresses for a bridge.
       }
-      if (l1.call("eth_getBalance", bridge.toString(), "latest").quantity().signum() > 0) {
+      if (l1.balance(bridge.toString()).signum() > 0) {
         throw new IOException(
             ("the bridge %s of epoch %s has funds; pass --bridge-epoch %2$s to use it, or"
                     + " --bridge-epoch %3$d to give them up and fund a new bridge")

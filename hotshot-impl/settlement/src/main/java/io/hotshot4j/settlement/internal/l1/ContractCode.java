@@ -14,11 +14,6 @@ import java.util.Objects;
 public final class ContractCode {
   private ContractCode() {}
 
-  /** Returns the creation code of {@code LightClient(genesis, epoch, committee)}. */
-  public static Bytes lightClientCode() throws IOException {
-    return code("LightClient");
-  }
-
   /** Returns the creation code of a contract of this release, without arguments. */
   public static Bytes code(String contract) throws IOException {
     String file = contract + ".json";
@@ -31,6 +26,6 @@ public final class ContractCode {
   /** Returns the data that creates a light client, which starts with the committee of this hash. */
   public static Bytes lightClient(Hash genesis, Epoch epoch, Hash committee) throws IOException {
     return Payment.creation(
-        lightClientCode(), new AbiWriter().word(genesis).number(epoch.value()).word(committee));
+        code("LightClient"), new AbiWriter().word(genesis).number(epoch.value()).word(committee));
   }
 }

@@ -12,6 +12,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.L1Header;
+import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -77,14 +78,9 @@ public final class TableReader {
    *
    * @param sealed the latest seal that has been read, which a failure does not remove; a refused
    *     table has none
-   * @param fault why the seal must not be followed now
+   * @param problem why the seal must not be followed now
    */
-  public record Result(Optional<Sealed> sealed, Optional<L1Fault> fault) {
-    /** Returns the message of the fault. */
-    public Optional<String> problem() {
-      return fault.map(L1Fault::getMessage);
-    }
-  }
+  public record Result(Optional<Sealed> sealed, Optional<String> problem) {}
 
   private final EthereumAddress table;
   private volatile Optional<StakeTableContract.Terms> known = Optional.empty();
@@ -164,27 +160,25 @@ public final class TableReader {
                 StakeTableContract.Terms terms = terms(source, genesis);
                 Optional<String> objection = bridge.flatMap(this::objectionTo);
                 if (terms.isOpen() && bridge.isEmpty() && !exit.equals(Optional.of(Bytes.EMPTY))) {
-                  return failed(new L1Fault(L1Fault.Kind.OBJECTION, MAY_BE_BRIDGE));
+                  return failed(MAY_BE_BRIDGE);
                 }
                 if (objection.isPresent() || position.isEmpty()) {
-                  return new Result(
-                      Optional.empty(),
-                      objection.map(text -> new L1Fault(L1Fault.Kind.OBJECTION, text)));
+                  return new Result(Optional.empty(), objection);
                 }
                 return new Result(read(source, terms, position.get().block()), Optional.empty());
               });
     } catch (IOException e) {
-      result = failed(L1Fault.of(e));
+      fail(Problems.text(e));
     }
   }
 
   /** Keeps this node from following the table until a poll succeeds. */
   public void fail(String problem) {
-    result = failed(new L1Fault(L1Fault.Kind.DEFECT, problem));
+    result = failed(problem);
   }
 
-  private Result failed(L1Fault fault) {
-    return new Result(result.sealed(), Optional.of(fault));
+  private Result failed(String problem) {
+    return new Result(result.sealed(), Optional.of(problem));
   }
 
   private static Optional<Sealed> read(Source source, StakeTableContract.Terms terms, L1Block at)

@@ -180,7 +180,9 @@ public final class JsonRpc implements Rpc {
       return post(Json.write(request));
     } catch (RpcException e) {
       throw e.withMessage(
-          at(method) + e.getMessage() + (e.isUnreachable() ? access.ifUnreachable() : ""));
+          at(method)
+              + e.getMessage()
+              + (e.kind() == RpcException.Kind.UNREACHABLE ? access.ifUnreachable() : ""));
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot encode a JSON-RPC request", e);
     }

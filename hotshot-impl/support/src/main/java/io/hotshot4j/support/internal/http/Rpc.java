@@ -2,6 +2,7 @@ package io.hotshot4j.support.internal.http;
 
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
@@ -32,5 +33,10 @@ public interface Rpc {
   /** Returns the number of the latest block. Reads that must agree use it as their block. */
   default long head() throws IOException {
     return call("eth_blockNumber").counter();
+  }
+
+  /** Returns an account's balance in the latest block, in wei. */
+  default BigInteger balance(String address) throws IOException {
+    return call("eth_getBalance", address, "latest").quantity();
   }
 }

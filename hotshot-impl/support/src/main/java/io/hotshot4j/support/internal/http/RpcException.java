@@ -10,6 +10,7 @@ public class RpcException extends JsonException {
   /** How a call failed. */
   public enum Kind {
     OTHER,
+    /** No connection was made, so the server has not seen the request. */
     UNREACHABLE,
     NOT_HTTP,
     TIMEOUT,
@@ -18,6 +19,7 @@ public class RpcException extends JsonException {
     /** The server lacks a block that the caller has seen. */
     BEHIND,
     TOO_LARGE,
+    /** The answer is not JSON-RPC, or not what was asked for. */
     MALFORMED
   }
 
@@ -79,30 +81,5 @@ public class RpcException extends JsonException {
   /** Returns the header Retry-After, or an empty string. It is not safe to log. */
   public String retryAfter() {
     return retryAfter;
-  }
-
-  /** Returns whether no connection was made, so that the server has not seen the request. */
-  public boolean isUnreachable() {
-    return kind == Kind.UNREACHABLE;
-  }
-
-  /** Returns whether the server speaks another protocol. */
-  public boolean isNotHttp() {
-    return kind == Kind.NOT_HTTP;
-  }
-
-  /** Returns whether the server did not answer in time. */
-  public boolean isTimeout() {
-    return kind == Kind.TIMEOUT;
-  }
-
-  /** Returns whether the server answered a call with something that is not JSON-RPC. */
-  public boolean isMalformed() {
-    return kind == Kind.MALFORMED;
-  }
-
-  /** Returns whether the response exceeded the size limit. */
-  public boolean isTooLarge() {
-    return kind == Kind.TOO_LARGE;
   }
 }

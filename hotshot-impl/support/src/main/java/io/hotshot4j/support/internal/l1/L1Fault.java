@@ -20,8 +20,6 @@ public class L1Fault extends IOException {
     OTHER_HISTORY,
     /** L1 knows more of the chain than this node does yet. */
     NODE_BEHIND,
-    /** This member has an objection to the bridge or the stake table. */
-    OBJECTION,
     /** The payer cannot afford the transaction. */
     NO_FUNDS,
     /** The base fee has reached the maximum gas price. */

@@ -123,7 +123,7 @@ public final class Payer {
       String earlier = EthereumKey.of(unchecked.orElseThrow()).address().toString();
       boolean isInUse =
           l1.call("eth_getTransactionCount", earlier, "latest").counter() > 0
-              || l1.call("eth_getBalance", earlier, "latest").quantity().signum() > 0;
+              || l1.balance(earlier).signum() > 0;
       choose(isInUse, earlier);
     }
     return chosen.orElseThrow(() -> new L1Fault(L1Fault.Kind.INVALID_PAYER, problem + IF_FUNDED));

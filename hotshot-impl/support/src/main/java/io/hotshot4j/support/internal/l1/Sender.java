@@ -130,7 +130,7 @@ public final class Sender {
 
   /** Reads the balance in wei. Any thread may call this. */
   public BigInteger readBalance() throws IOException {
-    BigInteger wei = l1.call("eth_getBalance", address().toString(), "latest").quantity();
+    BigInteger wei = l1.balance(address().toString());
     balance = Optional.of(wei);
     return wei;
   }

@@ -78,7 +78,9 @@ class JsonRpcTest {
     String text = String.valueOf(failure.getMessage());
     assertTrue(text.startsWith("m at " + origin + ": ") && text.contains(message), text);
     assertFalse(text.matches("(?is).*(hidden|made-up-key|s3cret).*"), text);
-    assertFalse(failure.isTimeout() || failure.isUnreachable());
+    assertFalse(
+        failure.kind() == RpcException.Kind.TIMEOUT
+            || failure.kind() == RpcException.Kind.UNREACHABLE);
     return failure;
   }
 
@@ -188,7 +190,7 @@ class JsonRpcTest {
     server.stop(0);
     RpcException failure = assertThrows(RpcException.class, () -> rpc.call("m"));
     assertEquals("m at " + origin + ": cannot connect; start it", failure.getMessage());
-    assertTrue(failure.isUnreachable());
+    assertTrue(failure.kind() == RpcException.Kind.UNREACHABLE);
   }
 
   @Test
@@ -210,13 +212,14 @@ class JsonRpcTest {
   void aResponseAboveTheLimitIsRefusedWhetherAnnouncedOrNot() {
     String message = "exceeds the limit of 4096 bytes";
 
-    assertTrue(failure(body(200, " ".repeat(LIMIT + 1)), message).isTooLarge());
+    assertTrue(
+        failure(body(200, " ".repeat(LIMIT + 1)), message).kind() == RpcException.Kind.TOO_LARGE);
     HttpHandler announces =
         exchange -> {
           exchange.sendResponseHeaders(200, LIMIT + 1);
           exchange.getResponseBody().flush();
         };
-    assertTrue(failure(announces, message).isTooLarge());
+    assertTrue(failure(announces, message).kind() == RpcException.Kind.TOO_LARGE);
   }
 
   @Test
@@ -237,7 +240,7 @@ class JsonRpcTest {
         connection.getInputStream().readAllBytes();
       }
 
-      assertTrue(failure.join().isTimeout());
+      assertTrue(failure.join().kind() == RpcException.Kind.TIMEOUT);
       assertEquals("m at " + address + ": no response within 1000 ms", failure.join().getMessage());
     }
   }
@@ -258,7 +261,7 @@ class JsonRpcTest {
       URI url = URI.create("http://127.0.0.1:" + other.getLocalPort());
       RpcException failure =
           assertThrows(RpcException.class, () -> http.getBinary(url, "/", Duration.ofSeconds(30)));
-      assertTrue(failure.isNotHttp(), failure::toString);
+      assertTrue(failure.kind() == RpcException.Kind.NOT_HTTP, failure::toString);
       assertEquals("the response is not HTTP", failure.getMessage());
     }
   }

@@ -81,7 +81,9 @@ class ProviderUrlsTest {
       assertEquals(List.of(place + "/k?q Basic dTpwQCs="), seen);
       assertEquals("m at http://" + place + ": error 1: Basic ...=", limit.getMessage());
       assertEquals("429 3", limit.status() + " " + limit.retryAfter());
-      assertTrue(assertThrows(RpcException.class, () -> rpc.call("m")).isTooLarge());
+      assertTrue(
+          assertThrows(RpcException.class, () -> rpc.call("m")).kind()
+              == RpcException.Kind.TOO_LARGE);
       assertTrue(rpc.call("m").isTrue());
       assertEquals(401, assertThrows(RpcException.class, () -> rpc.call("m")).status());
     } finally {
