@@ -24,7 +24,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,13 +45,11 @@ public final class L1Follower implements L1Source {
   private record Channel(Transport router, Mailbox mailbox) {}
 
   private static final Duration TICK = Duration.ofMillis(100);
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration CHECK_LIMIT = Duration.ofSeconds(10);
 
   private final EthereumAddress inbox;
-  private final Supplier<L1Client> client;
-  private final boolean ownsClient;
+  private final List<URI> providers;
   private final boolean isPaced;
   private final Duration pollInterval;
   private final Optional<Function<L1Bridge, Optional<String>>> bridge;
@@ -67,8 +64,7 @@ public final class L1Follower implements L1Source {
 
   private L1Follower(Builder builder) {
     this.inbox = builder.inbox;
-    this.client = builder.client;
-    this.ownsClient = builder.ownsClient;
+    this.providers = builder.providers;
     this.isPaced = builder.pollInterval.isEmpty();
     this.pollInterval = builder.pollInterval.orElse(L1Client.FASTEST_PACE);
     this.needsBridge = builder.needsBridge;
@@ -90,12 +86,7 @@ public final class L1Follower implements L1Source {
 
   /** Like {@link #builder(String, URI)}, for a follower that fails over among providers. */
   public static Builder builder(String inbox, List<URI> providers) {
-    EthereumAddress address = EthereumAddress.parse(inbox);
-    if (providers instanceof SharedClient) {
-      return new Builder(address, () -> SharedClient.open(providers), false);
-    }
-    List<URI> urls = ProviderUrls.of(providers);
-    return new Builder(address, () -> L1Client.open(urls, TIMEOUT), true);
+    return new Builder(EthereumAddress.parse("the inbox", inbox), providers);
   }
 
   /** Returns the transport for the engine, which also carries signatures. Call it for each run. */
@@ -126,7 +117,7 @@ public final class L1Follower implements L1Source {
           "a network with a DA committee cannot follow L1, because its members vote without the"
               + " payload; start the node without an inbox");
     }
-    L1Client l1 = client.get();
+    L1Client l1 = SharedClient.open(providers);
     Provider rpc = new PacedProvider(l1, inbox, isPaced);
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge, needsBridge);
     try {
@@ -169,7 +160,7 @@ public final class L1Follower implements L1Source {
   }
 
   private void release(L1Client l1) {
-    if (ownsClient) {
+    if (!(providers instanceof SharedClient)) {
       l1.close();
     }
   }
@@ -204,7 +195,7 @@ public final class L1Follower implements L1Source {
    * need not have started.
    */
   public Optional<L1Bridge> readBridge() throws IOException {
-    L1Client l1 = client.get();
+    L1Client l1 = SharedClient.open(providers);
     try {
       return l1.within(CHECK_LIMIT, provider -> new RpcProvider(provider, inbox).terms()).bridge();
     } finally {
@@ -287,16 +278,14 @@ public final class L1Follower implements L1Source {
   /** Configures a follower. */
   public static final class Builder {
     private final EthereumAddress inbox;
-    private final Supplier<L1Client> client;
-    private final boolean ownsClient;
+    private final List<URI> providers;
     private Optional<Duration> pollInterval = Optional.empty();
     private Optional<Function<L1Bridge, Optional<String>>> bridge = Optional.empty();
     private boolean needsBridge;
 
-    private Builder(EthereumAddress inbox, Supplier<L1Client> client, boolean ownsClient) {
+    private Builder(EthereumAddress inbox, List<URI> providers) {
       this.inbox = inbox;
-      this.client = client;
-      this.ownsClient = ownsClient;
+      this.providers = providers instanceof SharedClient ? providers : ProviderUrls.of(providers);
     }
 
     /**

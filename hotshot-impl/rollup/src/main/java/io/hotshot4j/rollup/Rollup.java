@@ -20,7 +20,6 @@ import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.AcceptedState;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
-import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
@@ -28,7 +27,6 @@ import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.l1.Payer;
@@ -226,11 +224,9 @@ public final class Rollup<R> implements AutoCloseable {
    *     height any more, or has not reached it
    */
   public SettledProof proveSettled(Bytes key) throws IOException {
-    StateBridgeContract bridge = kind.contract();
-    StateBridgeContract.Terms terms = bridge.terms();
-    Rpc l1 = bridge.contract().provider();
     AcceptedState accepted =
-        AcceptedState.read(l1, terms.lightClient(), terms.genesis(), l1.head())
+        kind.contract()
+            .acceptedState()
             .orElseThrow(
                 () ->
                     new IOException(

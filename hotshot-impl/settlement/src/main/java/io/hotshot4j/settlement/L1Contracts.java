@@ -102,7 +102,7 @@ public final class L1Contracts implements AutoCloseable {
    */
   public String deployLightClient(Membership first, List<URI> nodes)
       throws IOException, InterruptedException {
-    try (HttpCertificates network = new HttpCertificates(first.genesis(), nodes)) {
+    try (HttpCertificates network = new HttpCertificates(first.genesis(), () -> nodes)) {
       return deploy(
           ContractCode.lightClient(
               first.genesis().hash(), first.epoch(), network.committee(first)));

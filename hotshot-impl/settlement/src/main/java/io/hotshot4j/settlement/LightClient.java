@@ -18,6 +18,7 @@ import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Destination;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.SharedClient;
@@ -162,7 +163,7 @@ public final class LightClient implements AutoCloseable {
 
   /** Returns why the contract cannot be read or does not match this node's chain, if that is so. */
   public Optional<String> problem() {
-    return unlessEmpty(follower.problem());
+    return follower.fault().map(L1Fault::getMessage);
   }
 
   /** Returns the progress of the writer, or empty without a payer. */
@@ -173,11 +174,7 @@ public final class LightClient implements AutoCloseable {
                 it.writtenUntil(),
                 it.stateUpdates(),
                 it.gasUsedToday(),
-                unlessEmpty(it.problem())));
-  }
-
-  private static Optional<String> unlessEmpty(String problem) {
-    return Optional.of(problem).filter(text -> !text.isEmpty());
+                it.failure().map(L1Fault::getMessage)));
   }
 
   /** Stops the threads. A transaction that has been sent may still be mined. */

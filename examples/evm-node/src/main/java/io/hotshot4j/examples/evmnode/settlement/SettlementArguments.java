@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code evm-node} for settlement on L1. */
 public final class SettlementArguments {
@@ -80,11 +80,8 @@ public final class SettlementArguments {
   private static final class FinalizedValue implements ITypeConverter<Finalized> {
     @Override
     public Finalized convert(String value) {
-      return switch (value.strip()) {
-        case "decided" -> Finalized.DECIDED;
-        case "settled" -> Finalized.SETTLED;
-        default -> throw new TypeConversionException("'" + value + "' is not decided or settled");
-      };
+      String name = value.strip().toUpperCase(Locale.ROOT);
+      return Converters.parse(value, () -> Finalized.valueOf(name), "decided or settled");
     }
   }
 

@@ -276,7 +276,7 @@ class SettlementTest {
       Signers signers =
           new Signers(
               lightClient.newest("latest").orElseThrow().epoch(), lightClient.committee("latest"));
-      try (HttpCertificates members = new HttpCertificates(chain.genesis(), urls)) {
+      try (HttpCertificates members = new HttpCertificates(chain.genesis(), () -> urls)) {
         AbiWriter signed =
             Eventually.retry("the signatures", () -> Optional.of(members.at(signers, height)));
         Bytes call = lightClient.update(signed, false).call();

@@ -44,7 +44,7 @@ public final class BridgeDeployment {
       requireUnfunded(l1, epochs, step, window);
     }
     List<Membership> trusted = epochs.subList((int) first - 1, epochs.size());
-    try (HttpCertificates network = new HttpCertificates(epochs.get(0).genesis(), nodes)) {
+    try (HttpCertificates network = new HttpCertificates(epochs.get(0).genesis(), () -> nodes)) {
       for (Membership each : trusted) {
         if (network.members(each).stakes().containsKey(EthereumAddress.ZERO)) {
           throw new IOException(BridgeCheck.NO_ADDRESS);

@@ -133,7 +133,7 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
     Optional<Bytes> call = Optional.empty();
     // If the latest state adds nothing, no earlier one does.
     if (proved.map(confirmed::lacks).orElse(true)) {
-      call = call(provider, confirmed, proved);
+      call = call(confirmed, proved);
     }
     if (call.isEmpty() && unproved.isPresent()) {
       throw new IOException("this node cannot prove the bridge's account: " + unproved.get());
@@ -147,12 +147,9 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
     return call;
   }
 
-  private Optional<Bytes> call(
-      Rpc provider, Confirmed confirmed, Optional<BridgeAccess.Account> proved)
+  private Optional<Bytes> call(Confirmed confirmed, Optional<BridgeAccess.Account> proved)
       throws IOException, InterruptedException {
-    StateBridgeContract.Terms terms = bridge.terms();
-    Optional<AcceptedState> accepted =
-        AcceptedState.read(provider, terms.lightClient(), terms.genesis(), provider.head());
+    Optional<AcceptedState> accepted = bridge.acceptedState();
     if (accepted.isEmpty()) {
       return Optional.empty();
     }

@@ -79,13 +79,8 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
   /**
    * Creates an instance for a network.
    *
-   * @param members API URLs of nodes, which must include a quorum of the current members
+   * @param nodes gives API URLs, which must include a quorum of the current members
    */
-  public HttpCertificates(Genesis genesis, List<URI> members) {
-    this(genesis, () -> members);
-  }
-
-  /** Creates an instance whose nodes may change from one request to the next. */
   public HttpCertificates(Genesis genesis, Supplier<List<URI>> nodes) {
     this.genesis = genesis;
     this.nodes = nodes;

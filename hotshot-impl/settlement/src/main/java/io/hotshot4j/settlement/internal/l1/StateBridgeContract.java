@@ -14,6 +14,7 @@ import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@code StateBridge} in the latest L1 block, and builds its calls. Thread-safe. */
@@ -21,12 +22,7 @@ public final class StateBridgeContract extends MessageQueue {
   private volatile @Nullable Terms verified;
 
   /** The contract's constants, which its address proves. */
-  public record Terms(BridgeKind code, Hash genesis, L1Bridge bridge) {
-    /** Returns the light client's address. */
-    public EthereumAddress lightClient() {
-      return new EthereumAddress(bridge.lightClient());
-    }
-  }
+  public record Terms(BridgeKind code, Hash genesis, L1Bridge bridge) {}
 
   /** The provider's answers show that the address is not that of a {@code StateBridge}. */
   static final class NotGenuineException extends L1Fault {
@@ -92,6 +88,13 @@ public final class StateBridgeContract extends MessageQueue {
       throw new NotGenuineException(address());
     }
     return new Terms(code, genesis, bridge);
+  }
+
+  /** Returns the newest state of the bridge's light client, if it has one. */
+  public Optional<AcceptedState> acceptedState() throws IOException {
+    Rpc l1 = contract().provider();
+    EthereumAddress lightClient = new EthereumAddress(terms().bridge().lightClient());
+    return AcceptedState.read(l1, lightClient, terms().genesis(), l1.head());
   }
 
   /** Throws unless the contract exists. */

@@ -6,7 +6,7 @@ import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 
 /** Carries {@link Message}s over the engine's transport, and hides them from the engine. */
-public final class SharedTransport {
+public final class SharedTransport implements Peers {
   /** Nodes that do not know these messages do not subscribe to it. */
   static final Topic TOPIC = new Topic("sequencer-ends");
 
@@ -27,17 +27,13 @@ public final class SharedTransport {
     return inbox;
   }
 
-  Peers peers() {
-    return new Peers() {
-      @Override
-      public void send(PeerId to, Message message) {
-        router.send(to, message.encoded().toFrame());
-      }
+  @Override
+  public void send(PeerId to, Message message) {
+    router.send(to, message.encoded().toFrame());
+  }
 
-      @Override
-      public void broadcast(Message message) {
-        router.broadcast(TOPIC, message.encoded().toFrame());
-      }
-    };
+  @Override
+  public void broadcast(Message message) {
+    router.broadcast(TOPIC, message.encoded().toFrame());
   }
 }

@@ -41,9 +41,9 @@ public final class SignatureExchange implements AutoCloseable {
     this.chain = chain;
     Random random = new Random(time.random().nextLong());
     inbox = transport.inbox();
-    ends = new EndCollector(chain, key, file, inbox, transport.peers(), random);
-    signer = new StateSigner(chain, key, transport.peers(), random);
-    certificates = new PeerCertificates(time, chain, ends::signatures, key, transport.peers());
+    ends = new EndCollector(chain, key, file, inbox, transport, random);
+    signer = new StateSigner(chain, key, transport, random);
+    certificates = new PeerCertificates(time, chain, ends::signatures, key, transport);
     worker = new Worker(time, "hotshot-settlement-signer", this::tick, this::failed);
     worker.start();
   }

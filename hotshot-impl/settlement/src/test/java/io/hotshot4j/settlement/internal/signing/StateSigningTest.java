@@ -184,7 +184,7 @@ class StateSigningTest implements Peers {
 
     HttpServer sequencer = sequencer(signature(2));
     URI url = URI.create("http://127.0.0.1:" + sequencer.getAddress().getPort());
-    try (HttpCertificates http = new HttpCertificates(sample.genesis(), List.of(url))) {
+    try (HttpCertificates http = new HttpCertificates(sample.genesis(), () -> List.of(url))) {
       assertThrows(IOException.class, () -> http.at(signers, 1));
       assertEquals(http.after(peers).at(signers, 1).toBytes(), partial.arguments().toBytes());
     } finally {

@@ -62,11 +62,7 @@ public final class FinalityPoller implements AutoCloseable {
             },
             defect -> {
               LOG.error("reading L1 finality failed", defect);
-              fault =
-                  Optional.of(
-                      new L1Fault(
-                          L1Fault.Kind.DEFECT,
-                          "reading L1 finality failed: " + Problems.text(defect)));
+              fault = Optional.of(L1Fault.of(defect));
               return interval.orElse(l1.pace());
             });
   }
