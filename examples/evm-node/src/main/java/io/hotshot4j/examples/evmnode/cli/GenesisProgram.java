@@ -149,7 +149,10 @@ final class GenesisProgram extends Program {
         throw new ProgramException("cannot read " + file + ": " + Problems.describe(e), e);
       } catch (IllegalArgumentException e) {
         throw new ProgramException(
-            "%s is not an entry from 'keygen --member': %s".formatted(file, e.getMessage()), e);
+            "%s is not an entry from 'keygen --member': %s"
+                .formatted(
+                    file, String.valueOf(e.getMessage()).replaceFirst("^member 0[:, ]+", "")),
+            e);
       }
       Path before = seen.put(single.committee().member(0).key(), file);
       if (before != null) {
