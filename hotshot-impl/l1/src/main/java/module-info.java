@@ -14,5 +14,6 @@ module io.hotshot4j.l1 {
       io.hotshot4j.node,
       io.hotshot4j.rollup,
       io.hotshot4j.settlement,
+      io.hotshot4j.spring,
       io.hotshot4j.state;
 }

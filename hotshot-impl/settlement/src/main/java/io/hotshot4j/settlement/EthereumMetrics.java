@@ -1,6 +1,6 @@
 package io.hotshot4j.settlement;
 
-import io.hotshot4j.l1.L1Status;
+import io.hotshot4j.l1.internal.FollowerMetrics;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,23 +24,10 @@ final class EthereumMetrics {
           "l1.problem." + cause.name().toLowerCase(Locale.ROOT),
           status.problems().containsKey(cause));
     }
-    metrics.addDeposits(status.follower(), now.getEpochSecond());
+    metrics.values.putAll(FollowerMetrics.of(status.follower(), now));
     metrics.addStakes(status.stakes());
     metrics.addSettlement(status);
     return Collections.unmodifiableMap(metrics.values);
-  }
-
-  private void addDeposits(Optional<L1Status> follower, long now) {
-    var position = follower.flatMap(L1Status::position);
-    flag("l1.following", follower.isPresent());
-    flag("l1.active", position.isPresent());
-    orZero("l1.block", position, at -> at.block().number());
-    orZero("l1.age.seconds", position, at -> Math.max(0, now - at.block().timeSeconds()));
-    orZero("l1.delivered", position, at -> at.next());
-    orZero("l1.undelivered", follower, L1Status::undelivered);
-    orZero("l1.missing.signers", follower, it -> it.missingSigners().size());
-    orZero("l1.dropped", follower, L1Status::dropped);
-    flag("l1.failing", follower.flatMap(L1Status::problem).isPresent());
   }
 
   private void addStakes(Optional<StakeStatus> stakes) {

@@ -1,18 +1,23 @@
 package io.hotshot4j.spring.internal;
 
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.l1.internal.FollowerMetrics;
 import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.spring.NodeCustomizer;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.StateMachine;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Instant;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -50,6 +55,13 @@ public final class HotShotAutoConfiguration {
   @ConditionalOnMissingBean
   HotShotMeters hotshotMeters(ReplicatedState<?> node) {
     return HotShotMeters.following(node::engine);
+  }
+
+  @Bean
+  @ConditionalOnProperty("hotshot.l1.inbox")
+  MeterBinder hotshotL1Meters(ReplicatedState<?> node) {
+    return HotShotMeters.ofEthereum(
+        () -> FollowerMetrics.of(Optional.of(node.l1Status()), Instant.now()));
   }
 
   @Bean

@@ -45,7 +45,7 @@ record HotShotProperties(
       }
       URI url;
       try {
-        url = new URI(provider);
+        url = new URI(provider.strip().replaceAll("\\s*,\\s*", ","));
       } catch (URISyntaxException e) {
         // Without the cause, whose message has the URL and its secrets.
         throw new HotShotException("hotshot.l1.provider is not a valid URL: " + e.getReason());

@@ -19,6 +19,8 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -205,5 +207,26 @@ class HotShotAutoConfigurationTest {
         assertThrows(BeansException.class, () -> start(properties, COUNTER, Backend.memory()));
     String text = failure + " " + failure.getMostSpecificCause();
     assertTrue(text.contains(expected) && !text.contains("s3cret"), text);
+  }
+
+  @Test
+  @Tag("slow")
+  void aNodeWithAnInboxHasItsMeters() throws Exception {
+    String provider = "http://127.0.0.1:1";
+    Map<String, Object> properties =
+        Map.of(
+            "hotshot.home",
+            directory.toString(),
+            "hotshot.l1.inbox",
+            "0x" + "1b".repeat(20),
+            "hotshot.l1.provider",
+            provider + "/a, " + provider + "/b");
+    NodeCustomizer member = onlyMember(Home.of(directory).publicKey());
+    try (var context = start(properties, COUNTER, Backend.memory(), member)) {
+      var registry = new SimpleMeterRegistry();
+      context.getBeansOfType(MeterBinder.class).values().forEach(it -> it.bindTo(registry));
+      assertEquals(1, registry.get("hotshot.l1.following").gauge().value());
+      assertEquals(0, registry.get("hotshot.l1.active").gauge().value());
+    }
   }
 }

@@ -97,7 +97,7 @@ enum Part {
       "hotshot-impl/spring",
       "spring..",
       List.of(API, TRANSPORT, STATE, L1, TRANSPORT_TCP, MICROMETER),
-      List.of("org.springframework..")),
+      List.of("org.springframework..", "io.micrometer.core..")),
   SIM(
       "hotshot-impl/testing/sim",
       "sim..",

@@ -1,0 +1,33 @@
+package io.hotshot4j.l1.internal;
+
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.L1Status;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Turns a follower's status into numbers. {@code hotshot-micrometer} has their descriptions. */
+public final class FollowerMetrics {
+  private FollowerMetrics() {}
+
+  /** Returns the values by name. All are 0 without a follower. */
+  public static Map<String, Double> of(Optional<L1Status> follower, Instant now) {
+    Optional<L1Position> position = follower.flatMap(L1Status::position);
+    long second = now.getEpochSecond();
+    Map<String, Optional<Number>> known =
+        Map.of(
+            "following", follower.map(any -> 1),
+            "active", position.map(any -> 1),
+            "block", position.map(at -> at.block().number()),
+            "age.seconds", position.map(at -> Math.max(0, second - at.block().timeSeconds())),
+            "delivered", position.map(L1Position::next),
+            "undelivered", follower.map(L1Status::undelivered),
+            "missing.signers", follower.map(it -> it.missingSigners().size()),
+            "dropped", follower.map(L1Status::dropped),
+            "failing", follower.flatMap(L1Status::problem).map(any -> 1));
+    Map<String, Double> values = new TreeMap<>();
+    known.forEach((name, value) -> values.put("hotshot.l1." + name, value.orElse(0).doubleValue()));
+    return values;
+  }
+}
