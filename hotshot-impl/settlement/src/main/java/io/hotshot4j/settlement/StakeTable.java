@@ -24,6 +24,7 @@ import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.ParentChain;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.SharedClient;
@@ -320,6 +321,7 @@ public final class StakeTable implements AutoCloseable {
     if (before.gwei() == 0 || before.hasLeft()) {
       StakeChecks.requireSeat(seats, gwei);
     }
+    ParentChain.requireFollowable(provider);
     long chainId = provider.call("eth_chainId").quantity().longValue();
     var scope =
         new Registration.Scope(genesis(), chainId, contract.address(), account(), before.nonce());

@@ -15,6 +15,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.LightClient;
@@ -398,5 +399,20 @@ class StakeTableTest {
   private static void refused(String expected, Executable call) {
     String message = String.valueOf(assertThrows(IOException.class, call).getMessage());
     assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void noStakeIsPaidOnAParentChainThatMembersCannotFollow() throws Exception {
+    deploy(OPEN);
+    try (ProxyProvider provider = new ProxyProvider(l1);
+        StakeTable table = StakeTable.builder(address, provider.url()).payer(PAYER).connect()) {
+      provider.set(
+          (request, next) ->
+              request.toString().contains("finalized")
+                  ? ProxyProvider.result(null)
+                  : next.answer(request));
+      refused("a finalized block", () -> table.register(KEYS.get(0), 10, ""));
+      assertEquals(0, balanceGwei());
+    }
   }
 }
