@@ -82,9 +82,12 @@ public final class StakeProgram extends Program {
 
   @Override
   public Integer call() {
+    // Anything but a word may be an option with a secret, and is not repeated.
     throw new ParameterException(
         program(),
-        (words.isEmpty() ? "missing command" : "unknown command '" + words.get(0) + "'")
+        (words.isEmpty() || !words.get(0).matches("[a-zA-Z-]{1,20}")
+                ? "missing command"
+                : "unknown command '" + words.get(0) + "'")
             + ": expected deploy, admit, register, leave, seal, claim or list");
   }
 }

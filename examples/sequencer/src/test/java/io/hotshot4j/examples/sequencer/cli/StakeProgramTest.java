@@ -36,6 +36,7 @@ class StakeProgramTest {
           2,
           "must start with http:// or https://",
           "list --l1-provider ws://127.0.0.1/" + SECRET + TABLE);
+      run(2, "missing command", "--payer-file=" + SECRET + " seal" + TABLE + at);
       run(2, "is not an address", "list --stake-table 0x12" + at);
       run(1, "check the contract's address", "list" + TABLE + at);
       run(1, "name the stake with", "claim" + TABLE + at);

@@ -26,6 +26,15 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
    * @throws IllegalArgumentException if the format or the checksum is wrong
    */
   public static EthereumAddress parse(String text) {
+    return parse("an account or contract", text);
+  }
+
+  /** Like {@link #parse(String)} for an argument, which may be an unset environment variable. */
+  public static EthereumAddress parse(String what, @Nullable String text) {
+    if (text == null) {
+      throw new IllegalArgumentException(
+          what + " is null; give its address as 0x and 40 hex digits");
+    }
     if (!text.matches("0[xX][0-9a-fA-F]{40}")) {
       // Anything but a word or a near-address may be a key, a mnemonic or a URL in the wrong place.
       boolean isHarmless = text.strip().matches("\\S{0,16}|0[xX]\\S{0,44}|\\p{XDigit}{38,42}");
@@ -43,15 +52,6 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
           "'" + text + "' has an invalid EIP-55 checksum; check it for typos");
     }
     return address;
-  }
-
-  /** Like {@link #parse(String)} for an argument, which may be an unset environment variable. */
-  public static EthereumAddress parse(String what, @Nullable String text) {
-    if (text == null) {
-      throw new IllegalArgumentException(
-          what + " is null; give its address as 0x and 40 hex digits");
-    }
-    return parse(text);
   }
 
   /** Returns the address of the contract that this account deploys with a nonce. */
