@@ -89,7 +89,7 @@ class L1ClientTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"7|7", "Tue, 14 Nov 2023 22:13:29 GMT|9", "-5|0", "soon|0"})
+      value = {"7|7", "60|60", "Tue, 14 Nov 2023 22:13:29 GMT|9", "-5|0", "soon|0"})
   void allThreadsObserveRetryAfter(String header, long expected) throws Exception {
     first.next.add(error(429, 0, "", header));
     FutureTask<Long> other = new FutureTask<>(one::head);

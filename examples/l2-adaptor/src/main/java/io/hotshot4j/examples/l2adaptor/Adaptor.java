@@ -72,7 +72,7 @@ public final class Adaptor implements AutoCloseable {
       JsonRpc rollup = new JsonRpc(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));
       long namespace = settings.namespace().orElse(rules.chainId());
-      List<Rpc> providers = l1.map(L1Client::providers).orElse(List.of());
+      List<Rpc> providers = l1.map(L1Client::patientProviders).orElse(List.of());
       var expected = new KnownContract.Expected(genesis, namespace, settings.firstHeight());
       Optional<ContractFacts> facts =
           contract.flatMap(at -> KnownContract.check(providers, at, settings.storage(), expected));

@@ -6,6 +6,7 @@ import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.writer.OperatorRole;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
@@ -49,8 +50,18 @@ final class OperatorProgram extends Subcommand {
     if (proposed != null || accept) {
       Sender.wallet(client, Payer.of(l1.requiredMnemonic()), this::tell)
           .pay(
-              payment -> proposed == null ? role.accept(payment) : role.propose(payment, proposed));
+              payment -> {
+                Json receipt =
+                    proposed == null ? role.accept(payment) : role.propose(payment, proposed);
+                show(role); // Within the job, so that a failure names the hash.
+                return receipt;
+              });
+    } else {
+      show(role);
     }
+  }
+
+  private void show(OperatorRole role) throws IOException {
     say("operator " + role.operator());
     role.proposed().ifPresent(next -> say("proposed " + next));
   }

@@ -56,7 +56,7 @@ final class RebuildProgram extends Subcommand {
   @Override
   protected void run() throws IOException, InterruptedException {
     L1Client l1 = open(providers);
-    if (KnownContract.read(l1.providers(), contract.address).isOfRelease2()) {
+    if (KnownContract.read(l1.patientProviders(), contract.address).isOfRelease2()) {
       throw new ProgramException(
           contract.address
               + " was deployed with release 2, so L1 lacks the blocks' times: run an adaptor to"
@@ -78,7 +78,7 @@ final class RebuildProgram extends Subcommand {
 
   private PostedBlocks download(L1Client l1) throws IOException, InterruptedException {
     List<String> problems = new ArrayList<>();
-    for (Rpc provider : l1.providers()) {
+    for (Rpc provider : l1.patientProviders()) {
       try {
         return PostedBlocks.download(provider, contract.address, PAUSE);
       } catch (IOException e) {

@@ -68,7 +68,7 @@ final class UpgradeProgram extends Subcommand {
     L1Client client = open(l1.providers());
     EthereumKey key = deployer.key(client);
     Terms terms = chosen.terms(key.address());
-    ContractFacts facts = KnownContract.read(client.providers(), contract.address);
+    ContractFacts facts = KnownContract.read(client.patientProviders(), contract.address);
     long nonce = deploymentNonce(client, key.address());
     try (HotShotClient hotshot = network.connect(facts.genesis(), environment)) {
       Hash genesis = hotshot.genesis().hash();

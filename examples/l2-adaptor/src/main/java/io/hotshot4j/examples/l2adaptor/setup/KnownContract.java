@@ -99,7 +99,7 @@ public final class KnownContract {
       }
     }
     throw new IllegalArgumentException(
-        "cannot read the rollup contract (%s). Check --rollup-address and --l1-provider, and try again"
+        "cannot read the rollup contract (%s). Check --l1-provider, and try again"
             .formatted(String.join("; ", problems)));
   }
 

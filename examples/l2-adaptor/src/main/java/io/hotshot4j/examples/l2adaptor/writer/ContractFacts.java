@@ -34,7 +34,7 @@ public record ContractFacts(
           provider.server()
               + " has no rollup contract at "
               + address
-              + "; use the 'rollup' address that 'l2-adaptor deploy' printed, on the same L1");
+              + "; set --rollup-address to the 'rollup' address that 'l2-adaptor deploy' printed, on the same L1");
     }
     Contract rollup = new Contract(provider, address);
     long namespace = rollup.read("namespace()", 1).asReadOnlyBuffer().getLong(Hash.LENGTH - 8);

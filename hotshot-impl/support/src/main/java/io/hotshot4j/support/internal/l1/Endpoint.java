@@ -22,6 +22,9 @@ final class Endpoint {
   private static final long LONGEST_PAUSE_MILLIS = 1000;
   private static final Duration LONGEST_RETRY_AFTER = Duration.ofMinutes(2);
 
+  /** A caller with no other provider waits out a pause this long, as for a limit per minute. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(90);
+
   private record Pause(long untilNanos, RpcException cause) {}
 
   private final Rpc rpc;
@@ -46,11 +49,12 @@ final class Endpoint {
   Json call(Duration retryTime, String method, @Nullable Object... parameters) throws RpcException {
     long began = time.nanoTime();
     long deadline = began + retryTime.toNanos();
+    boolean isBrief = retryTime.equals(L1Client.BRIEF_RETRIES);
     Backoff pauses = pauses();
     Map<Failure, Integer> failures = new TreeMap<>();
     try {
       while (true) {
-        awaitTurn(deadline);
+        awaitTurn(isBrief ? deadline : began + LONGEST_WAIT.toNanos());
         try {
           return rpc.call(method, parameters);
         } catch (RpcException e) {

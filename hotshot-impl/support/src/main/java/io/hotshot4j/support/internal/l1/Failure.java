@@ -41,11 +41,12 @@ enum Failure {
       "quota|credits|api.?key|unauthori[sz]ed|forbidden|denied|payment required";
   private static final String LAG =
       "header.* not found|(?<!finalized |safe )block.* not found|unknown block"
-          + "|block.?out.?of.?range|beyond.* head|indexing is in progress";
+          + "|block.?out.?of.?range|beyond.* head";
   private static final String VERDICT =
       "nonce|underpriced|\\bknown|already|existing|replace|funds|balance\\b|\\bfee|\\bgas";
   private static final String OUTAGE =
-      "internal|time.?out|timed out|try again|temporar|service unavailable|upstream|busy";
+      "internal|time.?out|timed out|try again|temporar|service unavailable|upstream|busy"
+          + "|indexing is in progress";
 
   /** How often one provider gets a request that fails in this way. */
   final int attempts;

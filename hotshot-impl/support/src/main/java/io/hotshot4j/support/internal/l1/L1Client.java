@@ -121,8 +121,17 @@ public final class L1Client implements Rpc, AutoCloseable {
 
   /** Returns each provider by itself, with brief retries. */
   public List<Rpc> providers() {
+    return each(BRIEF_RETRIES);
+  }
+
+  /** Returns each provider by itself, for a caller that cannot try again later. */
+  public List<Rpc> patientProviders() {
+    return each(RETRIES);
+  }
+
+  private List<Rpc> each(Duration retryTime) {
     return providers.all().stream()
-        .<Rpc>map(each -> new Pinned(providers, heights, each, BRIEF_RETRIES))
+        .<Rpc>map(each -> new Pinned(providers, heights, each, retryTime))
         .toList();
   }
 
