@@ -40,10 +40,20 @@
       <artifactId>hotshot-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-process</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The tests use the test harness, which "mvn -Dpublish" does not build. -->
+      <id>harness</id>
+      <activation><property><name>!publish</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotshot4j</groupId>
+          <artifactId>hotshot-process</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
