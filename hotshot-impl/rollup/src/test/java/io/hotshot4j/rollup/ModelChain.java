@@ -246,7 +246,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
   }
 
   /** Posts a state as somebody who never confirms. */
-  void postAsStranger(long height) {
+  void postAsThirdParty(long height) {
     l1.execute(l1.latest(), certificate(height).call("update" + LightClientContract.ARGUMENTS))
         .ifPresent(l1::replace);
   }

@@ -112,7 +112,7 @@ final class ModelL1 implements Rpc {
     return blocks.get(blocks.size() - 1);
   }
 
-  /** Replaces the storage in the latest block, as a reorganization or a stranger's call does. */
+  /** Replaces the storage in the latest block, as a reorganization or a third party's call does. */
   void replace(Storage storage) {
     blocks.set(blocks.size() - 1, storage);
   }

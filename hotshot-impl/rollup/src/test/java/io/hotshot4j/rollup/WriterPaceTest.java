@@ -246,7 +246,7 @@ class WriterPaceTest {
   }
 
   @Test
-  void aStrangerWhoCopiesEachStateCannotHoldBackItsConfirm() throws Exception {
+  void aThirdPartyWhoCopiesEachStateCannotHoldBackItsConfirm() throws Exception {
     ModelChain chain = chain(Kind.STATE_MACHINE);
     assertConfirmedDespite(
         chain,
@@ -258,25 +258,26 @@ class WriterPaceTest {
   }
 
   @Test
-  void aStrangerWhoIsUpToDateInEveryOtherRoundCannotHoldBackAConfirm() throws Exception {
+  void aThirdPartyWhoIsUpToDateInEveryOtherRoundCannotHoldBackAConfirm() throws Exception {
     ModelChain chain = chain(Kind.STATE_MACHINE);
     assertConfirmedDespite(
         chain,
         () -> {
-          chain.postAsStranger(
+          chain.postAsThirdParty(
               chain.height() - Duration.ofNanos(chain.time.nanoTime()).toMinutes() % 2 * 100);
         });
   }
 
   /** On a busy chain, the height of another writer's state soon leaves the history. */
-  private static void assertConfirmedDespite(ModelChain chain, Runnable stranger) throws Exception {
+  private static void assertConfirmedDespite(ModelChain chain, Runnable thirdParty)
+      throws Exception {
     chain.history = 0;
     open(chain, ON_DEMAND);
     minutes(chain, 50);
     chain.withdrawals++;
     for (int second = 0; second < 360 + ROUND; second++) {
       chain.transact();
-      stranger.run();
+      thirdParty.run();
       chain.time.sleep(Duration.ofSeconds(1));
     }
     assertEquals(1, chain.l1.latest().withdrawals());
@@ -290,7 +291,7 @@ class WriterPaceTest {
           @Override
           public Json call(String method, @Nullable Object... parameters) throws RpcException {
             ModelL1.Storage truth = chain.l1.latest();
-            chain.postAsStranger(chain.height());
+            chain.postAsThirdParty(chain.height());
             try {
               return chain.l1.call(method, parameters);
             } finally {
@@ -330,10 +331,10 @@ class WriterPaceTest {
     assertFalse(payer.isLow());
   }
 
-  /** The stranger posts the latest states, or old ones, and never confirms. */
+  /** The third party posts the latest states, or old ones, and never confirms. */
   @ParameterizedTest
   @EnumSource
-  void aStrangerCannotHoldBackAWithdrawal(Kind kind) throws Exception {
+  void aThirdPartyCannotHoldBackAWithdrawal(Kind kind) throws Exception {
     ModelChain chain = chain(kind);
     chain.history = 0;
     open(chain, ON_DEMAND);
@@ -341,7 +342,7 @@ class WriterPaceTest {
     chain.withdrawals++;
     long height = chain.transact();
     for (int i = 0; i < 12; i++) {
-      chain.postAsStranger(kind == Kind.EVM ? 10 + i : chain.height());
+      chain.postAsThirdParty(kind == Kind.EVM ? 10 + i : chain.height());
       chain.transact();
       chain.time.sleep(Duration.ofSeconds(47));
     }

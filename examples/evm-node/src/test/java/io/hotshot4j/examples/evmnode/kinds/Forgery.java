@@ -94,15 +94,15 @@ record Forgery(String rule, String name, Optional<L1Position> position, List<Byt
     all.add(of(VALID, "16 messages", full));
     all.add(of(VALID, "no message", sign.apply(batch(later, next, 0))));
 
-    SortedMap<Integer, Signature> stranger = new TreeMap<>(good.signatures());
-    stranger.put(4, Objects.requireNonNull(stranger.get(0)));
+    SortedMap<Integer, Signature> nonMember = new TreeMap<>(good.signatures());
+    nonMember.put(4, Objects.requireNonNull(nonMember.get(0)));
     SortedMap<Integer, Signature> surplus = new TreeMap<>(good.signatures());
     surplus.put(3, Objects.requireNonNull(surplus.get(0)));
     all.add(of("I1", "too little stake", new L1Entry(batch, good.signatures().headMap(2))));
     all.add(of("I1", "another batch", new L1Entry(batch, full.signatures())));
     all.add(of("I1", "another epoch", signed(batch, genesis, others)));
     all.add(of("I1", "another network", signed(batch, genesis.withMaxTransactions(99), quorum)));
-    all.add(of("I1", "not a member", new L1Entry(batch, stranger)));
+    all.add(of("I1", "not a member", new L1Entry(batch, nonMember)));
     all.add(of("I1", "false surplus signature", new L1Entry(batch, surplus)));
     all.add(new Forgery("I1", "descending signers", moved, List.of(swapLastSigners(encoded))));
     all.add(of("I2", "gap", sign.apply(batch(later, next + 1, 1))));
