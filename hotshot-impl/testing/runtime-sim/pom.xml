@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-rollup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-storage</artifactId>
     </dependency>
     <dependency>
@@ -77,6 +81,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- "mvn -Dpublish" does not build the test harness. -->
+      <id>unpublished</id>
+      <activation><property><name>!publish</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotshot4j</groupId>
+          <artifactId>hotshot-process</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- The slow tier runs long enough for the optimizing compiler to pay off; the fast tier does not. -->
     <profile>
       <id>slow</id>
