@@ -6,8 +6,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.internal.Ownership;
+import io.hotshot4j.node.internal.Platform;
 import io.hotshot4j.runtime.StoredRecords;
-import io.hotshot4j.storage.FileStorage;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -21,8 +21,8 @@ final class HomeStorage extends ForwardingStorage {
   private final Genesis genesis;
   private final PublicKey key;
 
-  HomeStorage(NodeHome home, Genesis genesis, PublicKey key) throws IOException {
-    super(FileStorage.open(home.consensus()));
+  HomeStorage(Platform platform, NodeHome home, Genesis genesis, PublicKey key) throws IOException {
+    super(platform.openStorage(home.consensus()));
     this.ownership = new Ownership(home.consensus(), home.keyFile(), home.genesisFile());
     this.genesis = genesis;
     this.key = key;

@@ -8,11 +8,13 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.internal.Platform;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.thread.Mutex;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,10 +47,10 @@ public final class Node implements AutoCloseable {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /** Held while the node leaves the network or returns to it. */
-  private final Object transition = new Object();
+  private final Mutex transition;
 
   /** A run that is closed while its engine starts keeps the storage until that start is over. */
-  private final Object storageUse = new Object();
+  private final Mutex storageUse;
 
   private volatile Optional<Genesis> genesis;
   private volatile @Nullable HotShotNode engine;
@@ -65,8 +67,11 @@ public final class Node implements AutoCloseable {
     this.plan = plan;
     this.genesis = genesis;
     this.open = open;
+    this.transition = new Mutex(plan.time());
+    this.storageUse = new Mutex(plan.time());
     this.disk =
         plan.home()
+            .filter(any -> plan.platform().watchesDisk())
             .flatMap(home -> space.map(it -> open.add(new DiskWatch(home.path(), it, events))));
   }
 
@@ -138,15 +143,16 @@ public final class Node implements AutoCloseable {
 
   private void start(Run next) {
     Transport transport = next.connect();
-    synchronized (storageUse) {
-      if (!next.isClosed()) {
-        next.start(transport, engine != null);
-      }
-    }
+    storageUse.run(
+        () -> {
+          if (!next.isClosed()) {
+            next.start(transport, engine != null);
+          }
+        });
   }
 
   private void startInBackground(Run next) {
-    CompletableFuture.runAsync(() -> start(next), task -> new Thread(task, "hotshot-start").start())
+    CompletableFuture.runAsync(() -> start(next), task -> plan.time().start("hotshot-start", task))
         .whenComplete((nothing, failure) -> next.fail(failure));
   }
 
@@ -170,9 +176,8 @@ public final class Node implements AutoCloseable {
     public void failed(Throwable cause) {
       if (endWith(cause)) {
         // Not on the caller's thread, which closing may wait for.
-        new Thread(
-                () -> closeRun("the node has failed: " + Problems.describe(cause)), "hotshot-leave")
-            .start();
+        String why = "the node has failed: " + Problems.describe(cause);
+        plan.time().start("hotshot-leave", () -> closeRun(why));
       }
     }
 
@@ -198,26 +203,25 @@ public final class Node implements AutoCloseable {
     }
 
     private void replace(Run ending, String reason, boolean wasDisplaced, Runnable log) {
-      Runnable change =
+      Mutex.Section<RuntimeException> change =
           () -> {
-            synchronized (transition) {
-              if (!ending.isClosed()) {
-                log.run();
-                leave(reason);
-                comeBack(wasDisplaced);
-              }
+            if (!ending.isClosed()) {
+              log.run();
+              leave(reason);
+              comeBack(wasDisplaced);
             }
           };
       // Not on the caller's thread, which closing waits for.
-      new Thread(change, "hotshot-leave").start();
+      plan.time().start("hotshot-leave", () -> transition.run(change));
     }
 
     @Override
     public void leave(String why) {
-      synchronized (transition) {
-        plan.extensions().forEach(extension -> extension.onLeave(why));
-        closeRun(why);
-      }
+      transition.run(
+          () -> {
+            plan.extensions().forEach(extension -> extension.onLeave(why));
+            closeRun(why);
+          });
     }
 
     @Override
@@ -226,21 +230,21 @@ public final class Node implements AutoCloseable {
     }
 
     private void comeBack(boolean wasDisplaced) {
-      synchronized (transition) {
-        synchronized (storageUse) {
-          plan.extensions().forEach(NodeExtension::onReturn);
-        }
-        newRun(wasDisplaced).ifPresent(Node.this::startInBackground);
-      }
+      transition.run(
+          () -> {
+            storageUse.run(() -> plan.extensions().forEach(NodeExtension::onReturn));
+            newRun(wasDisplaced).ifPresent(Node.this::startInBackground);
+          });
     }
 
     @Override
     public void reclaim() throws IOException {
-      synchronized (storageUse) {
-        for (NodeExtension extension : plan.extensions()) {
-          extension.reclaim();
-        }
-      }
+      storageUse.run(
+          () -> {
+            for (NodeExtension extension : plan.extensions()) {
+              extension.reclaim();
+            }
+          });
     }
   }
 
@@ -442,17 +446,20 @@ public final class Node implements AutoCloseable {
                 + " votes, or it may sign conflicting messages after a loss of its disk (it is the start mode FOUNDING)");
       }
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
+      Platform platform = findAll(Platform.class).stream().findFirst().orElse(Platform.SYSTEM);
       Run.Plan plan =
           new Run.Plan(
               locked,
               own,
-              crypto.orElseGet(() -> Ed25519.suite(own.orElseThrow())),
+              crypto.orElseGet(() -> platform.suite(own.orElseThrow())),
               Objects.requireNonNull(transport),
               storage,
               Objects.requireNonNull(application),
               options,
               engine,
-              List.copyOf(extensions));
+              List.copyOf(extensions),
+              platform,
+              findAll(Scheduler.class).stream().findFirst().orElse(Scheduler.SYSTEM));
       Optional<Disk> space =
           disk.or(() -> locked.filter(any -> storage.isEmpty()).map(it -> Disk.of(it.path())));
       return new Node(plan, stored.or(() -> genesis), space, open);

@@ -17,11 +17,14 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.internal.Platform;
 import io.hotshot4j.node.internal.TimingFile;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.Mutex;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.util.List;
@@ -51,7 +54,9 @@ final class Run implements NodeRun, AutoCloseable {
       Function<? super NodeRun, ? extends Application> application,
       NodeOptions options,
       Consumer<NodeBuilder> engine,
-      List<NodeExtension> extensions) {}
+      List<NodeExtension> extensions,
+      Platform platform,
+      Scheduler time) {}
 
   /** Receives what becomes of a run, on any thread. */
   interface Outcome {
@@ -74,7 +79,7 @@ final class Run implements NodeRun, AutoCloseable {
   private final Resources open = resources();
 
   /** A second caller of {@link #close} waits, so that nothing is closed out of order. */
-  private final Object closing = new Object();
+  private final Mutex closing;
 
   private volatile Optional<Genesis> genesis;
   private volatile Optional<Timing> suggested = Optional.empty();
@@ -92,6 +97,7 @@ final class Run implements NodeRun, AutoCloseable {
     this.genesis = genesis;
     this.wasDisplaced = wasDisplaced;
     this.outcome = outcome;
+    this.closing = new Mutex(plan.time());
   }
 
   static Resources resources() {
@@ -176,7 +182,9 @@ final class Run implements NodeRun, AutoCloseable {
     }
     engineOptions = options;
     builder.crypto(crypto()).application(application).options(options);
-    builder.storage(open.handOver(stored)).transport(open.handOver(frames));
+    builder
+        .storage(open.handOver(stored))
+        .transport(plan.platform().forEngine(open.handOver(frames)));
     HotShotNode engine = own(builder.start());
     isBound = true;
     outcome.started(this, engine);
@@ -197,7 +205,9 @@ final class Run implements NodeRun, AutoCloseable {
     try {
       ConsensusStorage ofHome =
           plan.home().isPresent()
-              ? own(new HomeStorage(plan.home().get(), genesis(), crypto().signer().publicKey()))
+              ? own(
+                  new HomeStorage(
+                      plan.platform(), plan.home().get(), genesis(), crypto().signer().publicKey()))
               : null;
       return plan.storage().isPresent()
           ? own(watch.apply(plan.storage().get().get()))
@@ -363,8 +373,6 @@ final class Run implements NodeRun, AutoCloseable {
 
   @Override
   public void close() {
-    synchronized (closing) {
-      open.close();
-    }
+    closing.run(open::close);
   }
 }

@@ -32,6 +32,7 @@ import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.SharedClient;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -250,9 +251,9 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   /** The node's futures complete in bounded time. */
-  private static <T> T await(CompletableFuture<T> result) {
+  private <T> T await(CompletableFuture<T> result) {
     try {
-      return result.join();
+      return ethereum.find(Scheduler.class).orElseThrow().join(result);
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }

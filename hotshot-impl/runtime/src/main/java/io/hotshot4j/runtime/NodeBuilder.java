@@ -15,6 +15,7 @@ import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.net.DenyingTransport;
 import io.hotshot4j.transport.PeerId;
@@ -295,7 +296,9 @@ public final class NodeBuilder {
                 new EpochSettings(
                     SigningDomain.highestVersion(), protocolVersion, changePatience, checkpoint))
             .withPacing(blockSpacing, trailingBlock),
-        new SystemScheduling(name, spinWait));
+        frames instanceof Scheduling.Source simulated
+            ? simulated.scheduling()
+            : new SystemScheduling(name, spinWait));
   }
 
   private String missing() {

@@ -21,6 +21,7 @@ import io.hotshot4j.state.internal.backend.Outage;
 import io.hotshot4j.state.internal.backend.PatientBackend;
 import io.hotshot4j.state.internal.bridge.BridgeReads;
 import io.hotshot4j.state.internal.front.Frontend;
+import io.hotshot4j.state.internal.front.Scheduler;
 import io.hotshot4j.state.internal.front.Setting;
 import io.hotshot4j.state.internal.front.SystemScheduler;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,7 @@ final class StateRuns<R> implements NodeExtension {
   private record Opened<R>(
       StateMachine<R> machine,
       StateApplication<R> application,
-      SystemScheduler scheduler,
+      Scheduler scheduler,
       Duration lifetime,
       Waiter waiter) {}
 
@@ -123,9 +125,10 @@ final class StateRuns<R> implements NodeExtension {
     follower().ifPresent(any -> L1Entries.requireCapacity(run.genesis()));
     Waiter waiter = run.own(new Waiter(lifetime, subscriptions));
     PatientBackend patient = patient(run, backend, waiter);
+    var time = run.find(io.hotshot4j.support.internal.time.Scheduler.class);
+    LongSupplier clock = time.isPresent() ? time.get()::nanoTime : System::nanoTime;
     StateApplication<R> application =
-        new StateApplication<>(
-            machine, patient, run.genesis(), run.crypto(), cacheBytes, System::nanoTime);
+        new StateApplication<>(machine, patient, run.genesis(), run.crypto(), cacheBytes, clock);
     run.own(application::close);
     application.keepReceipts(receiptBytes, subscriptions::wake);
     application.decided().retain(history);
@@ -133,12 +136,20 @@ final class StateRuns<R> implements NodeExtension {
     run.find(Members.class)
         .ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
     patient.onOpened();
-    SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));
-    waiter.scheduler = Optional.of(scheduler);
+    Scheduler scheduler =
+        run.find(Scheduler.Source.class)
+            .map(it -> it.open(run))
+            .orElseGet(() -> threads(run, waiter));
     opened = new Opened<>(machine, application, scheduler, lifetime, waiter);
     run.own(waiter); // Again, so that no query keeps the scheduler from closing.
     // After the engine is closed, and while the scheduler can still fail the pending calls.
     run.own(() -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop()));
+  }
+
+  private static Scheduler threads(NodeRun run, Waiter waiter) {
+    SystemScheduler scheduler = run.own(new SystemScheduler(run.id().toString()));
+    waiter.scheduler = Optional.of(scheduler);
+    return scheduler;
   }
 
   /**

@@ -24,7 +24,7 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.MembersApplication.Applied;
-import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,12 +34,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -67,7 +63,6 @@ public final class Members implements NodeExtension {
 
   private final ChainFormat format;
   private final LongFunction<Optional<Block>> copies;
-  private final InstantSource clock;
   private final Map<Epoch, Roster> rosters = new ConcurrentHashMap<>();
 
   /** Held while a change is verified, so that a flood of them occupies one thread. */
@@ -76,6 +71,8 @@ public final class Members implements NodeExtension {
   private final AtomicReference<@Nullable Change> held = new AtomicReference<>();
   private final AtomicLong polledAt = new AtomicLong();
   private final IgnoredCommittee ignored = new IgnoredCommittee();
+  private volatile InstantSource clock;
+  private volatile Scheduler scheduler = Scheduler.SYSTEM;
   private volatile Set<PublicKey> upgraded = Set.of();
   private volatile Optional<L1Source> l1 = Optional.empty();
   private volatile BooleanSupplier keepsAddresses = () -> false;
@@ -142,6 +139,8 @@ public final class Members implements NodeExtension {
 
   @Override
   public Application wrapApplication(NodeRun run, Application application) {
+    scheduler = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
+    clock = () -> Instant.ofEpochMilli(scheduler.currentTimeMillis());
     Optional<L1Source> ofRun =
         Optional.of(run.l1Source())
             .filter(it -> format == ChainFormat.BLOCK_TREE && !it.equals(L1Source.NONE));
@@ -190,15 +189,17 @@ public final class Members implements NodeExtension {
 
   @Override
   public void attach(NodeRun run, HotShotNode started) {
-    ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("hotshot-members"));
     use(started);
-    var unused = timer.scheduleWithFixedDelay(this::advance, 1, 1, TimeUnit.SECONDS);
+    Scheduler.Round round =
+        () -> {
+          advance();
+          return Duration.ofSeconds(1);
+        };
+    Scheduler.Task timer = scheduler.daemons().repeat("hotshot-members", round);
     run.own(
         () -> {
           use(null);
-          timer.shutdownNow();
-          timer.awaitTermination(10, TimeUnit.SECONDS);
+          timer.stop();
         });
   }
 
@@ -315,7 +316,11 @@ public final class Members implements NodeExtension {
           || Thread.currentThread().isInterrupted()) {
         throw outOfDate(now.staleReason().get());
       }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+      try {
+        scheduler.sleep(Duration.ofMillis(POLL_MILLIS));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

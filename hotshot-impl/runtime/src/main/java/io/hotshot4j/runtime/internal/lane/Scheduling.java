@@ -7,6 +7,11 @@ import java.util.function.Consumer;
 
 /** Time and threads of one node. */
 public interface Scheduling {
+  /** A simulator's transport, which also supplies the time and threads of its node. */
+  interface Source {
+    Scheduling scheduling();
+  }
+
   /**
    * Nanoseconds since some moment before the node began: never negative, never going back, and with
    * room for all the years it may run, so that times can be compared as they are.

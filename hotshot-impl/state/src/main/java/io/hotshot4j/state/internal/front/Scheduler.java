@@ -1,7 +1,15 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.node.NodeRun;
+
 /** Threads, time and randomness, which a simulator replaces. Any thread. */
 public interface Scheduler {
+  /** A simulator's extension of a node. */
+  interface Source {
+    /** Returns a scheduler that ends with the run. */
+    Scheduler open(NodeRun run);
+  }
+
   /** Runs a task on the one thread of this package, in the order of the calls. */
   void execute(Runnable task);
 

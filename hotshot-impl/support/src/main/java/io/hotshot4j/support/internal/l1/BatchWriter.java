@@ -141,9 +141,13 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Runs one round and returns the delay before the next. */
   public Duration round() throws InterruptedException {
-    Duration delay = write();
-    readBalance();
-    return delay;
+    try {
+      Duration delay = write();
+      readBalance();
+      return delay;
+    } finally {
+      l1.endPreference();
+    }
   }
 
   private Duration write() throws InterruptedException {

@@ -39,7 +39,7 @@ public final class Worker implements AutoCloseable {
 
   /** Starts the thread. Call at most once. */
   public void start() {
-    task = scheduler.start(name, this::run);
+    task = scheduler.repeat(name, this::next);
   }
 
   /** Returns whether the worker is closed, in which case a long round should return. */
@@ -47,22 +47,23 @@ public final class Worker implements AutoCloseable {
     return closed;
   }
 
-  private void run() {
-    while (!closed) {
-      try {
-        scheduler.sleep(next());
-      } catch (InterruptedException e) {
-        return;
-      }
+  private Duration next() throws InterruptedException {
+    requireOpen();
+    Duration delay;
+    try {
+      delay = round.run();
+    } catch (RuntimeException e) {
+      requireOpen(); // Failures during a shutdown are expected.
+      scheduler.onDefect(name, e);
+      delay = failed.apply(e);
     }
+    requireOpen(); // The round may have swallowed the interrupt.
+    return delay;
   }
 
-  private Duration next() throws InterruptedException {
-    try {
-      return round.run();
-    } catch (RuntimeException e) {
-      // Failures during a shutdown are expected.
-      return closed ? Duration.ZERO : failed.apply(e);
+  private void requireOpen() throws InterruptedException {
+    if (closed) {
+      throw new InterruptedException();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotshot4j.support.internal.time;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
@@ -12,12 +13,18 @@ import java.util.random.RandomGenerator;
  */
 public interface Scheduler {
   /** Real time, with a thread for each task. */
-  Scheduler SYSTEM = new SystemScheduler();
+  Scheduler SYSTEM = new SystemScheduler(false);
 
   /** A task that has been started. */
   interface Task {
     /** Interrupts the task and waits until it has ended. */
     void stop();
+  }
+
+  /** One round of a repeated task. */
+  interface Round {
+    /** Runs the round, and returns the delay before the next one. */
+    Duration run() throws InterruptedException;
   }
 
   /** Like {@link System#nanoTime}. */
@@ -38,4 +45,32 @@ public interface Scheduler {
 
   /** Starts a task. */
   Task start(String name, Runnable task);
+
+  /** Starts a task that runs rounds until it is interrupted. They need not share a thread. */
+  default Task repeat(String name, Round round) {
+    return start(
+        name,
+        () -> {
+          try {
+            while (true) {
+              sleep(round.run());
+            }
+          } catch (InterruptedException e) {
+            // The task has been stopped.
+          }
+        });
+  }
+
+  /** Like {@link CompletableFuture#join}, for a future that completes in bounded time. */
+  default <T> T join(CompletableFuture<T> result) {
+    return result.join();
+  }
+
+  /** Receives an exception that a task has survived. In a simulation, it fails the run. */
+  default void onDefect(String task, RuntimeException defect) {}
+
+  /** Returns the same time, with tasks that do not keep the JVM alive. */
+  default Scheduler daemons() {
+    return this;
+  }
 }

@@ -10,6 +10,17 @@ import java.util.random.RandomGenerator;
 
 /** Implements {@link Scheduler#SYSTEM}. */
 final class SystemScheduler implements Scheduler {
+  private final boolean isDaemon;
+
+  SystemScheduler(boolean isDaemon) {
+    this.isDaemon = isDaemon;
+  }
+
+  @Override
+  public Scheduler daemons() {
+    return new SystemScheduler(true);
+  }
+
   @Override
   public long nanoTime() {
     return System.nanoTime();
@@ -39,6 +50,7 @@ final class SystemScheduler implements Scheduler {
   @Override
   public Task start(String name, Runnable task) {
     Thread thread = new Thread(task, name);
+    thread.setDaemon(isDaemon || thread.isDaemon());
     thread.start();
     return () -> {
       thread.interrupt();
