@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   "maxBlockBytes": 4194304,
  *   "daCommittee": 4,
  *   "application": "<hex digits>",
- *   "stateRules": 2,
+ *   "stateRules": 3,
  *   "machineVersion": 1,
  *   "initialState": "0x...",
  *   "hash": "0x..."
@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  * Only the members' keys are required. The default stake is 1, and the other defaults are those of
  * {@link Genesis#of}. If {@code hash} is present, it must be the hash of the genesis. Unknown and
  * duplicate fields are errors. {@code stateRules} and {@code machineVersion} are for state
- * machines, and are 1 by default. An EVM chain with {@code stateRules} 2 allows fee addresses.
+ * machines, and are 1 by default; from rules 3 on, an absent version is not named. An EVM chain
+ * with {@code stateRules} 2 allows fee addresses.
  */
 public final class GenesisFile {
   private static final int MAX_BYTES = 4 << 20;
@@ -157,7 +158,9 @@ public final class GenesisFile {
     fields.add("\"application\" : \"" + application.toHex() + '"');
     if (hasRules) {
       fields.add("\"stateRules\" : " + rules.rules());
-      fields.add("\"machineVersion\" : " + rules.machineVersion());
+      if (rules.machineVersion() > 0) {
+        fields.add("\"machineVersion\" : " + rules.machineVersion());
+      }
     }
     if (!genesis.initialState().equals(Hash.ZERO)) {
       fields.add("\"initialState\" : \"" + genesis.initialState() + '"');
@@ -188,7 +191,7 @@ public final class GenesisFile {
             extension.application(plain, entries.stream().map(Entry::additions).toList()));
     if (root.has("stateRules") || root.has("machineVersion")) {
       int rules = (int) root.number("stateRules", 1, 1, GenesisRules.LATEST);
-      int version = (int) root.number("machineVersion", 1, 1, Integer.MAX_VALUE);
+      int version = (int) root.number("machineVersion", rules < 3 ? 1 : 0, 1, Integer.MAX_VALUE);
       genesis = new GenesisRules(rules, version).applyTo(genesis);
     }
     String hash = root.text("hash");
