@@ -20,9 +20,9 @@ public interface EpochStatus {
    * Returns whether the network no longer needs this node: it is neither a member nor about to
    * become one, a connected quorum of the current committee has confirmed that it is up to date,
    * and that committee has certified a block. If payloads are dispersed, the current members must
-   * also have taken over the payloads that this node stored as a member, whole or as shares. Until
-   * then, a former member must keep running. If the chain settles on L1, also wait until {@code
-   * reasonToStay()} of its {@code Settlement} or {@code Rollup} is empty.
+   * also have taken over the payloads that this node stored as a member, whole or as shares. If the
+   * chain settles on L1, they must have stored the signatures that contracts need. Until then, a
+   * former member must keep running. This is the only check that an operator needs.
    */
   boolean mayLeave();
 
@@ -68,6 +68,14 @@ public interface EpochStatus {
      * empty if all named members are ready.
      */
     default Optional<Instant> patienceEnds() {
+      return Optional.empty();
+    }
+
+    /**
+     * Returns why this node neither proposes nor votes for the change, and what to do, if the
+     * members that are ready could not sign for L1.
+     */
+    default Optional<String> heldBack() {
       return Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
@@ -23,10 +24,14 @@ import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +69,8 @@ public final class NodeBuilder {
   private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
   private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
+  private Supplier<Optional<String>> reasonToStay = Optional::empty;
+  private Function<Committee, Map<PublicKey, String>> discounted = any -> Map.of();
   private Set<PeerId> denied = Set.of();
   private boolean started;
 
@@ -234,6 +241,36 @@ public final class NodeBuilder {
   }
 
   /**
+   * Adds a condition to {@link io.hotshot4j.api.EpochStatus#mayLeave}. The supplier returns why the
+   * node is still needed, as a clause for operators, or empty. It is called on any thread, and must
+   * not block.
+   */
+  public NodeBuilder stayWhile(Supplier<Optional<String>> reason) {
+    Objects.requireNonNull(reason, "reason");
+    Supplier<Optional<String>> earlier = reasonToStay;
+    reasonToStay = () -> earlier.get().or(reason);
+    return this;
+  }
+
+  /**
+   * Makes this node {@linkplain io.hotshot4j.api.EpochStatus.Change#heldBack hold back} the end of
+   * an epoch while the ready members of the current or the next committee are a quorum only with
+   * certain members. Given a committee, the function returns those, each with a reason for
+   * operators. It is called on any thread, and must neither block nor call the node. Calls add up.
+   */
+  public NodeBuilder discountInChanges(Function<Committee, Map<PublicKey, String>> members) {
+    Objects.requireNonNull(members, "members");
+    Function<Committee, Map<PublicKey, String>> earlier = discounted;
+    discounted =
+        committee -> {
+          Map<PublicKey, String> all = new HashMap<>(members.apply(committee));
+          all.putAll(earlier.apply(committee));
+          return all;
+        };
+    return this;
+  }
+
+  /**
    * Makes the node refuse any chain without this decided block. That protects a new node from a
    * chain that former members sign with their old keys. The node is not ready below the checkpoint,
    * and stops if its chain has another block there. Use the {@linkplain
@@ -294,7 +331,12 @@ public final class NodeBuilder {
                 new Voting(voteBroadcastLimit, commitVotes),
                 forceRejoin,
                 new EpochSettings(
-                    SigningDomain.highestVersion(), protocolVersion, changePatience, checkpoint))
+                    SigningDomain.highestVersion(),
+                    protocolVersion,
+                    changePatience,
+                    checkpoint,
+                    reasonToStay,
+                    discounted))
             .withPacing(blockSpacing, trailingBlock),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()

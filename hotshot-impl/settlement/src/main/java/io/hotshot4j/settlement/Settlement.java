@@ -1,10 +1,12 @@
 package io.hotshot4j.settlement;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -12,6 +14,8 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.l1.internal.EndSigning;
+import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
@@ -22,6 +26,7 @@ import io.hotshot4j.settlement.internal.l1.BridgeCheck;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
+import io.hotshot4j.settlement.internal.signing.KeyCheck;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.settlement.internal.signing.SharedTransport;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
@@ -42,8 +47,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes a node sign {@linkplain FinalizedState finalized states} for contracts, and keep each
@@ -52,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  * them. In a network with a DA committee it signs nothing. Thread-safe.
  */
 public final class Settlement implements NodeExtension {
+  private static final Logger LOG = LoggerFactory.getLogger(Settlement.class);
 
   private final BiFunction<BlockHeight, BlockHeight, Optional<List<Hash>>> paths;
   private final boolean hasRoot;
@@ -64,6 +74,15 @@ public final class Settlement implements NodeExtension {
 
   /** That of the latest run, which may have ended. */
   private volatile Optional<SignatureExchange> exchange = Optional.empty();
+
+  private volatile Optional<HotShotNode> latestEngine = Optional.empty();
+  private volatile Optional<KeyCheck> keys = Optional.empty();
+
+  /** False with a DA committee, or if no later committee's addresses can be known. */
+  private volatile boolean signsEnds;
+
+  private volatile Optional<Epoch> uncertified = Optional.empty();
+  private volatile BooleanSupplier withholds = () -> false;
 
   private Settlement(Builder builder) {
     members = builder.members;
@@ -96,7 +115,30 @@ public final class Settlement implements NodeExtension {
   }
 
   @Override
+  public void prepare(Node.Builder node) {
+    node.engine(engine -> engine.stayWhile(this::obstacle).discountInChanges(this::unable));
+  }
+
+  private Optional<String> obstacle() {
+    return signsEnds
+        ? exchange
+            .map(SignatureExchange::obstacle)
+            .orElse(Optional.of(SignatureExchange.NOT_RUNNING))
+        : Optional.empty();
+  }
+
+  private Map<PublicKey, String> unable(Committee committee) {
+    Optional<Epoch> current = latestEngine.map(it -> it.epochs().latest().epoch());
+    boolean isAllowed = current.isPresent() && current.equals(uncertified);
+    return signsEnds && !isAllowed ? keys.orElseThrow().unable(committee) : Map.of();
+  }
+
+  @Override
   public <T> Optional<T> find(Class<T> type) {
+    if (type.equals(EndSigning.class) && members.isPresent()) {
+      EndSigning ends = () -> exchange.map(SignatureExchange::isCollecting).orElse(true);
+      return Optional.of(type.cast(ends));
+    }
     return NodeExtension.super
         .find(type)
         .or(() -> exchange.filter(type::isInstance).map(type::cast));
@@ -119,8 +161,19 @@ public final class Settlement implements NodeExtension {
     SignatureFile file = read(run.file("end-signatures"));
     SharedTransport shared = new SharedTransport(inner);
     Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
-    prepared = chain -> new SignatureExchange(time, chain, own, file, shared);
+    KeyCheck check = new KeyCheck(run.crypto().signer().publicKey(), own.address(), rosters(run));
+    keys = Optional.of(check).filter(any -> !run.genesis().availability().isDispersed());
+    signsEnds = keys.isPresent() && members.isPresent();
+    prepared = chain -> new SignatureExchange(time, chain, own, file, shared, check, this::maySign);
     return shared.transport();
+  }
+
+  private Supplier<List<Roster>> rosters(NodeRun run) {
+    if (members.isPresent()) {
+      return members.get()::currentAndDue;
+    }
+    List<Roster> first = List.of(Roster.of(run.genesis()));
+    return () -> first;
   }
 
   private static SignatureFile read(Optional<Path> file) {
@@ -133,6 +186,7 @@ public final class Settlement implements NodeExtension {
 
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
+    latestEngine = Optional.of(engine);
     if (run.genesis().availability().isDispersed()) {
       return;
     }
@@ -204,12 +258,65 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Returns why a former member must keep running, or empty if contracts no longer need it. If too
-   * many members stop earlier, no contract can follow the change. It is also empty while the node
-   * is still a member, so first wait for {@link io.hotshot4j.api.EpochStatus#mayLeave}.
+   * Returns why this node must keep running, or empty if it may stop permanently. This is {@link
+   * EpochStatus#neededFor}, which includes what contracts need.
    */
   public Optional<String> reasonToStay() {
-    return exchange.flatMap(SignatureExchange::obstacle);
+    return latestEngine
+        .map(it -> it.epochStatus().neededFor())
+        .orElse(Optional.of(SignatureExchange.NOT_RUNNING));
+  }
+
+  /**
+   * Returns a message if this node's Ethereum key does not match its seat, now or after the change
+   * that is due, or if another member reports that of its own key.
+   */
+  public Optional<String> keyProblem() {
+    return keys.flatMap(KeyCheck::problem);
+  }
+
+  Optional<String> keyProblem(Seat seat) {
+    return keys.flatMap(it -> it.problemOf(seat));
+  }
+
+  /** Returns why this node holds back the change that is due, if it does. */
+  Optional<String> heldBack() {
+    // Only with a due change or a wrong key, because an observer's status sends requests.
+    boolean isPossible =
+        keyProblem().isPresent() || members.filter(it -> it.currentAndDue().size() > 1).isPresent();
+    return latestEngine
+        .filter(any -> isPossible)
+        .flatMap(it -> it.epochStatus().change())
+        .flatMap(EpochStatus.Change::heldBack)
+        .map(why -> "the change is held back: " + why);
+  }
+
+  /**
+   * Stops {@linkplain EpochStatus.Change#heldBack holding back} the end of one epoch. <b>Contracts
+   * cannot pass an end that too few members sign, so a bridge's funds may stay locked for good.</b>
+   * Call it on all current and next members, and again after a restart. It replaces an earlier
+   * call.
+   *
+   * @param epoch the epoch that is to end, which is normally the current one
+   */
+  public void allowUncertifiedEnd(Epoch epoch) {
+    if (epoch.compareTo(Epoch.FIRST) < 0) {
+      throw new IllegalArgumentException("the epoch must be at least 1, not " + epoch);
+    }
+    uncertified = Optional.of(epoch);
+    LOG.warn(
+        "epoch {} may end even if too few members can sign for L1, which would freeze a bridge",
+        epoch);
+  }
+
+  /** Returns false while this node must sign nothing for contracts, as after a forced rejoin. */
+  public boolean maySign() {
+    return !withholds.getAsBoolean();
+  }
+
+  /** Withholds all of this node's signatures while a condition holds. */
+  void withholdWhile(BooleanSupplier condition) {
+    withholds = condition;
   }
 
   Optional<Members> members() {

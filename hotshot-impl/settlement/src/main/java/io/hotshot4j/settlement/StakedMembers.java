@@ -13,6 +13,7 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.seats.Agreement;
 import io.hotshot4j.settlement.internal.seats.Sealed;
 import io.hotshot4j.settlement.internal.seats.SeatChannel;
@@ -168,6 +169,7 @@ public final class StakedMembers implements NodeExtension {
   private final class Rounds implements Worker.Round, Agreement.Host {
     private final HotShotNode engine;
     private final SeatChannel transport;
+    private final Optional<Settlement> settlement;
     private final Agreement agreement;
     private final Scheduler time;
     private final WaitLog problems;
@@ -183,6 +185,7 @@ public final class StakedMembers implements NodeExtension {
               cause -> LOG.warn("cannot follow the stake table: {}", cause));
       this.loggedNanos = time.nanoTime() - LOG_PAUSE.toNanos();
       this.engine = engine;
+      this.settlement = run.find(Settlement.class);
       this.transport = transport;
       this.agreement =
           transport.agreement(table.bytes(), run.crypto(), engine.epochs().latest(), this);
@@ -243,6 +246,21 @@ public final class StakedMembers implements NodeExtension {
       return readiness.isReady()
           ? transport.transport().membershipProblem()
           : Optional.of(readiness.detail());
+    }
+
+    @Override
+    public Optional<String> keyProblem(Seat seat) {
+      return settlement.flatMap(it -> it.keyProblem(seat));
+    }
+
+    @Override
+    public Optional<String> heldBack() {
+      return engine.epochStatus().change().flatMap(EpochStatus.Change::heldBack);
+    }
+
+    @Override
+    public Optional<String> neededFor() {
+      return engine.epochStatus().neededFor();
     }
 
     @Override

@@ -28,6 +28,7 @@ import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -244,6 +245,11 @@ public final class Members implements NodeExtension {
    */
   public Optional<String> ignoredCommittee() {
     return ignored.problem();
+  }
+
+  /** Returns the current members and then those of a due change; none before the node starts. */
+  public List<Roster> currentAndDue() {
+    return Optional.ofNullable(applied).map(now -> now.state().rosters()).orElse(List.of());
   }
 
   /** Returns the members of an epoch with their addresses, if this node knows them. */

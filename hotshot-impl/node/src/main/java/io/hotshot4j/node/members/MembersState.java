@@ -112,6 +112,11 @@ final class MembersState {
     return latest.filter(found -> !found.roster().committee().equals(membership().committee()));
   }
 
+  /** Returns the current members, followed by those of the change that is due. */
+  List<Roster> rosters() {
+    return due().map(next -> List.of(roster(), next.roster())).orElseGet(() -> List.of(roster()));
+  }
+
   Transfer transfer() {
     return transfer;
   }

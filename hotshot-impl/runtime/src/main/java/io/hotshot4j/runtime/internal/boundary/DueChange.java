@@ -124,7 +124,8 @@ public final class DueChange {
         node.epochs().current().membership(),
         node.components().crypto().verifier(),
         node.components().epochSettings().patience(),
-        node::nanoTime);
+        node::nanoTime,
+        node.components().epochSettings().discounted());
   }
 
   /** Returns who is ready to end the replica's epoch. Any thread. */
@@ -267,7 +268,7 @@ public final class DueChange {
     if (node.components().transport().maxFrameLength() < frameBytes) {
       return Optional.of("its transport does not carry frames of " + frameBytes + " bytes");
     }
-    Optional<String> problem = node.components().transport().membershipProblem();
+    Optional<String> problem = unfitness(change);
     if (problem.isPresent()) {
       return problem;
     }
@@ -284,6 +285,14 @@ public final class DueChange {
     return !loop.knowsCertifiedBlock() || behind > Lag.BEHIND_BLOCKS
         ? Optional.of("it is catching up")
         : Optional.empty();
+  }
+
+  /** Returns the obstacles that also end the repetition of an announcement. */
+  private Optional<String> unfitness(Due change) {
+    return node.components()
+        .transport()
+        .membershipProblem()
+        .or(() -> book.objectionToAnnouncing(node.components().self(), change.next.committee()));
   }
 
   private void announce(Due change) {
@@ -310,7 +319,7 @@ public final class DueChange {
   }
 
   private void sendOwn(Due change, Recipients to) {
-    if (node.components().transport().membershipProblem().isPresent()) {
+    if (unfitness(change).isPresent()) {
       change.own = null; // It announces again once the problem is gone.
     }
     Ready own = change.own;
@@ -334,6 +343,8 @@ public final class DueChange {
       node.reports()
           .changeWaits(
               status(change).missing(), change.own == null ? obstacle(change) : Optional.empty());
+      book.heldBack(change.next)
+          .ifPresent(why -> node.reports().warn("the change is held back: " + why));
     }
     repeatLater(change);
   }
@@ -389,6 +400,7 @@ public final class DueChange {
         next.protocolVersion(),
         change.since,
         book.patienceLeft(missing).map(now::plus),
+        book.heldBack(next),
         byReadiness.getOrDefault(true, List.of()),
         missing);
   }
@@ -398,6 +410,7 @@ public final class DueChange {
       int protocolVersion,
       Instant dueSince,
       Optional<Instant> patienceEnds,
+      Optional<String> heldBack,
       List<PublicKey> ready,
       List<PublicKey> missing)
       implements EpochStatus.Change {}

@@ -374,7 +374,9 @@ public final class EpochSwitch implements EpochSink {
     return new Status(
         current.membership(),
         due,
-        neededFor(current.membership(), highQc, due, confirmed).or(() -> lag(compared.get())),
+        neededFor(current.membership(), highQc, due, confirmed)
+            .or(() -> lag(compared.get()))
+            .or(node.components().epochSettings().reasonToStay()),
         unreachable(current.membership().committee(), due),
         current.isSupported(),
         node.reports().decidedByCommitVotes());
@@ -404,6 +406,10 @@ public final class EpochSwitch implements EpochSink {
     }
     if (!current.epoch().equals(epochs.latest())) {
       return Optional.of(EARLIER_EPOCH);
+    }
+    if (!epochs.current().isSupported()) {
+      return Optional.of(
+          "it cannot verify that the new members have taken over, because its release lacks their protocol version; upgrade it");
     }
     if (highQc.signers().size() == 0) {
       return Optional.of("the current members have not certified a block yet");

@@ -88,7 +88,7 @@ public final class EndingBlocks implements EpochRules {
       return Optional.of("its epoch is over");
     }
     return named.in(book.membership(), parentState).equals(Optional.of(next.committee()))
-        ? book.objection(next).map(why -> "V7: " + why.text)
+        ? book.objection(next).map(why -> "V7: " + why.text).or(() -> book.heldBack(next))
         : Optional.of("V5: it ends the epoch with another committee than the application names");
   }
 }

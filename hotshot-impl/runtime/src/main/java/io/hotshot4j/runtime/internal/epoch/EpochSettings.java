@@ -3,10 +3,15 @@ package io.hotshot4j.runtime.internal.epoch;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A node's settings for changes of members and protocol version.
@@ -15,12 +20,25 @@ import java.util.Optional;
  * @param allowedVersion the version up to which its operator lets the network go
  * @param patience how long a change waits for all named members, before a quorum of them is enough
  * @param checkpoint a block that the chain must contain
+ * @param reasonToStay why the host still needs the node
+ * @param discounted the members of a committee that count towards no quorum for a change, with why
  */
 public record EpochSettings(
-    int highestVersion, int allowedVersion, Duration patience, Optional<Checkpoint> checkpoint) {
+    int highestVersion,
+    int allowedVersion,
+    Duration patience,
+    Optional<Checkpoint> checkpoint,
+    Supplier<Optional<String>> reasonToStay,
+    Function<Committee, Map<PublicKey, String>> discounted) {
 
   /** The default of {@link #patience}. */
   public static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  /** Creates the settings of a host that adds no conditions. */
+  public EpochSettings(
+      int highestVersion, int allowedVersion, Duration patience, Optional<Checkpoint> checkpoint) {
+    this(highestVersion, allowedVersion, patience, checkpoint, Optional::empty, any -> Map.of());
+  }
 
   /** The height and leaf of a decided block, from a source that the operator trusts. */
   public record Checkpoint(BlockHeight height, Hash leaf) {

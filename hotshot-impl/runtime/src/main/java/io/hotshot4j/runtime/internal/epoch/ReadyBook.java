@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ public final class ReadyBook {
   private final Verifier signatures;
   private final long patienceNanos;
   private final LongSupplier nanoTime;
+  private final Function<Committee, Map<PublicKey, String>> discounted;
 
   // Guarded by this.
   private final Map<PublicKey, Map<Hash, Heard>> heard = new LinkedHashMap<>();
@@ -70,11 +73,16 @@ public final class ReadyBook {
 
   /** Creates an empty book. */
   public ReadyBook(
-      Membership membership, Verifier signatures, Duration patience, LongSupplier nanoTime) {
+      Membership membership,
+      Verifier signatures,
+      Duration patience,
+      LongSupplier nanoTime,
+      Function<Committee, Map<PublicKey, String>> discounted) {
     this.membership = membership;
     this.signatures = signatures;
     this.patienceNanos = patience.toNanos();
     this.nanoTime = nanoTime;
+    this.discounted = discounted;
   }
 
   Membership membership() {
@@ -222,11 +230,50 @@ public final class ReadyBook {
     int allowed = due == null ? 0 : due.next().protocolVersion();
     for (int version = allowed; version >= membership.protocolVersion(); version--) {
       NextEpoch next = NextEpoch.of(version, named);
-      if (membership.objectionTo(next).isEmpty() && objection(next, ready(next, true)).isEmpty()) {
+      if (membership.objectionTo(next).isEmpty()
+          && objection(next, ready(next, true)).isEmpty()
+          && heldBack(next).isEmpty()) {
         return Optional.of(next);
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns why the host holds back an end: without those that it discounts, no quorum is ready.
+   */
+  public Optional<String> heldBack(NextEpoch next) {
+    return heldBack("current", membership.committee(), next)
+        .or(() -> heldBack("next", next.committee(), next));
+  }
+
+  private Optional<String> heldBack(String which, Committee committee, NextEpoch next) {
+    Map<PublicKey, String> reasons = discounted.apply(committee);
+    if (reasons.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<PublicKey> counted = ready(next, true);
+    counted.removeAll(reasons.keySet());
+    long stake = weight(committee, counted);
+    return committee.members().stream()
+        .flatMap(member -> Stream.ofNullable(reasons.get(member.key())))
+        .findFirst()
+        .filter(any -> stake < committee.quorum())
+        .map(
+            why ->
+                "the %s members that are ready and count have stake %d of the required %d; %s"
+                    .formatted(which, stake, committee.quorum(), why));
+  }
+
+  /**
+   * Returns why a member must not announce that it is ready. One that is discounted waits until the
+   * others suffice, because peers may not know that it does not count.
+   */
+  public Optional<String> objectionToAnnouncing(PublicKey member, Committee named) {
+    return Stream.of(membership.committee(), named)
+            .anyMatch(it -> discounted.apply(it).containsKey(member))
+        ? heldBack(NextEpoch.of(membership.protocolVersion(), named))
+        : Optional.empty();
   }
 
   private Optional<Objection> objection(NextEpoch next, Set<PublicKey> ready) {

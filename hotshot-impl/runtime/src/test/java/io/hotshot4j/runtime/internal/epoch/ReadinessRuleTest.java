@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -46,7 +47,7 @@ class ReadinessRuleTest {
 
   private long now;
   private final ReadyBook book =
-      new ReadyBook(FIRST, Chains.CRYPTO.verifier(), PATIENCE, () -> now);
+      new ReadyBook(FIRST, Chains.CRYPTO.verifier(), PATIENCE, () -> now, any -> Map.of());
   private final List<EpochMessage> broadcast = new ArrayList<>();
   private final EndingBlocks rules =
       new EndingBlocks(
@@ -118,7 +119,9 @@ class ReadinessRuleTest {
   @Test
   void afterThePatienceTheNextMembersStillNeedADaQuorum() {
     Membership dispersed = Membership.of(GENESIS.withAvailability(Availability.committee(2)));
-    ReadyBook own = new ReadyBook(dispersed, Chains.CRYPTO.verifier(), Duration.ZERO, () -> now);
+    ReadyBook own =
+        new ReadyBook(
+            dispersed, Chains.CRYPTO.verifier(), Duration.ZERO, () -> now, any -> Map.of());
     NextEpoch missingKeeper = NextEpoch.of(1, committee(5, 0, 1, 2));
     NextEpoch missingOther = NextEpoch.of(1, committee(0, 1, 2, 5));
     for (int member = 0; member < 4; member++) {

@@ -50,6 +50,15 @@ public final class Agreement {
     /** Returns why the node could not work as a member now, apart from being out of date. */
     Optional<String> obstacle();
 
+    /** Returns why the node could not sign for L1 with a seat. */
+    Optional<String> keyProblem(Seat seat);
+
+    /** See {@code EpochStatus.Change.heldBack}. */
+    Optional<String> heldBack();
+
+    /** See {@code EpochStatus.neededFor}. */
+    Optional<String> neededFor();
+
     /** See {@code Members.submit}. */
     void submit(Change change);
   }
@@ -122,7 +131,8 @@ public final class Agreement {
     readiness.begin(in, keys, awaited(chain), now);
     batch.ready().forEach(each -> readiness.learn(List.of(each)));
     batch.offers().values().forEach(offer -> readiness.learn(offer.ready()));
-    Optional<String> obstacle = chain.staleReason().or(host::obstacle);
+    Optional<String> obstacle =
+        chain.staleReason().or(host::obstacle).or(() -> wrongKey(in, sealed));
     if (obstacle.isEmpty() && keys.contains(self)) {
       announce(in, now);
     }
@@ -146,12 +156,25 @@ public final class Agreement {
     wasMember |= in.committee().indexOf(self).isPresent();
     if (wasMember && sealed.filter(it -> !it.keys().contains(self)).isPresent()) {
       detail +=
-          "; this node has no seat: keep it and its key until L1 has the end of its last epoch";
+          "; this node has no seat"
+              + host.neededFor()
+                  .map(why -> ", but must keep running: " + why)
+                  .orElse(", and may stop: keep its key until L1 has the end of its last epoch");
     }
+    detail += host.heldBack().map(why -> "; the change is held back: " + why).orElse("");
     if (obstacle.isPresent()) {
       detail += "; this node is not ready: " + obstacle.get();
     }
     return new Report(notReady, isCurrent, detail);
+  }
+
+  /** A newcomer with a wrong key gets no seat. A member stays ready, so that it can be replaced. */
+  private Optional<String> wrongKey(Membership in, Optional<Sealed> sealed) {
+    return sealed.stream()
+        .flatMap(it -> it.seats().stream())
+        .filter(seat -> seat.key().equals(self) && in.committee().indexOf(self).isEmpty())
+        .findFirst()
+        .flatMap(host::keyProblem);
   }
 
   private List<PublicKey> awaited(ChangeStatus chain) {

@@ -7,9 +7,11 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.settlement.internal.signing.Message.Fetch;
+import io.hotshot4j.settlement.internal.signing.Message.FetchState;
 import io.hotshot4j.settlement.internal.signing.Message.Poll;
 import io.hotshot4j.settlement.internal.signing.Message.Receipt;
 import io.hotshot4j.settlement.internal.signing.Message.Signatures;
+import io.hotshot4j.settlement.internal.signing.Message.SignedState;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
@@ -49,6 +51,9 @@ final class EndCollector {
 
   private static final int ENDS_PER_ROUND = 8;
 
+  /** After 10 minutes, the signers of an end are no longer expected. */
+  static final int COLLECTING_TICKS = 2_400;
+
   /** The limit on answers to all non-members together. The engine's does not see these frames. */
   private static final int NON_MEMBER_BYTES_PER_TICK = 32 << 10;
 
@@ -64,7 +69,7 @@ final class EndCollector {
   private record Open(StateCertificate certificate, Optional<EthereumSignature> own) {}
 
   /** What keeps a leaver, as of the time when this epoch was the latest. */
-  private record Status(Epoch epoch, Optional<String> obstacle) {}
+  private record Status(Epoch epoch, Optional<String> obstacle, boolean isCollecting) {}
 
   private final Hash genesis;
   private final EpochHistory epochs;
@@ -75,7 +80,7 @@ final class EndCollector {
   private final Peers peers;
   private final Random random;
   private final Map<Epoch, End> published = new ConcurrentHashMap<>();
-  private volatile Status status = new Status(Epoch.FIRST, Optional.empty());
+  private volatile Status status = new Status(Epoch.FIRST, Optional.empty(), false);
 
   /** The ends that need a certificate, or may need one, and have none on disk. */
   private final NavigableSet<Epoch> lacking = new TreeSet<>();
@@ -83,9 +88,13 @@ final class EndCollector {
   /** Those of them whose state is known. */
   private final NavigableMap<Epoch, Open> open = new TreeMap<>();
 
+  /** The ends whose roots in the file have been tried. */
+  private final Set<Epoch> tried = new HashSet<>();
+
   private final NavigableSet<Epoch> stored = new TreeSet<>();
   private Epoch current = Epoch.FIRST;
   private Optional<Receipts> receipts = Optional.empty();
+  private long ticksInEpoch;
   private int delay;
   private int ticksLeft;
 
@@ -126,17 +135,30 @@ final class EndCollector {
         : Optional.of("the signatures for contracts on the last epoch's end are being collected");
   }
 
-  void tick(List<Inbox.Received> messages) {
+  /** Returns whether the latest end is recent and still lacks its certificate. */
+  boolean isCollecting() {
+    Status last = status;
+    return last.isCollecting() || !last.epoch().equals(epochs.latest().epoch());
+  }
+
+  /** Runs a round. A node that may not sign still collects, stores and serves. */
+  void tick(List<Inbox.Received> messages, boolean maySign) {
     followEpochs();
     List.copyOf(lacking).stream().filter(end -> !open.containsKey(end)).forEach(this::begin);
     allowance = Math.min(0, allowance) + NON_MEMBER_BYTES_PER_TICK;
     messages.forEach(this::handle);
+    if (maySign) {
+      open.replaceAll(this::signed);
+    }
     if (file.save()) {
       List.copyOf(open.keySet()).forEach(this::finish);
     }
-    receipts.ifPresent(
-        all -> storedFrom().flatMap(from -> all.sign(key, from)).ifPresent(peers::broadcast));
-    status = new Status(current, missingSignatures().or(this::missingReceipts));
+    receipts
+        .filter(any -> maySign)
+        .ifPresent(
+            all -> storedFrom().flatMap(from -> all.sign(key, from)).ifPresent(peers::broadcast));
+    boolean isCollecting = ticksInEpoch++ < COLLECTING_TICKS && lackingLatest().isPresent();
+    status = new Status(current, missingSignatures().or(this::missingReceipts), isCollecting);
     if (--ticksLeft <= 0) {
       ask();
       delay = Math.min(MAX_DELAY, Math.max(1, 2 * delay));
@@ -153,6 +175,7 @@ final class EndCollector {
               .map(member -> member.key().toPeerId())
               .collect(Collectors.toSet());
       current = current.next();
+      ticksInEpoch = 0;
       inbox.admit(membership(current).committee());
       receipts = Optional.empty();
       hurry();
@@ -168,27 +191,72 @@ final class EndCollector {
     ticksLeft = 0;
   }
 
-  /** Starts on an end with the stored signatures and this node's own, if its state is known. */
+  /** Starts on an end with the stored signatures, if the chain or the file gives its root. */
   private void begin(Epoch end) {
     Optional<EthereumCommittee> signers = chain.committees().apply(end);
     if (signers.isPresent() && !signers.get().canSign()) {
       lacking.remove(end);
       return;
     }
-    Optional<FinalizedState> known = chain.stateAt(membership(end.next()).root());
-    if (signers.isEmpty() || known.isEmpty()) {
-      return;
+    Optional<Hash> root = chain.roots().apply(membership(end.next()).root());
+    if (root.isPresent()) {
+      unsigned(end, root.get()).ifPresent(certificate -> open(end, certificate));
+    } else if (signers.isPresent()
+        && chain.committees().apply(end.next()).isPresent()
+        && tried.add(end)) {
+      List.copyOf(file.roots(end)).forEach(kept -> adopt(end, kept, file.peek(end)));
     }
-    FinalizedState state = known.get();
-    StateCertificate certificate = new StateCertificate(genesis, state, signers.get());
+  }
+
+  private Optional<StateCertificate> unsigned(Epoch end, Hash root) {
+    return chain
+        .committees()
+        .apply(end.next())
+        .map(next -> FinalizedState.at(membership(end.next()).root(), root, next.hash()))
+        .flatMap(
+            state ->
+                chain.committees().apply(end).map(it -> new StateCertificate(genesis, state, it)));
+  }
+
+  /** Accepts a root that this node cannot compute, if it or another honest member has signed it. */
+  private void adopt(Epoch end, Hash root, List<EthereumSignature> signatures) {
+    if (lacking.contains(end) && !open.containsKey(end)) {
+      unsigned(end, root)
+          .filter(trial -> vouch(trial, signatures))
+          .flatMap(any -> unsigned(end, root))
+          .ifPresent(certificate -> open(end, certificate));
+    }
+  }
+
+  private boolean vouch(StateCertificate trial, List<EthereumSignature> signatures) {
+    return signatures.stream()
+        .anyMatch(
+            it -> trial.add(it) && (trial.hasHonestSigner() || trial.isSignedBy(key.address())));
+  }
+
+  private void open(Epoch end, StateCertificate certificate) {
+    file.addRoot(end, certificate.state().blocks());
     file.take(end).forEach(certificate::add);
-    Optional<EthereumSignature> own =
-        certificate.isComplete() || signers.get().stakeOf(key.address()) == 0
-            ? Optional.empty()
-            : Optional.of(key.sign(state.signingHash(genesis)));
-    open.put(end, new Open(certificate, own));
-    add(end, certificate, own.stream().toList());
+    open.put(end, new Open(certificate, Optional.empty()));
+    add(end, certificate, List.of());
     hurry();
+  }
+
+  /** Adds this node's signature, if it has a seat and the certificate needs it. */
+  private Open signed(Epoch end, Open entry) {
+    StateCertificate certificate = entry.certificate();
+    if (entry.own().isPresent() || certificate.isComplete() || !mayHaveSeat(end)) {
+      return entry;
+    }
+    EthereumSignature own = key.sign(certificate.state().signingHash(genesis));
+    add(end, certificate, List.of(own));
+    // At once: if it completes the certificate here, no later round sends it.
+    peers.broadcast(new Signatures(end, List.of(own)));
+    return new Open(certificate, Optional.of(own));
+  }
+
+  private boolean mayHaveSeat(Epoch end) {
+    return chain.committees().apply(end).map(it -> it.stakeOf(key.address()) > 0).orElse(true);
   }
 
   /** Stops at the first invalid signature, which an honest node never sends. */
@@ -231,14 +299,27 @@ final class EndCollector {
     Optional<Receipts> forEnd = receipts.filter(all -> all.end().equals(end));
     if (message instanceof Fetch) {
       signatures(end).ifPresent(it -> answer(received.from(), new Signatures(end, it.verified())));
+    } else if (message instanceof FetchState) {
+      signatures(end)
+          .map(it -> new SignedState(end, it.state().blocks(), it.verified()))
+          .ifPresent(it -> answer(received.from(), it));
     } else if (message instanceof Poll) {
       forEnd.flatMap(Receipts::own).ifPresent(own -> answer(received.from(), own));
     } else if (received.isMember() && message instanceof Receipt receipt) {
       forEnd.ifPresent(all -> all.add(receipt));
     } else if (received.isMember() && message instanceof Signatures some) {
-      Optional.ofNullable(open.get(end))
-          .ifPresent(it -> add(end, it.certificate(), some.signatures()));
+      collect(end, some.signatures());
+    } else if (received.isMember()
+        && message instanceof SignedState some
+        && lacking.contains(end)
+        && some.signatures().size() <= membership(end).committee().size()) {
+      adopt(end, some.root(), some.signatures());
+      collect(end, some.signatures());
     }
+  }
+
+  private void collect(Epoch end, List<EthereumSignature> signatures) {
+    Optional.ofNullable(open.get(end)).ifPresent(it -> add(end, it.certificate(), signatures));
   }
 
   private void answer(PeerId to, Message message) {
@@ -255,17 +336,19 @@ final class EndCollector {
    * are chosen at random, so that neither an end nor a peer that never answers blocks others.
    */
   private void ask() {
-    List<Map.Entry<Epoch, Open>> ends = new ArrayList<>(open.descendingMap().entrySet());
+    List<Epoch> ends = new ArrayList<>(lacking.descendingSet());
+    ends.removeIf(end -> chain.committees().apply(end.next()).isEmpty());
     Collections.shuffle(
         ends.subList(Math.min(ends.size(), ENDS_PER_ROUND / 2), ends.size()), random);
-    for (Map.Entry<Epoch, Open> entry : ends.subList(0, Math.min(ends.size(), ENDS_PER_ROUND))) {
-      Epoch end = entry.getKey();
-      entry.getValue().own().ifPresent(own -> peers.broadcast(new Signatures(end, List.of(own))));
+    for (Epoch end : ends.subList(0, Math.min(ends.size(), ENDS_PER_ROUND))) {
+      Optional<Open> entry = Optional.ofNullable(open.get(end));
+      entry.flatMap(Open::own).ifPresent(own -> peers.broadcast(new Signatures(end, List.of(own))));
       // Leavers may be the only ones that have it, and they stay until the current members do.
       Stream.of(current, current, end, new Epoch(Math.max(1, current.value() - 1)))
           .map(this::anyMember)
           .distinct()
-          .forEach(peer -> peers.send(peer, new Fetch(end)));
+          .forEach(
+              peer -> peers.send(peer, entry.isPresent() ? new Fetch(end) : new FetchState(end)));
     }
     if (missingReceipts().isPresent()) {
       receipts.ifPresent(all -> peers.broadcast(new Poll(all.end())));
@@ -282,15 +365,23 @@ final class EndCollector {
    * for good thus does not keep the leavers of all later epochs.
    */
   private Optional<Epoch> storedFrom() {
-    return (lacking.isEmpty() ? stored : stored.tailSet(lacking.last())).stream().findFirst();
+    return storedFrom(current);
+  }
+
+  private Optional<Epoch> storedFrom(Epoch below) {
+    Epoch gap = lacking.lower(below);
+    return (gap == null ? stored : stored.tailSet(gap)).stream().findFirst();
+  }
+
+  private Optional<Epoch> lackingLatest() {
+    return Optional.of(new Epoch(current.value() - 1)).filter(lacking::contains);
   }
 
   /** The last end counts on every node, and an earlier one where this node may have to sign it. */
   private Optional<String> missingSignatures() {
     for (Epoch end : lacking) {
-      boolean maySign =
-          chain.committees().apply(end).map(it -> it.stakeOf(key.address()) > 0).orElse(true);
-      if ((maySign || end.next().equals(current)) && !isOutOfReach(end)) {
+      if ((mayHaveSeat(end) || end.next().equals(current))
+          && (open.containsKey(end) || !isOutOfReach(end))) {
         return Optional.of(
             "contracts need the signatures on the end of epoch %s, but %s"
                 .formatted(end, whyLacking(end)));
@@ -299,7 +390,7 @@ final class EndCollector {
     return Optional.empty();
   }
 
-  /** A root that no header has is lost with its block, so the node can never sign that end. */
+  /** A root that no header has is lost with its block, and release 4 peers do not send it. */
   private boolean isOutOfReach(Epoch end) {
     Block last = membership(end.next()).root();
     long height = last.height().value();
@@ -311,15 +402,18 @@ final class EndCollector {
   private String whyLacking(Epoch end) {
     Open entry = open.get(end);
     if (entry == null) {
-      return "this node does not know the members' addresses yet";
+      return "this node does not know the members' addresses or the state at that end yet";
     }
     return entry.certificate().isComplete()
         ? "this node cannot store them"
         : "too few of its members have signed (" + entry.certificate().progress() + ")";
   }
 
+  /** The current members must have the latest end, even if this node cannot get it. */
   private Optional<String> missingReceipts() {
-    return storedFrom()
+    return lackingLatest()
+        .map(end -> storedFrom(end).orElse(end))
+        .or(this::storedFrom)
         .flatMap(
             from ->
                 receipts

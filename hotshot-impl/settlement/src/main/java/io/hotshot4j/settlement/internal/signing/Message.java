@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.List;
  */
 sealed interface Message {
   int MARK = 0xE5;
-  int MAX_BYTES = 14 + Committee.MAX_MEMBERS * EthereumSignature.LENGTH;
+  int MAX_BYTES = 14 + Hash.LENGTH + Committee.MAX_MEMBERS * EthereumSignature.LENGTH;
 
   /** Returns the epoch whose end, or other block, the message is about. */
   Epoch epoch();
@@ -51,6 +52,16 @@ sealed interface Message {
   /** The answer to {@link Sign}. */
   record Signed(Epoch epoch, long height, EthereumSignature signature) implements Message {}
 
+  /** Requests a {@link SignedState}, for a node that cannot compute the state at the end. */
+  record FetchState(Epoch epoch) implements Message {}
+
+  /** Signatures on an end with its root. The rest of the state follows from the ending block. */
+  record SignedState(Epoch epoch, Hash root, List<EthereumSignature> signatures)
+      implements Message {}
+
+  /** The sender's Ethereum key has this address, which is not that of its seat. */
+  record WrongKey(Epoch epoch, EthereumAddress address) implements Message {}
+
   default Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(128).u8(MARK);
     if (this instanceof Signatures message) {
@@ -63,6 +74,13 @@ sealed interface Message {
       writer.u8(5).i64(epoch().value()).i64(request.height());
     } else if (this instanceof Signed answer) {
       writer.u8(6).i64(epoch().value()).i64(answer.height()).raw(answer.signature().encoded());
+    } else if (this instanceof FetchState) {
+      writer.u8(7).i64(epoch().value());
+    } else if (this instanceof SignedState end) {
+      writer.u8(8).i64(epoch().value()).hash(end.root()).i32(end.signatures().size());
+      end.signatures().forEach(signature -> writer.raw(signature.encoded()));
+    } else if (this instanceof WrongKey report) {
+      writer.u8(9).i64(epoch().value()).raw(report.address().bytes());
     } else {
       writer.u8(this instanceof Fetch ? 2 : 4).i64(epoch().value());
     }
@@ -84,7 +102,10 @@ sealed interface Message {
           case 4 -> new Poll(epoch);
           case 5 -> new Sign(epoch, reader.counter("height"));
           case 6 -> new Signed(epoch, reader.counter("height"), readSignature(reader));
-          default -> throw new DecodeException("the kind must be 1 to 6, not " + kind);
+          case 7 -> new FetchState(epoch);
+          case 8 -> new SignedState(epoch, reader.hash(), readSignatures(reader));
+          case 9 -> new WrongKey(epoch, new EthereumAddress(reader.raw(EthereumAddress.LENGTH)));
+          default -> throw new DecodeException("the kind must be 1 to 9, not " + kind);
         };
     reader.end();
     return message;

@@ -38,6 +38,7 @@ final class PeerCertificates implements Certificates {
   private final Function<Epoch, Optional<EndCollector.End>> ends;
   private final EthereumKey key;
   private final Peers peers;
+  private final BooleanSupplier maySign;
 
   /** Writers for several contracts take turns. */
   private final Lock turn = new ReentrantLock(true);
@@ -50,12 +51,14 @@ final class PeerCertificates implements Certificates {
       OwnChain chain,
       Function<Epoch, Optional<EndCollector.End>> ends,
       EthereumKey key,
-      Peers peers) {
+      Peers peers,
+      BooleanSupplier maySign) {
     this.time = time;
     this.chain = chain;
     this.ends = ends;
     this.key = key;
     this.peers = peers;
+    this.maySign = maySign;
   }
 
   @Override
@@ -83,7 +86,7 @@ final class PeerCertificates implements Certificates {
                         "this node has no state of epoch %d at height %d"
                             .formatted(signers.epoch(), height)));
     StateCertificate certificate = new StateCertificate(chain.genesis(), state, committee);
-    if (committee.stakeOf(key.address()) > 0) {
+    if (committee.stakeOf(key.address()) > 0 && maySign.getAsBoolean()) {
       certificate.add(key.sign(state.signingHash(chain.genesis())));
     }
     ask(certificate);

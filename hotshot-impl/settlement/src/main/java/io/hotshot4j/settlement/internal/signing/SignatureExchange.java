@@ -12,14 +12,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges signatures with other nodes during one run of the engine. It sends nothing until an
- * epoch has ended or a writer asks. Thread-safe.
+ * epoch has ended or a writer asks, unless its key is wrong. Thread-safe.
  */
 public final class SignatureExchange implements AutoCloseable {
+  /** Why a node may not leave before it has started, or after it has stopped. */
+  public static final String NOT_RUNNING = "it is not running";
+
   private static final Logger LOG = LoggerFactory.getLogger(SignatureExchange.class);
   private static final Duration TICK = Duration.ofMillis(250);
 
@@ -28,6 +32,9 @@ public final class SignatureExchange implements AutoCloseable {
   private final EndCollector ends;
   private final StateSigner signer;
   private final PeerCertificates certificates;
+  private final KeyCheck keys;
+  private final Peers peers;
+  private final BooleanSupplier maySign;
   private final Worker worker;
   private boolean failing;
 
@@ -37,22 +44,31 @@ public final class SignatureExchange implements AutoCloseable {
       OwnChain chain,
       EthereumKey key,
       SignatureFile file,
-      SharedTransport transport) {
+      SharedTransport transport,
+      KeyCheck keys,
+      BooleanSupplier maySign) {
+    this.keys = keys;
+    this.peers = transport;
+    this.maySign = maySign;
     this.chain = chain;
     Random random = new Random(time.random().nextLong());
     inbox = transport.inbox();
     ends = new EndCollector(chain, key, file, inbox, transport, random);
     signer = new StateSigner(chain, key, transport, random);
-    certificates = new PeerCertificates(time, chain, ends::signatures, key, transport);
+    certificates = new PeerCertificates(time, chain, ends::signatures, key, transport, maySign);
     worker = new Worker(time, "hotshot-settlement-signer", this::tick, this::failed);
     worker.start();
   }
 
   private Duration tick() {
     List<Inbox.Received> messages = inbox.drain();
-    ends.tick(messages);
+    boolean signs = maySign.getAsBoolean();
+    keys.tick(messages, chain.epochs().latest().epoch(), peers);
+    ends.tick(messages, signs);
     certificates.tick(messages);
-    signer.tick(messages);
+    if (signs) {
+      signer.tick(messages);
+    }
     failing = false;
     return TICK;
   }
@@ -95,7 +111,12 @@ public final class SignatureExchange implements AutoCloseable {
 
   /** Returns why a former member must keep running for the sake of contracts, or empty if not. */
   public Optional<String> obstacle() {
-    return ends.obstacle();
+    return worker.isClosed() ? Optional.of(NOT_RUNNING) : ends.obstacle();
+  }
+
+  /** Returns whether the latest end is recent and still lacks its certificate. */
+  public boolean isCollecting() {
+    return worker.isClosed() || ends.isCollecting();
   }
 
   /** Waits for the thread, because the next run may open the same file. */

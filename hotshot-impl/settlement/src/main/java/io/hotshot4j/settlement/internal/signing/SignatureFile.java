@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
@@ -24,9 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The stored signatures: records of {@code epoch i64 | signature (65)}, which are only appended.
- * They have no checksum, because every signature is verified again when it is read. Damage
- * therefore costs only the records that it touches. Not thread-safe.
+ * The stored ends: records of {@code epoch i64 | signature (65)} and of {@code -epoch i64 | root
+ * (32) | zeros (33)}, which are only appended. Release 4 writes no roots, and skips them. Records
+ * have no checksum, because signatures and roots are verified against each other when they are
+ * read. Damage therefore costs only the records that it touches. Not thread-safe.
  */
 public final class SignatureFile {
   private static final Logger LOG = LoggerFactory.getLogger(SignatureFile.class);
@@ -34,6 +36,7 @@ public final class SignatureFile {
 
   private final Optional<Path> file;
   private final Map<Epoch, List<EthereumSignature>> unverified = new HashMap<>();
+  private final Map<Epoch, List<Hash>> roots = new HashMap<>();
   private final List<Bytes> unsaved = new ArrayList<>();
 
   /** The length of the records that are known to be durable. */
@@ -51,14 +54,38 @@ public final class SignatureFile {
     for (int at = 0; at + RECORD <= all.length(); at += RECORD) {
       CanonicalReader record = new CanonicalReader(all.slice(at, RECORD));
       try {
-        Epoch epoch = Message.readEpoch(record);
-        EthereumSignature signature = Message.readSignature(record);
-        unverified.computeIfAbsent(epoch, any -> new ArrayList<>()).add(signature);
-      } catch (DecodeException e) {
+        long number = record.i64();
+        if (number > 0) {
+          EthereumSignature signature = Message.readSignature(record);
+          unverified.computeIfAbsent(new Epoch(number), any -> new ArrayList<>()).add(signature);
+        } else {
+          roots(new Epoch(-number)).add(record.hash());
+        }
+      } catch (DecodeException | IllegalArgumentException e) {
         LOG.debug("skipping a damaged record of {}: {}", file.get(), e.getMessage());
       }
       length = at + RECORD;
     }
+  }
+
+  /** Returns the roots that are stored for an end, which may be damaged. */
+  List<Hash> roots(Epoch epoch) {
+    return roots.computeIfAbsent(epoch, any -> new ArrayList<>());
+  }
+
+  /** Adds the root of an end, unless it is stored. */
+  void addRoot(Epoch epoch, Hash root) {
+    if (!roots(epoch).contains(root)) {
+      roots(epoch).add(root);
+      Bytes padding = Bytes.wrap(new byte[EthereumSignature.LENGTH - Hash.LENGTH]);
+      unsaved.add(
+          new CanonicalWriter(RECORD).i64(-epoch.value()).hash(root).raw(padding).toBytes());
+    }
+  }
+
+  /** Returns what {@link #take} would. */
+  List<EthereumSignature> peek(Epoch epoch) {
+    return unverified.getOrDefault(epoch, List.of());
   }
 
   /** Returns, once, what the file had for an epoch at startup. */

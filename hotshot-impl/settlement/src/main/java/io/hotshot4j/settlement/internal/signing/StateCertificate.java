@@ -60,6 +60,10 @@ public final class StateCertificate {
     return committee.progress(signatures.keySet());
   }
 
+  boolean isSignedBy(EthereumAddress member) {
+    return signatures.containsKey(member);
+  }
+
   /** Returns whether the signers have more than a third of the stake, so that one is honest. */
   boolean hasHonestSigner() {
     long total = committee.stakes().values().stream().mapToLong(Long::longValue).sum();

@@ -183,6 +183,8 @@ final class SampleSeats {
 
   /** One node, and its view of the chain. */
   final class Runner implements ChangeStatus, Agreement.Host, Agreement.Peers {
+    Optional<String> wrongKey = Optional.empty();
+    Optional<String> neededFor = Optional.empty();
     final int index;
     final Mail mail = new Mail();
     final Agreement agreement;
@@ -234,6 +236,21 @@ final class SampleSeats {
     @Override
     public Optional<String> obstacle() {
       return obstacle;
+    }
+
+    @Override
+    public Optional<String> keyProblem(Seat seat) {
+      return wrongKey;
+    }
+
+    @Override
+    public Optional<String> heldBack() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> neededFor() {
+      return neededFor;
     }
 
     @Override

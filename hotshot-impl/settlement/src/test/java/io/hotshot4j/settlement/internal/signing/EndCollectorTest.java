@@ -56,6 +56,7 @@ class EndCollectorTest {
   private final Map<Epoch, FinalizedState> states = new HashMap<>();
   private int sent;
   private final Set<Integer> pruned = new HashSet<>();
+  private final Set<PeerId> withholding = new HashSet<>();
   private int lostPercent = 20;
   private long bytesToOutsiders;
 
@@ -85,7 +86,7 @@ class EndCollectorTest {
     }
 
     void tick() {
-      collector.tick(inbox.drain());
+      collector.tick(inbox.drain(), !withholding.contains(id));
     }
 
     @Override

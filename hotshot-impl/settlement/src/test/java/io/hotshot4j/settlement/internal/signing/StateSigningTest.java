@@ -59,7 +59,8 @@ class StateSigningTest implements Peers {
           block -> Optional.of(block.header().stateCommitment()),
           unknown -> Optional.empty());
   private final PeerCertificates writer =
-      new PeerCertificates(Scheduler.SYSTEM, chain, epoch -> Optional.empty(), key(0), this);
+      new PeerCertificates(
+          Scheduler.SYSTEM, chain, epoch -> Optional.empty(), key(0), this, () -> true);
   private final List<Message> sent = new ArrayList<>();
   private int reads;
 
