@@ -32,7 +32,9 @@ public interface NodeReadiness {
     STALLED,
 
     /** The application {@linkplain io.hotshot4j.api.app.Application#unreadyReason says so}. */
-    APPLICATION_NOT_READY
+    APPLICATION_NOT_READY,
+    /** A {@link SigningHold} keeps the node from signing, as its chain may lack settled blocks. */
+    HELD
   }
 
   /** Returns the reason, for programs. */

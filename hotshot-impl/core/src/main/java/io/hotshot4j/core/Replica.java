@@ -1,6 +1,7 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
@@ -27,6 +28,7 @@ import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -45,6 +47,8 @@ public final class Replica implements Input.Visitor {
   private record MembersNamed(Set<PeerId> peers) {}
 
   private record EpochBegun(ViewSchedule previous) {}
+
+  private record Released() {}
 
   private final ReplicaState state;
   private final CatchUp catchUp;
@@ -165,6 +169,22 @@ public final class Replica implements Input.Visitor {
     return step(nowNanos, new EpochBegun(previous.schedule));
   }
 
+  /** Makes the replica sign nothing until {@link #release}. Call this before the first step. */
+  public void hold() {
+    state.hold = Optional.of(state.self);
+    state.self = OptionalInt.empty();
+  }
+
+  /** Ends a {@link #hold}, like {@link #step}. */
+  public List<Effect> release(long nowNanos) {
+    return step(nowNanos, new Released());
+  }
+
+  /** Returns the undecided blocks from the highest certificate down, or none if one is missing. */
+  public List<Block> lockedBlocks() {
+    return state.lockedBlocks();
+  }
+
   /** Returns the epoch's end once it is known. The caller must pass it to {@link #onEnd} too. */
   public Optional<EpochEnd> end() {
     return state.ending.end();
@@ -183,6 +203,11 @@ public final class Replica implements Input.Visitor {
       catchUp.alsoAsk(received.latest(), received.present());
     } else if (input instanceof MembersNamed named) {
       safetyRecovery.onNamed(named.peers());
+    } else if (input instanceof Released) {
+      if (state.endHold()) {
+        onReturned(new Input.Returned());
+        timeouts.afterHold();
+      }
     } else {
       schedule.inherit(((EpochBegun) input).previous());
     }
@@ -359,6 +384,10 @@ public final class Replica implements Input.Visitor {
   public void onReturned(Input.Returned input) {
     if (state.ending.isKnown() || state.memberIndex.isEmpty()) {
       return; // The record is for a later epoch.
+    }
+    if (state.hold.isPresent()) {
+      state.hold = Optional.of(state.memberIndex);
+      return;
     }
     state.self = state.memberIndex;
     state.trace(new TraceEvent.Returned(state.record.floor()));

@@ -23,6 +23,7 @@ import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.core.tree.LeafTree;
 import io.hotshot4j.core.tree.PayloadKey;
 import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,9 @@ final class ReplicaState {
 
   /** Index of this node as far as it may sign. */
   OptionalInt self;
+
+  /** While the replica is held, the value that {@link #self} would have otherwise. */
+  Optional<OptionalInt> hold = Optional.empty();
 
   /** What is or will be durable once the attests so far are, and the certificates known now. */
   SafetyRecord record;
@@ -123,6 +127,23 @@ final class ReplicaState {
     View entered = View.max(view(), record.highQc().view().next()); // Before the start as well.
     boolean above = record.floor().equals(View.GENESIS) || entered.isAfter(record.floor());
     return self.isPresent() && (above || record.isFoundersTimeout(entered));
+  }
+
+  /** Returns whether only the hold has kept this member from signing. */
+  boolean endHold() {
+    boolean signs = hold.filter(OptionalInt::isPresent).isPresent() && !ending.isKnown();
+    hold = Optional.empty();
+    return signs;
+  }
+
+  List<Block> lockedBlocks() {
+    List<Block> locked = new ArrayList<>();
+    Optional<Block> next = tree.block(record.highQc().leaf());
+    while (next.isPresent() && !next.get().equals(tree.decided())) {
+      locked.add(next.get());
+      next = tree.block(next.get().leaf().parent());
+    }
+    return next.isPresent() ? locked : List.of();
   }
 
   /** Whether the network may be new. A block can be decided without a QC in the record (C5). */

@@ -61,6 +61,22 @@ final class Timeouts {
         routing.timeoutsGoTo());
   }
 
+  /**
+   * Makes up for the statements that a held replica has not repeated at its start. The timeout of a
+   * forced rejoin names the lock from before the member caught up, and would let a leader extend
+   * that. So the member times out in a new view, to which the others follow it (L7c).
+   */
+  void afterHold() {
+    if (!state.committee.isInEveryQuorum(state.self.getAsInt())) {
+      retransmitter.restate();
+      return;
+    }
+    if (state.hasGivenUp()) {
+      enter.accept(state.view().next(), EntryReason.JOIN);
+    }
+    giveUp();
+  }
+
   /** Counts a member's timeout, and changes the view or joins it if there are enough. */
   void onTimeout(PeerId from, Timeout timeout) {
     state.own.check(timeout);

@@ -1,6 +1,7 @@
 package io.hotshot4j.l1;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -251,6 +252,9 @@ public final class L1Follower implements L1Source {
       // A node that catches up sees the position move all the time.
       boolean hurries = !position.equals(polled) && run.status(position).problem().isEmpty();
       if (time.nanoTime() - polledNanos >= pollInterval.toNanos() / (hurries ? 8 : 1)) {
+        if (engine.readiness().reason() == NodeReadiness.Reason.HELD) {
+          return TICK;
+        }
         polled = position;
         run.poll(position, committee);
         polledNanos = time.nanoTime();

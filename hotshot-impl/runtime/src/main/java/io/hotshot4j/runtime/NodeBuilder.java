@@ -2,6 +2,7 @@ package io.hotshot4j.runtime;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -72,6 +73,7 @@ public final class NodeBuilder {
   private Supplier<Optional<String>> reasonToStay = Optional::empty;
   private Function<Committee, Map<PublicKey, String>> discounted = any -> Map.of();
   private Set<PeerId> denied = Set.of();
+  private Optional<SigningHold> hold = Optional.empty();
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -295,6 +297,12 @@ public final class NodeBuilder {
     return this;
   }
 
+  /** Sets a condition for signing (default none). A node that settles on L1 sets its own. */
+  public NodeBuilder hold(SigningHold condition) {
+    hold = Optional.of(condition);
+    return this;
+  }
+
   /**
    * Starts the node. Returns once the node has recovered, the application has caught up with the
    * stored blocks and the transport is listening. If startup fails, the transport and storage are
@@ -340,7 +348,8 @@ public final class NodeBuilder {
             .withPacing(blockSpacing, trailingBlock),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()
-            : new SystemScheduling(name, spinWait));
+            : new SystemScheduling(name, spinWait),
+        hold);
   }
 
   private String missing() {

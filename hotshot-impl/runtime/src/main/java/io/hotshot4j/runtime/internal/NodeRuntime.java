@@ -6,10 +6,12 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.NotAdmittedException;
 import io.hotshot4j.api.PayloadShare;
 import io.hotshot4j.api.Receipt;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Role;
+import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -58,9 +60,14 @@ public final class NodeRuntime implements HotShotNode {
   private final Parts.Applying applying;
   private final Parts.Consensus consensus;
   private final BooleanSupplier isReady;
+  private final Holding holding;
   private final AtomicBoolean requesting = new AtomicBoolean();
 
-  private NodeRuntime(NodeComponents given, Scheduling scheduling, Lifecycle lifecycle) {
+  private NodeRuntime(
+      NodeComponents given,
+      Scheduling scheduling,
+      Lifecycle lifecycle,
+      Optional<SigningHold> hold) {
     this.lifecycle = lifecycle;
     Callbacks callbacks = new Callbacks(scheduling);
     var watched = given.withApplication(WatchedApplication.of(given.application(), callbacks));
@@ -72,6 +79,7 @@ public final class NodeRuntime implements HotShotNode {
     boolean filters =
         WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
     base = new Parts.Base(node, filters ? watched : given);
+    holding = new Holding(node, base, hold);
     applying = new Parts.Applying(node, base, receipts);
     consensus = new Parts.Consensus(node, base, applying);
     isReady = () -> applying.readiness.readiness(status()).isReady();
@@ -83,9 +91,15 @@ public final class NodeRuntime implements HotShotNode {
    * @throws HotShotException if it cannot start; nothing of it is left then
    */
   public static NodeRuntime start(NodeComponents components, Scheduling scheduling) {
+    return start(components, scheduling, Optional.empty());
+  }
+
+  /** The same for a node that may be held. */
+  public static NodeRuntime start(
+      NodeComponents components, Scheduling scheduling, Optional<SigningHold> hold) {
     Lifecycle lifecycle = new Lifecycle(scheduling);
     try {
-      NodeRuntime runtime = new NodeRuntime(components, scheduling, lifecycle);
+      NodeRuntime runtime = new NodeRuntime(components, scheduling, lifecycle, hold);
       if (components.transport() instanceof ReportingTransport transport) {
         transport.reportTo(runtime.node.net().connection()::onProblem);
       }
@@ -160,6 +174,10 @@ public final class NodeRuntime implements HotShotNode {
     }
     return Stages.called(
         () -> {
+          Optional<String> held = holding.reason();
+          if (held.isPresent() && !isBacklog) {
+            throw new NotAdmittedException(held.get());
+          }
           base.handover.accept(transaction, isBacklog, isReady);
           return submit.apply(transaction);
         });
@@ -216,6 +234,10 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public NodeReadiness readiness() {
+    Optional<String> held = holding.reason();
+    if (lifecycle.isRunning() && held.isPresent()) {
+      return NodeReadiness.of(NodeReadiness.Reason.HELD, held.get());
+    }
     EpochParts epoch = node.epochs().current();
     if (lifecycle.isRunning() && !epoch.isSupported()) {
       return NodeReadiness.of(
@@ -277,7 +299,9 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public Optional<String> staleReason() {
-    return consensus.epochSwitch.staleReason(applying.readiness.readiness(status()));
+    return holding
+        .reason()
+        .or(() -> consensus.epochSwitch.staleReason(applying.readiness.readiness(status())));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.loop;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
@@ -74,6 +75,7 @@ public final class ReplicaLoop implements Executor {
   private volatile boolean halted;
   private volatile ReplicaStatus status;
   private volatile ReplicaProgress progress = ReplicaProgress.START;
+  private boolean isHeld;
 
   public ReplicaLoop(NodeContext node, Replica replica) {
     this.scheduling = node.scheduling();
@@ -96,9 +98,30 @@ public final class ReplicaLoop implements Executor {
     Replica previous = replica;
     timers.cancelAllKinds();
     replica = next;
+    if (isHeld) {
+      next.hold();
+    }
     retired = false;
     publish();
     return previous;
+  }
+
+  /** Holds this replica and the later ones. Before the start. */
+  public void hold() {
+    isHeld = true;
+    replica.hold();
+    publish();
+  }
+
+  /** Ends the hold. Not within a step. */
+  public void release() {
+    isHeld = false;
+    call(Replica::release);
+  }
+
+  /** On the replica thread. */
+  public List<Block> lockedBlocks() {
+    return replica.lockedBlocks();
   }
 
   /** Starts the thread. Until then, completions and events are queued. */
