@@ -24,6 +24,7 @@ import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.pacemaker.Presence;
+import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.List;
@@ -185,6 +186,19 @@ public final class Replica implements Input.Visitor {
     return state.lockedBlocks();
   }
 
+  /**
+   * Takes the record that a joint recovery has made of the current one, like {@link #step}. The
+   * caller stores it, and then passes {@link Input.Returned} if the member had none.
+   */
+  public List<Effect> adopt(long nowNanos, SafetyRecord record) {
+    return step(nowNanos, record);
+  }
+
+  /** Times out in a later view, like {@link #step}. Only a joint recovery makes that safe (R6). */
+  public List<Effect> skipTo(long nowNanos, View view) {
+    return step(nowNanos, view);
+  }
+
   /** Returns the epoch's end once it is known. The caller must pass it to {@link #onEnd} too. */
   public Optional<EpochEnd> end() {
     return state.ending.end();
@@ -208,6 +222,10 @@ public final class Replica implements Input.Visitor {
         onReturned(new Input.Returned());
         timeouts.afterHold();
       }
+    } else if (input instanceof SafetyRecord adopted) {
+      safetyRecovery.adopt(adopted);
+    } else if (input instanceof View skippedTo) {
+      timeouts.join(skippedTo);
     } else {
       schedule.inherit(((EpochBegun) input).previous());
     }

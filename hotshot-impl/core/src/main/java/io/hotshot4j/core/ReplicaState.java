@@ -125,7 +125,7 @@ final class ReplicaState {
   /** Whether anything may be signed in this view. */
   boolean maySign() {
     View entered = View.max(view(), record.highQc().view().next()); // Before the start as well.
-    boolean above = record.floor().equals(View.GENESIS) || entered.isAfter(record.floor());
+    boolean above = entered.isAfter(record.silentUpTo());
     return self.isPresent() && (above || record.isFoundersTimeout(entered));
   }
 

@@ -94,7 +94,7 @@ final class SafetyRecovery {
             SigningFloor.weight(state.committee, reports.values()),
             quorum(),
             state.committee.totalStake() - state.committee.member(self).stake(),
-            isOpen() ? Optional.empty() : Optional.of(state.record.floor())));
+            isOpen() ? Optional.empty() : Optional.of(state.record.silentUpTo())));
   }
 
   private long quorum() {
@@ -181,10 +181,15 @@ final class SafetyRecovery {
   }
 
   private void comeBack(SafetyRecord after, Collection<Report> because) {
+    adopt(after);
+    state.emit(new Effect.Return(after, List.copyOf(because)));
+  }
+
+  /** Continues with this record, and asks for no more reports. */
+  void adopt(SafetyRecord record) {
     complete = true;
     state.cancelTimer(TimerKind.REPORTS);
-    state.record = after;
-    state.emit(new Effect.Return(after, List.copyOf(because)));
+    state.record = record;
   }
 
   /**

@@ -71,7 +71,8 @@ final class Timeouts {
       retransmitter.restate();
       return;
     }
-    if (state.hasGivenUp()) {
+    // A floor or pause of a joint recovery is passed only under its rule R6.
+    if (state.hasGivenUp() && state.maySign()) {
       enter.accept(state.view().next(), EntryReason.JOIN);
     }
     giveUp();
@@ -122,7 +123,7 @@ final class Timeouts {
    * Times out together with members of whom one is honest, in their view. A replica that is
    * validating votes first: the others may have timed out only because they were faster.
    */
-  private void join(View view) {
+  void join(View view) {
     if (view.isAfter(state.view())) {
       state.pacemaker.failed();
       enter.accept(view, EntryReason.JOIN);

@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.RecoveryPlan;
 import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
@@ -67,6 +68,7 @@ public final class NodeBuilder {
   private int voteBroadcastLimit = DEFAULT_VOTE_BROADCAST_LIMIT;
   private boolean commitVotes = Voting.DEFAULT.commitVotes();
   private boolean forceRejoin;
+  private Optional<RecoveryPlan> recovery = Optional.empty();
   private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
   private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
@@ -202,6 +204,30 @@ public final class NodeBuilder {
    */
   public NodeBuilder forceRejoin(boolean forced) {
     forceRejoin = forced;
+    return this;
+  }
+
+  /**
+   * Takes part in a joint recovery, which continues a chain after so many members have lost their
+   * safety records that the others are not a quorum. Start every member that is not absent with the
+   * same arguments. They must be a quorum, and those with intact records must have at least a third
+   * of the stake. If those are honest, no decided block is lost. {@link HotShotNode#readiness}
+   * names the members that this node waits for, or the reason for a refusal.
+   *
+   * <p>The setting has no effect once a later block is decided, or on an observer.
+   *
+   * @param height the highest {@linkplain io.hotshot4j.api.NodeStatus#decidedHeight decided height}
+   *     of the members
+   * @param leaf the commitment of that block
+   * @param absent the members that cannot take part, usually none
+   */
+  public NodeBuilder recoverJointly(BlockHeight height, Hash leaf, Collection<PublicKey> absent) {
+    recovery =
+        Optional.of(
+            new RecoveryPlan(
+                Objects.requireNonNull(height, "height"),
+                Objects.requireNonNull(leaf, "leaf"),
+                List.copyOf(absent)));
     return this;
   }
 
@@ -345,7 +371,8 @@ public final class NodeBuilder {
                     checkpoint,
                     reasonToStay,
                     discounted))
-            .withPacing(blockSpacing, trailingBlock),
+            .withPacing(blockSpacing, trailingBlock)
+            .withRecovery(recovery),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()
             : new SystemScheduling(name, spinWait),

@@ -118,6 +118,24 @@ public final class SafetyGuard {
   }
 
   /**
+   * Returns the reason why a joint recovery must not store this record. Apart from certificates, it
+   * may only give a floor to a member without a record, or add a pause to a record. If the result
+   * is empty, {@code next} becomes the guard's last record.
+   */
+  public Optional<String> objectionToRecovery(SafetyRecord next) {
+    SafetyRecord known = last.learning(next.highQc());
+    known = next.highTc().map(known::learning).orElse(known);
+    SafetyRecord allowed =
+        recordLost ? known.withFloor(next.floor()) : known.withPause(next.lastTimeoutView());
+    if (!next.equals(allowed) || last.lastTimeoutView().isAfter(next.lastTimeoutView())) {
+      return Optional.of("the record must add only a " + (recordLost ? "floor" : "later pause"));
+    }
+    last = next;
+    recordLost = false;
+    return Optional.empty();
+  }
+
+  /**
    * Returns the reason why the statement must not be signed. If the result is empty, {@code next}
    * becomes the guard's last record, and must be durable before the statement is signed.
    */

@@ -137,6 +137,29 @@ public record SafetyRecord(
         floor);
   }
 
+  /**
+   * Returns a copy that rules out new statements up to this view, for a joint recovery. The pause
+   * is stored as a timeout that names its own view as certified, which is never signed.
+   */
+  public SafetyRecord withPause(View view) {
+    return new SafetyRecord(
+        epoch,
+        lastVote,
+        Optional.of(new TimeoutChoice(view, view)),
+        lastProposal,
+        lastDaVote,
+        highQc,
+        highTc,
+        floor);
+  }
+
+  /** Returns the signing floor, or the view of a {@linkplain #withPause pause} above it. */
+  public View silentUpTo() {
+    boolean isPaused =
+        lastTimeout.isPresent() && lastTimeout.get().view().equals(lastTimeout.get().highQcView());
+    return isPaused ? View.max(floor, lastTimeoutView()) : floor;
+  }
+
   /** Returns a copy that records a proposal. */
   public SafetyRecord withProposal(View view, Hash leaf) {
     return new SafetyRecord(

@@ -150,5 +150,8 @@ final class Engine implements ReplicaLoop.Handler {
     base.forwarder.onDecided(loop.status().decided().height());
     base.forwarder.flush(loop::step, loop.timers());
     applying.readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());
+    if (!loop.status().signs()) {
+      applying.readiness.takeAdvice().ifPresent(node.reports()::info);
+    }
   }
 }

@@ -37,6 +37,7 @@ import io.hotshot4j.runtime.internal.epoch.NamedCommittee;
 import io.hotshot4j.runtime.internal.health.Progress;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
+import io.hotshot4j.runtime.internal.joint.JointRecovery;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.Forwarder;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
@@ -219,6 +220,7 @@ final class Parts {
     final SnapshotSync snapshotSync;
     final PeerRepair repair;
     final EffectRunner effects;
+
     final Arrivals arrivals;
 
     Consensus(NodeContext node, Base base, Applying applying) {
@@ -255,9 +257,24 @@ final class Parts {
               mode.disseminator(),
               base.attestations,
               snapshotSync);
+      EpochSink epochs =
+          node.components()
+              .recovery()
+              .<EpochSink>map(
+                  plan ->
+                      new JointRecovery(
+                          node,
+                          plan,
+                          loop,
+                          base.guard,
+                          base.attestations,
+                          applying.change,
+                          applying.readiness,
+                          epochSwitch))
+              .orElse(epochSwitch);
       arrivals =
           newArrivals(
-              node, base, mode.wanted(), newRequests(node, base, applying.positions), epochSwitch);
+              node, base, mode.wanted(), newRequests(node, base, applying.positions), epochs);
     }
   }
 

@@ -71,7 +71,8 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     Voting.DEFAULT,
                     false,
                     EpochSettings.defaults(),
-                    Pacing.NONE),
+                    Pacing.NONE,
+                    Optional.empty()),
                 new SystemScheduling(key.toPeerId().toString(), settings.spinWait()))
             : HotShot.node(genesis)
                 .crypto(parts.crypto())

@@ -132,7 +132,9 @@ final class HotshotNetwork implements AutoCloseable {
             SigningDomain.PROTOCOL_VERSION,
             Optional.empty(),
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
-            Optional.empty()),
+            Optional.empty(),
+            Optional.empty(),
+            List.of()),
         follower);
   }
 

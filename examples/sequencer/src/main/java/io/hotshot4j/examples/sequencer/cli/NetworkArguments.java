@@ -168,7 +168,12 @@ final class NetworkArguments {
         usesMesh ? Optional.of(mesh()) : Optional.empty(),
         nats,
         timing(),
-        parse("--deny-keys", () -> split(deniedKeys).stream().map(NetworkArguments::key).toList()));
+        keys("--deny-keys", deniedKeys));
+  }
+
+  /** Returns the keys in the value of an option. */
+  List<PublicKey> keys(String option, String value) {
+    return parse(option, () -> split(value).stream().map(NetworkArguments::key).toList());
   }
 
   /** A shortened key, as in some log lines, would deny nobody. */

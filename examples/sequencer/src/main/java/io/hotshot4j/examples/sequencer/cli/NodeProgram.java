@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Program;
@@ -124,8 +125,18 @@ public abstract class NodeProgram extends Program {
             arguments.protocolVersion,
             Optional.ofNullable(arguments.commitVotes),
             arguments.changePatience,
-            Optional.ofNullable(arguments.checkpoint)),
+            Optional.ofNullable(arguments.checkpoint),
+            Optional.ofNullable(arguments.recoverFrom),
+            absent()),
         l1());
+  }
+
+  private List<PublicKey> absent() {
+    List<PublicKey> keys = arguments.network.keys("--recover-without", arguments.recoverWithout);
+    if (!keys.isEmpty() && arguments.recoverFrom == null) {
+      throw new ParameterException(program(), "--recover-without requires --recover-from");
+    }
+    return keys;
   }
 
   /** Returns the URLs from {@code --l1-provider}, which each program declares itself. */

@@ -24,7 +24,9 @@ final class OptionGroups {
           new Group("Network", "cdn-url|genesis|chain-id|checkpoint|transport|deny-keys"),
           new Group("HTTP API", "port|host|trusted-proxies|page-origins|tls-.*|submit-tokens"),
           new Group("Key and storage", "key|key-password-file|storage|retain|retrieval|query-db"),
-          new Group("First start and recovery", "existing-network|first-start|rejoin|force-rejoin"),
+          new Group(
+              "First start and recovery",
+              "existing-network|first-start|rejoin|force-rejoin|recover-from|recover-without"),
           new Group("Mesh", "peers|peer-.*"),
           new Group("NATS", "nats-.*"),
           new Group(

@@ -181,6 +181,25 @@ final class SequencerArguments {
   boolean forceRejoin;
 
   @Option(
+      names = "--recover-from",
+      paramLabel = "HEIGHT:LEAF",
+      converter = NodeConverters.ToCheckpoint.class,
+      description =
+          "Take part in a joint recovery, after members with a third of the stake or more have lost"
+              + " their disks. Give every member the last decided block, as /readyz shows it on the"
+              + " members that wait to rejoin. It has no effect once a later block is decided."
+              + " [default: none]")
+  @Nullable Checkpoint recoverFrom;
+
+  @Option(
+      names = "--recover-without",
+      paramLabel = "KEY,...",
+      description =
+          "Public keys of the members that cannot take part in the joint recovery. Use the same"
+              + " keys on all other members. [default: none]")
+  String recoverWithout = "";
+
+  @Option(
       names = "--retrieval",
       defaultValue = "true",
       arity = "1",

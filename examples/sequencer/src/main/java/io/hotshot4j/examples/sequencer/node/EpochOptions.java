@@ -1,8 +1,10 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.runtime.NodeBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,15 +14,20 @@ import java.util.Optional;
  * @param commitVotes whether to cast commit votes in version 2; empty for the library's default
  * @param changePatience how long a change waits for all of the next members
  * @param checkpoint a block that the chain must contain
+ * @param recoverFrom the block from which a joint recovery continues
+ * @param absent the members that take no part in that recovery
  */
 public record EpochOptions(
     int protocolVersion,
     Optional<Boolean> commitVotes,
     Duration changePatience,
-    Optional<Checkpoint> checkpoint) {
+    Optional<Checkpoint> checkpoint,
+    Optional<Checkpoint> recoverFrom,
+    List<PublicKey> absent) {
 
   NodeBuilder applyTo(NodeBuilder node) {
     checkpoint.ifPresent(block -> node.checkpoint(block.height(), block.leaf()));
+    recoverFrom.ifPresent(block -> node.recoverJointly(block.height(), block.leaf(), absent));
     commitVotes.ifPresent(node::commitVotes);
     return node.protocolVersion(protocolVersion).changePatience(changePatience);
   }

@@ -12,6 +12,7 @@ import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -69,7 +70,9 @@ public final class SampleSettings {
             SigningDomain.PROTOCOL_VERSION,
             Optional.empty(),
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
-            Optional.empty()),
+            Optional.empty(),
+            Optional.empty(),
+            List.of()),
         l1);
   }
 }

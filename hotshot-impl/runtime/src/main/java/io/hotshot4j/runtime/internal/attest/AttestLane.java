@@ -157,22 +157,35 @@ public final class AttestLane {
   /** Takes the record with which a member that has lost its own signs again. */
   public void comeBack(Effect.Return effect) {
     int self = committee.indexOf(signer.publicKey()).orElse(-1);
-    Optional<String> objection =
-        guard.objectionToReturn(effect.after(), effect.reports(), committee, self);
+    store(
+        effect.after(),
+        guard.objectionToReturn(effect.after(), effect.reports(), committee, self),
+        true);
+  }
+
+  /** Takes the record with the floor or pause of a joint recovery. */
+  public void recover(SafetyRecord record) {
+    boolean returns = !guard.hasRecord();
+    store(record, guard.objectionToRecovery(record), returns);
+  }
+
+  private void store(SafetyRecord record, Optional<String> objection, boolean returns) {
     if (failed || objection.isPresent()) {
       fail(new IllegalStateException("The safety guard refuses to rejoin: " + objection));
       return;
     }
     rejoining = true;
     Stages.then(
-        append(effect.after()),
+        append(record),
         replicaThread,
         (done, failure) -> {
           if (failure != null) {
             fail(failure);
           } else if (!failed) {
             rejoining = false;
-            outcome.returned();
+            if (returns) {
+              outcome.returned();
+            }
           }
         });
   }

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.context;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
@@ -37,6 +38,7 @@ import java.util.Optional;
  * @param forcesRejoin whether it rejoins without reports
  * @param epochSettings how it takes part in changes of members and protocol version
  * @param pacing how it paces the blocks that it proposes
+ * @param recovery the joint recovery in which it takes part
  */
 public record NodeComponents(
     Genesis genesis,
@@ -49,7 +51,8 @@ public record NodeComponents(
     Voting voting,
     boolean forcesRejoin,
     EpochSettings epochSettings,
-    Pacing pacing) {
+    Pacing pacing,
+    Optional<RecoveryPlan> recovery) {
   /** With the custody that the genesis asks for, and no pacing. */
   public NodeComponents(
       Genesis genesis,
@@ -72,7 +75,8 @@ public record NodeComponents(
         voting,
         forcesRejoin,
         epochSettings,
-        Pacing.NONE);
+        Pacing.NONE,
+        Optional.empty());
   }
 
   /** The same with the default settings for votes and epochs. */
@@ -108,7 +112,8 @@ public record NodeComponents(
         voting,
         forcesRejoin,
         epochSettings,
-        pacing);
+        pacing,
+        recovery);
   }
 
   /** Returns a copy with this pacing. */
@@ -124,7 +129,25 @@ public record NodeComponents(
         voting,
         forcesRejoin,
         epochSettings,
-        new Pacing(spacing, trailingBlock));
+        new Pacing(spacing, trailingBlock),
+        recovery);
+  }
+
+  /** Returns a copy with this joint recovery. */
+  public NodeComponents withRecovery(Optional<RecoveryPlan> plan) {
+    return new NodeComponents(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        voting,
+        forcesRejoin,
+        epochSettings,
+        pacing,
+        plan);
   }
 
   public PublicKey self() {
@@ -181,6 +204,12 @@ public record NodeComponents(
 
   /** Fails if the parts do not go together. */
   public void check() {
+    if (recovery.isPresent() && (forcesRejoin || options.startMode() == StartMode.FOUNDING)) {
+      throw new HotShotException(
+          "A joint recovery (--recover-from) cannot be combined with a forced rejoin (--force-rejoin)"
+              + " or a first start (FOUNDING, --first-start). Use the start mode EXISTING"
+              + " (--existing-network)");
+    }
     for (Member member : genesis.committee().members()) {
       if (!crypto.verifier().isValidKey(member.key())) {
         throw new HotShotException(

@@ -20,6 +20,9 @@ public final class ReadinessTracker {
   /** The number of failed views that a node may have missed, for example during a restart. */
   private static final long UNSEEN_FAILURES = 8;
 
+  /** A rejoining member suggests a joint recovery once nothing is decided for this long. */
+  private static final long HALTED_NANOS = 10_000_000_000L;
+
   private final PeerPositions positions;
   private final Supplier<BlockHeight> applied;
   private final Supplier<Optional<String>> doubt;
@@ -28,6 +31,9 @@ public final class ReadinessTracker {
   // Guarded by this.
   private @Nullable ReplicaStatus replica;
   private boolean knowsCertifiedBlock;
+  private long decidedNanos;
+  private boolean hasAdvised;
+  private Optional<String> recovery = Optional.empty();
   private long leastHeight;
   private long requiredHeight;
 
@@ -47,6 +53,10 @@ public final class ReadinessTracker {
 
   /** Records the replica's status, and whether it has the block of its highest certificate. */
   public synchronized void onReplica(ReplicaStatus status, boolean hasBlock) {
+    if (replica == null || status.decided().height().isAfter(replica.decided().height())) {
+      decidedNanos = nanoClock.getAsLong();
+      hasAdvised = false;
+    }
     replica = status;
     knowsCertifiedBlock = hasBlock;
     update();
@@ -70,8 +80,33 @@ public final class ReadinessTracker {
     }
   }
 
+  /** Sets the progress of a joint recovery, during which the node is not ready. */
+  public synchronized void setRecovery(Optional<String> progress) {
+    recovery = progress;
+  }
+
+  /** Returns the advice to recover jointly, once for each block at which the chain halts. */
+  public synchronized Optional<String> takeAdvice() {
+    Optional<String> advice = hasAdvised ? Optional.empty() : advice();
+    hasAdvised |= advice.isPresent();
+    return advice;
+  }
+
+  private Optional<String> advice() {
+    return replica != null
+            && replica.homecoming().isPresent()
+            && !replica.record().knowsNoStart()
+            && recovery.isEmpty()
+            && nanoClock.getAsLong() - decidedNanos >= HALTED_NANOS
+        ? Optional.of(RecoveryPlan.ADVICE + RecoveryPlan.name(replica.decided()))
+        : Optional.empty();
+  }
+
   public synchronized NodeReadiness readiness(NodeStatus status) {
     NodeReadiness answer = NodeReadiness.ignoringLag(status);
+    if (answer.reason() != Reason.NOT_RUNNING && recovery.isPresent()) {
+      return NodeReadiness.of(Reason.REJOINING, recovery.get());
+    }
     if (answer.reason() == Reason.REJOINING && (waitsForChain() || needsForce())) {
       String start =
           "; no peer has shown a chain yet, so start the members that have it or, "
@@ -87,6 +122,10 @@ public final class ReadinessTracker {
                   .orElse("")
               + (waitsForChain() ? start : "")
               + (needsForce() ? "; " + Reports.IF_NO_QUORUM : ""));
+    }
+    Optional<String> advice = advice();
+    if (answer.reason() == Reason.REJOINING && advice.isPresent()) {
+      return NodeReadiness.of(Reason.REJOINING, answer.detail() + "; " + advice.get());
     }
     if (!answer.isReady()) {
       return answer;

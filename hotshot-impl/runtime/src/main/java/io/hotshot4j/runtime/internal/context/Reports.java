@@ -131,7 +131,8 @@ public final class Reports {
     return names(members.stream().map(member -> committee.member(member).key()), members.size());
   }
 
-  private static String names(Stream<PublicKey> keys, int count) {
+  /** Lists the first few of so many keys. */
+  public static String names(Stream<PublicKey> keys, int count) {
     String named =
         keys.limit(MISSING_NAMED).map(PublicKey::toString).collect(Collectors.joining(", "));
     return count == 0 ? "none" : count > MISSING_NAMED ? named + " and others" : named;

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.RecoveryPlan;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,9 @@ record ForcedRejoin(NodeComponents components, Membership membership) {
     if (!committee.isInEveryQuorum(self)) {
       throw new HotShotException(
           "Cannot force a rejoin: the other members are a quorum, so they would not follow this"
-              + " one. Rejoin without force (--rejoin instead of --force-rejoin)");
+              + " one. Rejoin without force (--rejoin instead of --force-rejoin); "
+              + RecoveryPlan.ADVICE
+              + "HEIGHT:LEAF, which a rejoining member's readiness shows");
     }
   }
 

@@ -1,0 +1,30 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import java.util.List;
+
+/**
+ * An operator's consent to one joint recovery.
+ *
+ * @param height that of the last decided block
+ * @param leaf the commitment of that block
+ * @param absent the members that do not take part
+ */
+public record RecoveryPlan(BlockHeight height, Hash leaf, List<PublicKey> absent) {
+  /** The advice for a member that waits in vain, up to the block's height and leaf. */
+  public static final String ADVICE =
+      "if members with a third of the stake have lost their safety records, restart all members for a joint recovery with --recover-from ";
+
+  /** Copies the list. */
+  public RecoveryPlan {
+    absent = List.copyOf(absent);
+  }
+
+  /** Returns a block as operators name it. */
+  public static String name(Block block) {
+    return block.height() + ":" + block.commitment();
+  }
+}

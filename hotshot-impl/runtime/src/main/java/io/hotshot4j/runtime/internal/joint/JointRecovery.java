@@ -1,0 +1,284 @@
+package io.hotshot4j.runtime.internal.joint;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.attest.Attestations;
+import io.hotshot4j.runtime.internal.boundary.DueChange;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.ReadinessTracker;
+import io.hotshot4j.runtime.internal.context.RecoveryPlan;
+import io.hotshot4j.runtime.internal.context.Reports;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.transport.PeerId;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Runs this node's rounds of a joint recovery until a later block is decided. It takes its own
+ * messages out of those about epochs. On the replica thread unless stated otherwise.
+ */
+public final class JointRecovery implements EpochSink {
+  private static final long TICK_NANOS = 250_000_000L;
+
+  private final NodeContext node;
+  private final RecoveryPlan plan;
+  private final ReplicaLoop loop;
+  private final SafetyGuard guard;
+  private final Attestations attestations;
+  private final DueChange change;
+  private final ReadinessTracker readiness;
+  private final EpochSink others;
+  private final WaitLog log;
+  private final Hash start;
+  private final long startNanos;
+
+  // In each tick, a participant costs one verification and one signature at most.
+  private final BitSet asked = new BitSet();
+  private final BitSet answered = new BitSet();
+
+  private Hash nonce;
+  private Map<Integer, Standing> previous = new TreeMap<>();
+  private Map<Integer, Standing> round = new TreeMap<>();
+
+  /** Creates the recovery, which begins when the loop starts. */
+  public JointRecovery(
+      NodeContext node,
+      RecoveryPlan plan,
+      ReplicaLoop loop,
+      SafetyGuard guard,
+      Attestations attestations,
+      DueChange change,
+      ReadinessTracker readiness,
+      EpochSink others) {
+    this.node = node;
+    this.plan = plan;
+    this.loop = loop;
+    this.guard = guard;
+    this.attestations = attestations;
+    this.change = change;
+    this.readiness = readiness;
+    this.others = others;
+    log = new WaitLog(node::nanoTime, node.reports()::info, node.reports()::warn);
+    start = node.scheduling().nonce();
+    nonce = node.scheduling().nonce();
+    startNanos = node.nanoTime();
+    loop.execute(this::tick);
+  }
+
+  private boolean isOver() {
+    return loop.status().decided().height().isAfter(plan.height());
+  }
+
+  private void tick() {
+    if (isOver()) {
+      readiness.setRecovery(Optional.empty());
+      node.reports()
+          .info(
+              "the chain has passed height %s, so --recover-from has no more effect; remove it"
+                  .formatted(plan.height()));
+      return;
+    }
+    answered.clear();
+    if (!node.isMember()) {
+      readiness.setRecovery(Optional.empty());
+    } else if (isDurable()) {
+      String progress = "joint recovery: " + obstacle().orElseGet(this::continueRound);
+      readiness.setRecovery(Optional.of(progress));
+      log.warn(progress);
+    }
+    loop.after(TICK_NANOS, this::tick);
+  }
+
+  private boolean isDurable() {
+    return attestations.lane().size() == 0 && !attestations.lane().isRejoining();
+  }
+
+  /** Returns why this member neither asks nor answers (R1, and the quorum of R3). */
+  private Optional<String> obstacle() {
+    Block decided = loop.status().decided();
+    if (!decided.height().equals(plan.height()) || !decided.commitment().equals(plan.leaf())) {
+      return Optional.of(
+          ("waiting for block %s:%s, but the last decided block is %s. If this lasts, check"
+                  + " --recover-from and the connections")
+              .formatted(plan.height(), plan.leaf(), RecoveryPlan.name(decided)));
+    }
+    Epoch epoch = membership().epoch();
+    if (membership().isEndedBy(decided)
+        || !epoch.equals(node.epochs().latest())
+        || !epoch.equals(guard.record().epoch())) {
+      return Optional.of("catching up with the end of epoch " + epoch);
+    }
+    Committee committee = membership().committee();
+    return plan.absent().stream()
+        .filter(key -> key.equals(node.components().self()) || committee.indexOf(key).isEmpty())
+        .findFirst()
+        .map(
+            key ->
+                "the absent key %s is not that of another member of epoch %s".formatted(key, epoch))
+        .or(() -> RecoveryRule.objection(committee, participants()))
+        .map(why -> "refused: " + why + " (--recover-without)");
+  }
+
+  /** Takes the next step if the round is complete, sends the requests, and returns the progress. */
+  private String continueRound() {
+    SafetyRecord record = loop.status().record();
+    Duration running = Duration.ofNanos(node.nanoTime() - startNanos);
+    round.values().removeIf(standing -> !RecoveryRule.counts(standing, record, running));
+    List<PublicKey> missing = missing().stream().map(this::key).toList();
+    String text =
+        missing.isEmpty()
+            ? finishRound(record)
+            : "waiting for %s to run with the same --recover-from and --recover-without"
+                .formatted(Reports.names(missing.stream(), missing.size()));
+    var request = new RecoveryMessage(planHash(), nonce, Optional.empty());
+    for (int member : missing()) {
+      asked.set(member);
+      send(key(member).toPeerId(), request, RecoveryMessage.UNSIGNED);
+    }
+    return text;
+  }
+
+  private String finishRound(SafetyRecord record) {
+    Standing own = standing();
+    round.put(self(), own);
+    var step = RecoveryRule.next(membership().committee(), record, own, previous, round);
+    previous = round;
+    round = new TreeMap<>();
+    nonce = node.scheduling().nonce();
+    if (step instanceof RecoveryRule.Refuse refusal) {
+      return "refused: " + refusal.reason();
+    } else if (step instanceof RecoveryRule.Store store) {
+      loop.call((replica, now) -> replica.adopt(now, store.record()));
+      attestations.lane().recover(store.record());
+      node.reports()
+          .info("joint recovery: signs only in views above " + store.record().silentUpTo());
+    } else if (step instanceof RecoveryRule.Skip skip) {
+      loop.call((replica, now) -> replica.skipTo(now, skip.view()));
+    }
+    change.requestBlocks(1);
+    return "all participants have answered; waiting for the next block";
+  }
+
+  @Override
+  public void onEpochMessage(PeerId from, EpochMessage message) {
+    others.onEpochMessage(from, message);
+    if (message instanceof EpochMessage.Ready frame && !isOver() && node.isMember()) {
+      RecoveryMessage.in(frame).ifPresent(content -> onMessage(from, content, frame));
+    }
+  }
+
+  private void onMessage(PeerId from, RecoveryMessage message, EpochMessage.Ready frame) {
+    int member = node.epochs().current().peers().indexOf(from);
+    if (member < 0 || plan.absent().contains(key(member)) || !message.plan().equals(planHash())) {
+      return;
+    }
+    if (message.standing().isEmpty()) {
+      if (!answered.get(member)) {
+        answered.set(member);
+        answer(from, message);
+      }
+    } else if (asked.get(member) && message.nonce().equals(nonce)) {
+      asked.clear(member);
+      if (node.components()
+          .crypto()
+          .verifier()
+          .verify(
+              key(member),
+              message.statement(membership().domain()),
+              RecoveryMessage.signature(frame))) {
+        round.put(member, message.standing().get());
+      } else {
+        node.net().rejections().add(from, "standing failed verification");
+      }
+    }
+  }
+
+  private void answer(PeerId peer, RecoveryMessage request) {
+    Block decided = loop.status().decided();
+    if (plan.height().isAfter(decided.height())) {
+      // The peer has the block. In a halted network, nothing else may show that it is decided.
+      node.net().outbound().send(peer, new RangeRequest(decided.height().next()));
+    } else if (obstacle().isEmpty() && isDurable()) {
+      SafetyRecord record = loop.status().record();
+      node.net().outbound().send(peer, new Certificates(record.highQc(), record.highTc()));
+      var answer = new RecoveryMessage(request.plan(), request.nonce(), Optional.of(standing()));
+      attestations
+          .lane()
+          .signReady(
+              answer.statement(membership().domain()),
+              signature -> send(peer, answer, signature),
+              cause -> log.warn("joint recovery: the signer failed: " + Problems.describe(cause)));
+    }
+  }
+
+  private void send(PeerId peer, RecoveryMessage message, Signature signature) {
+    node.net()
+        .outbound()
+        .send(Recipients.only(peer), message.frame(node.components().self(), signature));
+  }
+
+  private Standing standing() {
+    return Standing.of(loop.status().record(), !guard.hasRecord(), start);
+  }
+
+  private Hash planHash() {
+    var content = CanonicalWriter.tagged("hotshot4j/recovery-plan", 256).hash(plan.leaf());
+    participants().forEach(content::i32);
+    return content.sha256();
+  }
+
+  private List<Integer> participants() {
+    return IntStream.range(0, membership().committee().size())
+        .filter(member -> !plan.absent().contains(key(member)))
+        .boxed()
+        .toList();
+  }
+
+  private List<Integer> missing() {
+    return participants().stream()
+        .filter(member -> member != self() && !round.containsKey(member))
+        .toList();
+  }
+
+  private int self() {
+    return node.epochs().current().custody().self();
+  }
+
+  private PublicKey key(int member) {
+    return membership().committee().member(member).key();
+  }
+
+  private Membership membership() {
+    return node.epochs().current().membership();
+  }
+
+  @Override
+  public void onEpochSeen(PeerId from, Epoch epoch) {
+    others.onEpochSeen(from, epoch);
+  }
+
+  @Override
+  public void onReportRequest(PeerId from) {
+    others.onReportRequest(from);
+  }
+}
