@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.RecoveryPlan;
 import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
@@ -54,6 +55,7 @@ public final class SimProcess {
   private final SimWriting writing;
   private final SimTransport transport;
   private boolean forcesRejoin;
+  private Optional<RecoveryPlan> recovery = Optional.empty();
   private Duration blockSpacing = Duration.ZERO;
 
   private static final class Unwatched implements SimTransport.Outgoing {
@@ -86,6 +88,11 @@ public final class SimProcess {
   /** Sets whether the node is forced to rejoin when it starts. */
   public void setForcedRejoin(boolean forced) {
     forcesRejoin = forced;
+  }
+
+  /** Sets the joint recovery in which the node takes part. */
+  public void setRecovery(Optional<RecoveryPlan> plan) {
+    recovery = plan;
   }
 
   /** Sets the node's block spacing. With any, it also wants trailing blocks. */
@@ -128,7 +135,8 @@ public final class SimProcess {
                 new Voting(Voting.DEFAULT.broadcastLimit(), true),
                 forcesRejoin,
                 epochs)
-            .withPacing(blockSpacing, !blockSpacing.isZero()),
+            .withPacing(blockSpacing, !blockSpacing.isZero())
+            .withRecovery(recovery),
         scheduling);
   }
 
