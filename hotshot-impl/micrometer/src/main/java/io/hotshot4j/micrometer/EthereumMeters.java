@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Takes its values by name, so that this module does not depend on {@code hotshot-settlement}. */
+/** Takes its values by name, so that this module does not depend on those that have them. */
 record EthereumMeters(Supplier<Map<String, Double>> metrics) implements MeterBinder {
   private static final String PROBLEM = "hotshot.l1.problem";
   private static final Set<String> COUNTERS =
-      Set.of("hotshot.l1.dropped", "hotshot.settlement.writer.states");
+      Set.of("hotshot.l1.dropped", "hotshot.settlement.writer.states", "hotshot.state.tolerated");
 
   @Override
   public void bindTo(MeterRegistry registry) {
@@ -61,6 +61,8 @@ record EthereumMeters(Supplier<Map<String, Double>> metrics) implements MeterBin
       case "settlement.writer.gas.day" -> "L1 gas used in the last 24 hours.";
       case "settlement.writer.failing" -> "1 while states cannot be posted to L1.";
       case "settlement.writer.balance.ether" -> "Balance of this node's payer on L1.";
+      case "state.rules" -> "Version of the state rules in force.";
+      case "state.tolerated" -> "Applied operations that later state rules would refuse.";
       default -> "";
     };
   }

@@ -121,6 +121,15 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
     return new EthereumMeters(Objects.requireNonNull(metrics, "metrics"));
   }
 
+  /**
+   * Returns the metrics of a state machine's rules.
+   *
+   * @param metrics {@code node::metrics} of a {@code ReplicatedState}
+   */
+  public static MeterBinder ofState(Supplier<Map<String, Double>> metrics) {
+    return ofEthereum(metrics);
+  }
+
   private static Optional<EpochStatus> epochOf(HotShotNode node) {
     try {
       return Optional.of(node.epochStatus());

@@ -25,8 +25,10 @@ import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
+import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.l1.Payer;
@@ -79,15 +81,25 @@ public final class Rollup<R> implements AutoCloseable {
 
   /**
    * Returns the genesis of a new network, with the members' Ethereum addresses, {@linkplain
-   * StateRules state rules version 2} and a random chain id. Create it once, and give it to all
-   * nodes. Never use a genesis for a second chain.
+   * StateRules state rules version 3}, the machine's version and a random chain id. Create it once,
+   * and give it to all nodes. Never use a genesis for a second chain.
    *
    * @throws IllegalArgumentException unless every member has an address with a valid proof
+   */
+  public static Genesis genesis(List<Seat> members, StateMachine<?> machine) {
+    return StateRules.third(genesis(members), machine.machineVersion());
+  }
+
+  /**
+   * Like {@link #genesis(List, StateMachine)}, for version 1 of a machine. A node with a later
+   * version can join the chain, but refuses to begin it, because it would migrate its initial
+   * state.
    */
   public static Genesis genesis(List<Seat> members) {
     requireAddresses(new Roster(members));
     long chainId = new SecureRandom().nextLong(1, 1L << 53); // JSON parsers keep 53 bits.
-    return StateRules.second(Settlement.genesis(members).withChainId(chainId));
+    return new GenesisRules(3, GenesisRules.UNNAMED)
+        .applyTo(Settlement.genesis(members).withChainId(chainId));
   }
 
   private static void requireAddresses(Roster roster) {

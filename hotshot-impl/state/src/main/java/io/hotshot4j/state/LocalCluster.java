@@ -1,12 +1,17 @@
 package io.hotshot4j.state;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Message;
@@ -15,20 +20,24 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.receipt.MessageReceipt;
 import io.hotshot4j.state.receipt.ReceiptHandler;
 import io.hotshot4j.state.receipt.Subscription;
+import io.hotshot4j.state.request.Request;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * A network in this JVM, for tests and experiments. Its members have new keys and equal stakes, and
- * keep everything in memory. It has {@linkplain StateRules state rules version 2} and the machine's
+ * keep everything in memory. It has {@linkplain StateRules state rules version 3} and the machine's
  * latest version. Thread-safe.
  *
  * @param <R> the type of the state machine's results
@@ -41,18 +50,29 @@ public final class LocalCluster<R> implements AutoCloseable {
 
   private static final long RETAINED_BYTES = 16 << 20;
 
-  private static final long DELIVERY_SECONDS = 30;
+  private static final long WAIT_SECONDS = 30;
 
-  private static final long POLLS_PER_SECOND = 10;
+  private static final long POLL_MILLIS = 20;
+
+  /** The parts of a member that survive its restart. */
+  private record Stored(KeyPair key, MemoryStorage storage, StateBackend backend) {}
 
   private final Genesis genesis;
   private final LocalInbox inbox;
-  private final List<ReplicatedState<R>> nodes;
+  private final List<Stored> stored;
+  private final MemoryNetwork network = MemoryNetwork.create();
+  private final List<ReplicatedState<R>> nodes = new CopyOnWriteArrayList<>();
+  private final AtomicLong sequence = new AtomicLong();
 
-  private LocalCluster(Genesis genesis, LocalInbox inbox, List<ReplicatedState<R>> nodes) {
-    this.inbox = inbox;
-    this.genesis = genesis;
-    this.nodes = List.copyOf(nodes);
+  private LocalCluster(List<KeyPair> keys, int machineVersion) {
+    genesis =
+        StateRules.third(
+            Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))), machineVersion);
+    inbox = new LocalInbox(genesis, keys.stream().map(Ed25519::signer).toList());
+    stored =
+        keys.stream()
+            .map(key -> new Stored(key, MemoryStorage.create(RETAINED_BYTES), Backend.memory()))
+            .toList();
   }
 
   /**
@@ -67,34 +87,98 @@ public final class LocalCluster<R> implements AutoCloseable {
           "a cluster must have 1 to " + Committee.MAX_MEMBERS + " members, not " + size);
     }
     List<KeyPair> keys = Stream.generate(Ed25519::generate).limit(size).toList();
-    Genesis genesis =
-        StateRules.second(
-            Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))), machine.machineVersion());
-    LocalInbox inbox = new LocalInbox(genesis, keys.stream().map(Ed25519::signer).toList());
-    MemoryNetwork network = MemoryNetwork.create();
-    List<ReplicatedState<R>> nodes = new ArrayList<>();
+    LocalCluster<R> cluster = new LocalCluster<>(keys, machine.machineVersion());
     try {
-      for (KeyPair key : keys) {
-        nodes.add(
-            ReplicatedState.builder(machine, Backend.memory())
-                .genesis(genesis)
-                .l1Source(inbox)
-                .crypto(Ed25519.suite(key))
-                .storage(MemoryStorage.create(RETAINED_BYTES))
-                .transport(node -> network.endpoint(node.id()))
-                // Safe, because a new key has never signed.
-                .options(options -> options.withStartMode(StartMode.FOUNDING))
-                .options(options -> options.withViewTimeout(VIEW_TIMEOUT))
-                .options(
-                    options -> options.withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(0))
-                .start());
-      }
+      // Safe, because a new key has never signed.
+      cluster.stored.forEach(
+          it -> cluster.nodes.add(cluster.open(it, machine, StartMode.FOUNDING)));
     } finally {
-      if (nodes.size() < size) {
-        nodes.forEach(ReplicatedState::close);
+      if (cluster.nodes.size() < size) {
+        cluster.close();
       }
     }
-    return new LocalCluster<>(genesis, inbox, nodes);
+    return cluster;
+  }
+
+  private ReplicatedState<R> open(Stored member, StateMachine<R> machine, StartMode mode) {
+    return ReplicatedState.builder(machine, member.backend())
+        .genesis(genesis)
+        .l1Source(inbox)
+        .crypto(Ed25519.suite(member.key()))
+        .storage(member.storage())
+        .transport(node -> network.endpoint(node.id()))
+        .options(options -> options.withStartMode(mode).withViewTimeout(VIEW_TIMEOUT))
+        .options(options -> options.withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(0))
+        .start();
+  }
+
+  /**
+   * Restarts the running members with other code, one at a time, and waits until they have switched
+   * and migrated to its version. If a member is closed, the others approve each switch. Get the
+   * restarted members from {@link #node} afterwards.
+   *
+   * @throws IllegalArgumentException if the version is below the one in force
+   * @throws HotShotException if a migration fails, or has not ended after 30 s. Call this again
+   *     with corrected code
+   */
+  public void upgrade(StateMachine<R> machine) {
+    int version = machine.machineVersion();
+    List<ReplicatedState<R>> running = restart(machine);
+    await(
+        "The upgrade to version " + version + " has not ended",
+        running,
+        node -> {
+          NodeReadiness readiness = node.readiness();
+          if (readiness.reason() == NodeReadiness.Reason.APPLICATION_NOT_READY) {
+            throw new HotShotException(readiness.detail());
+          }
+          StateSummary now = node.summary();
+          if (running.size() < nodes.size()
+              && !now.isMigrating()
+              && now.machineVersion() < version
+              && isMember(node)) {
+            node.approveUpgrade(now.machineVersion() + 1);
+          }
+          return now.machineVersion() == version && !now.isMigrating();
+        });
+  }
+
+  private boolean isMember(ReplicatedState<R> node) {
+    KeyPair key = stored.get(nodes.indexOf(node)).key();
+    return node.engine()
+        .epochStatus()
+        .membership()
+        .committee()
+        .indexOf(key.publicKey())
+        .isPresent();
+  }
+
+  private synchronized List<ReplicatedState<R>> restart(StateMachine<R> machine) {
+    int current = nodes.stream().mapToInt(it -> it.summary().machineVersion()).max().orElseThrow();
+    if (machine.machineVersion() < current) {
+      throw new IllegalArgumentException(
+          "the machine must have version %d or later, not %d"
+              .formatted(current, machine.machineVersion()));
+    }
+    for (ReplicatedState<R> node : running()) {
+      int index = nodes.indexOf(node);
+      node.close();
+      nodes.set(index, open(stored.get(index), machine, StartMode.EXISTING));
+    }
+    return running();
+  }
+
+  /** Returns the key of a wallet, which depends only on its name. Anyone can compute it. */
+  public static Signer wallet(String name) {
+    return Ed25519.signer(
+        Ed25519.insecureKeyPair(
+            ByteBuffer.wrap(Sha256.hash(Bytes.ofUtf8(name)).toByteArray()).getInt()));
+  }
+
+  /** Returns a new request of the {@link #wallet} with this name, which is valid for 10 minutes. */
+  public Request sign(String wallet, Transaction transaction) {
+    Instant expiry = Instant.now().plus(Duration.ofMinutes(10));
+    return Request.sign(genesis, wallet(wallet), sequence.incrementAndGet(), expiry, transaction);
   }
 
   /** Returns a member, counting from 0. Close it to see the others continue without it. */
@@ -104,7 +188,7 @@ public final class LocalCluster<R> implements AutoCloseable {
 
   /** Returns all members, in the order of the committee. */
   public List<ReplicatedState<R>> nodes() {
-    return nodes;
+    return List.copyOf(nodes);
   }
 
   /** Returns the genesis, which a client needs to sign its own requests. */
@@ -114,13 +198,14 @@ public final class LocalCluster<R> implements AutoCloseable {
 
   /**
    * Delivers the next message to {@link StateMachine#onL1Message}, without any L1, and waits until
-   * a member has applied its block.
+   * all running members have applied its block.
    *
    * @param sender the 20 bytes of an address
    * @param data 1 to 4,096 bytes
    * @throws IllegalArgumentException if the sender or the data has another length
    * @throws HotShotException if the message has not arrived after 30 s, for example because the
-   *     machine throws an {@link Error}. It stays in the queue
+   *     machine throws an {@link Error}. It stays in the queue, until the members {@linkplain
+   *     ReplicatedState#failL1Message fail it}
    */
   public MessageReceipt deliverL1Message(Bytes sender, long namespace, Bytes data) {
     return deliver(sender, namespace, 0, data);
@@ -139,12 +224,20 @@ public final class LocalCluster<R> implements AutoCloseable {
     return deliver(sender, 0, gwei, data);
   }
 
-  private MessageReceipt deliver(Bytes sender, long namespace, long gwei, Bytes data) {
-    List<ReplicatedState<R>> running =
-        nodes.stream().filter(it -> it.engine().status().state() == NodeState.RUNNING).toList();
+  private List<ReplicatedState<R>> running() {
+    List<ReplicatedState<R>> running = nodes.stream().filter(LocalCluster::isRunning).toList();
     if (running.isEmpty()) {
       throw new HotShotException("No member of the cluster is running");
     }
+    return running;
+  }
+
+  private static boolean isRunning(ReplicatedState<?> node) {
+    return node.engine().status().state() == NodeState.RUNNING;
+  }
+
+  private MessageReceipt deliver(Bytes sender, long namespace, long gwei, Bytes data) {
+    List<ReplicatedState<R>> running = running();
     BlockHeight from = running.get(0).summary().height().next();
     long index = inbox.send(next -> new L1Message(next, sender, namespace, gwei, data)).index();
     CompletableFuture<MessageReceipt> arrived = new CompletableFuture<>();
@@ -155,30 +248,43 @@ public final class LocalCluster<R> implements AutoCloseable {
                 .forEach(arrived::complete);
     Subscription subscription = running.get(0).subscribe(from, handler);
     try (subscription) {
-      for (long left = DELIVERY_SECONDS * POLLS_PER_SECOND; left > 0; left--) {
-        running.forEach(node -> node.engine().requestBlock());
-        try {
-          return arrived.get(1_000 / POLLS_PER_SECOND, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-          continue; // The block may have been built just before the message was sent.
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new HotShotException("Interrupted while waiting for L1 message " + index, e);
+      await(
+          "L1 message " + index + " has not arrived",
+          running,
+          node ->
+              arrived.isDone()
+                  && (!isRunning(node)
+                      || node.l1Status().position().filter(at -> at.next() > index).isPresent()));
+      return arrived.join();
     }
-    String cause =
-        running.stream()
-            .flatMap(node -> node.l1Status().problem().stream())
-            .findFirst()
-            .orElse("check that a quorum is running");
-    throw new HotShotException(
-        "L1 message %d has not arrived within %d s: %s".formatted(index, DELIVERY_SECONDS, cause));
+  }
+
+  /** Asks for blocks until a condition holds at all of these members. */
+  private void await(
+      String failure, List<ReplicatedState<R>> members, Predicate<ReplicatedState<R>> isDone) {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
+    for (long pause = 1;
+        members.stream().filter(isDone).count() < members.size();
+        pause = Math.min(2 * pause, POLL_MILLIS)) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new HotShotException(failure + ", and the thread is interrupted");
+      }
+      if (System.nanoTime() - end > 0) {
+        String cause =
+            members.stream()
+                .flatMap(node -> node.l1Status().problem().stream())
+                .findFirst()
+                .orElse("check that a quorum is running, and that any migration ends");
+        throw new HotShotException("%s within %d s: %s".formatted(failure, WAIT_SECONDS, cause));
+      }
+      members.forEach(node -> node.engine().requestBlock());
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
+    }
   }
 
   /** Stops all members. Idempotent. */
   @Override
-  public void close() {
+  public synchronized void close() {
     nodes.forEach(ReplicatedState::close);
   }
 }

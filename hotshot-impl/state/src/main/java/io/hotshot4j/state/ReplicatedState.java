@@ -21,6 +21,7 @@ import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -82,18 +83,48 @@ public interface ReplicatedState<R> extends AutoCloseable {
   <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query);
 
   /**
-   * Consents, for this member, to the next switch, without waiting for all members. The network
-   * switches once members with more than two thirds of the stake consent, and nodes without the new
-   * code then stop. The consent lasts until a minute after this node stops. {@link #summary} shows
-   * the switch. Does nothing if the switch has been made.
+   * Consents, for this member, to the next version of the machine, without waiting for all members.
+   * The network switches once members with more than two thirds of the stake consent, and nodes
+   * without the new code then stop. The consent lasts until a minute after this node stops. {@link
+   * #summary} shows the switch. Does nothing if the switch has been made.
    *
    * @param machineVersion the version after the switch; 1 for the switch to {@linkplain StateRules
-   *     state rules version 2}
+   *     state rules version 2}. It never consents to later rules
    * @throws IllegalStateException if this node is not a member or lacks that version, or if an
    *     earlier switch or migration must come first
    */
   default void approveUpgrade(int machineVersion) {
     throw new UnsupportedOperationException("approveUpgrade");
+  }
+
+  /**
+   * Consents, for this member, to a version of the {@linkplain StateRules state rules}. The network
+   * switches once members with more than two thirds of the stake consent and no migration is under
+   * way. Nodes of a release without those rules then stop, so upgrade all nodes first. The consent
+   * lasts until a minute after this node stops. {@link #summary} shows the switch. Does nothing if
+   * the network has those rules or later ones.
+   *
+   * @param rules 2 or 3
+   * @throws IllegalArgumentException if this release lacks those rules
+   * @throws IllegalStateException if this node is not a member
+   */
+  default void approveRules(int rules) {
+    throw new UnsupportedOperationException("approveRules");
+  }
+
+  /**
+   * Consents, for this member, to failing a message from L1 that holds back the others. Once
+   * members with more than two thirds of the stake consent, it fails without a call of {@link
+   * StateMachine#onL1Message}, and its deposit is refunded. Until then, the consent lasts as that
+   * of {@link #approveRules} does. Does nothing if the message has been delivered.
+   *
+   * @param index the message that the problem of {@link #l1Status} names
+   * @throws IllegalStateException if this node is not a member, the network lacks state rules
+   *     version 3, or the message is not in the next batch that this node has. After a start, that
+   *     batch takes a few polls of L1 to arrive
+   */
+  default void failL1Message(long index) {
+    throw new UnsupportedOperationException("failL1Message");
   }
 
   /**
@@ -158,6 +189,15 @@ public interface ReplicatedState<R> extends AutoCloseable {
 
   /** Returns a summary of the applied state. */
   StateSummary summary();
+
+  /**
+   * Returns numbers by name, for {@code HotShotMeters.ofState} or another metrics library: the
+   * version of the state rules, and how many operations that later rules would refuse this node has
+   * applied since it started.
+   */
+  default Map<String, Double> metrics() {
+    return Map.of();
+  }
 
   /**
    * Returns the L1 position after the applied block, and what this node's {@linkplain

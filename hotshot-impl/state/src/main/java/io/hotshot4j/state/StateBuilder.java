@@ -161,11 +161,11 @@ public final class StateBuilder<R> {
   /**
    * Reads an inbox on L1, whose messages go to {@link StateMachine#onL1Message}. They arrive while
    * members with more than two thirds of the stake do this, and the network has {@linkplain
-   * StateRules state rules version 2}. The first batch fixes the inbox for good. Every node
-   * executes messages, with or without this setting.
+   * StateRules state rules version 2} or later. The first batch fixes the inbox for good. Every
+   * node executes messages, with or without this setting.
    *
    * <p>{@link #start} fails if blocks are too small for a batch, if the view timeout is below 128
-   * microseconds for each unit of a call's work limit (32 s for the default limit), or if the
+   * microseconds for each unit of a message's work limit (32 s for the default limit), or if the
    * provider shows that the inbox is a bridge or belongs to another chain. It does not need the
    * provider to be reachable. For a bridge, use {@code Ethereum} or {@code Rollup}.
    *

@@ -22,8 +22,10 @@ import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -130,6 +132,10 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
                   : NodeReadiness.Reason.NOT_RUNNING,
           describe(failure.get()));
     }
+    Optional<String> migration = runs.latest().application().switches().failure();
+    if (migration.isPresent() && !isClosed.get()) {
+      return NodeReadiness.of(NodeReadiness.Reason.APPLICATION_NOT_READY, migration.get());
+    }
     return runs.latest()
         .application()
         .doubt()
@@ -166,6 +172,27 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
   @Override
   public void approveUpgrade(int machineVersion) {
     frontend().approveUpgrade(machineVersion);
+  }
+
+  @Override
+  public void approveRules(int rules) {
+    frontend().declarations().approveRules(rules);
+  }
+
+  @Override
+  public void failL1Message(long index) {
+    frontend().declarations().failMessage(index);
+  }
+
+  @Override
+  public Map<String, Double> metrics() {
+    var application = runs.latest().application();
+    return new TreeMap<>(
+        Map.of(
+            "hotshot.state.rules",
+            (double) application.regime().rules(),
+            "hotshot.state.tolerated",
+            (double) application.switches().tolerated()));
   }
 
   @Override

@@ -5,8 +5,10 @@ import io.hotshot4j.support.internal.genesis.GenesisRules;
 
 /**
  * Selects the rules with which a network starts. The rules of version 2 limit work, allow upgrades
- * of the state machine, and do not distinguish a refusal from an exception. A genesis that names no
- * rules means the first, until the operators {@linkplain ReplicatedState#approveUpgrade switch}.
+ * of the state machine, and do not distinguish a refusal from an exception. Version 3 refuses calls
+ * that would lose ether or have no effect, gives messages from L1 their own work limit, and lets
+ * operators {@linkplain ReplicatedState#failL1Message fail one}. A genesis that names no rules
+ * means the first, until the operators {@linkplain ReplicatedState#approveRules switch}.
  */
 public final class StateRules {
   private StateRules() {}
@@ -25,5 +27,14 @@ public final class StateRules {
    */
   public static Genesis second(Genesis genesis, int machineVersion) {
     return new GenesisRules(2, machineVersion).applyTo(genesis);
+  }
+
+  /** Like {@link #second(Genesis, int)}, with state rules version 3. Use it for new networks. */
+  public static Genesis third(Genesis genesis, int machineVersion) {
+    if (machineVersion < 1) {
+      throw new IllegalArgumentException(
+          "the machine version must be at least 1, not " + machineVersion);
+    }
+    return new GenesisRules(3, machineVersion).applyTo(genesis);
   }
 }

@@ -2,7 +2,9 @@ package io.hotshot4j.state;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
@@ -15,11 +17,13 @@ import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
+import io.hotshot4j.state.internal.app.GenesisCheck;
 import io.hotshot4j.state.internal.app.L1Entries;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.backend.Outage;
 import io.hotshot4j.state.internal.backend.PatientBackend;
 import io.hotshot4j.state.internal.bridge.BridgeReads;
+import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Scheduler;
 import io.hotshot4j.state.internal.front.Setting;
@@ -28,6 +32,7 @@ import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.WorkLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -105,6 +110,9 @@ final class StateRuns<R> implements NodeExtension {
   final Subscriptions subscriptions = new Subscriptions();
   volatile long receiptBytes;
 
+  /** Why this run's new home must not begin a chain. */
+  private volatile Optional<String> notFounding = Optional.empty();
+
   private final BridgeAccess bridge = new BridgeReads(() -> latest().frontend().reads());
   private volatile PatientBackend.@Nullable Shared shared;
   private volatile @Nullable Opened<R> opened;
@@ -121,6 +129,9 @@ final class StateRuns<R> implements NodeExtension {
           "The genesis has a DA committee, but a state machine needs every payload on every node."
               + " Remove 'daCommittee' from the genesis, or implement DispersedApplication");
     }
+    notFounding =
+        GenesisCheck.objectionToFounding(run.genesis(), machine.machineVersion())
+            .filter(any -> run.home().isPresent() && !run.hasRun());
     l1 = run.l1Source();
     follower().ifPresent(any -> L1Entries.requireCapacity(run.genesis()));
     Waiter waiter = run.own(new Waiter(lifetime, subscriptions));
@@ -154,23 +165,30 @@ final class StateRuns<R> implements NodeExtension {
 
   /**
    * A leader executes a whole batch while it builds, and cannot shorten it. The network can switch
-   * only to versions that this machine has, so no later limit escapes this check.
+   * only to versions that this machine has, so their limits are known. Under earlier rules a
+   * message has the limit of a call. That counts only for the version in force, because a node that
+   * is catching up cannot know the rules of later ones.
    */
   private static void requireTimeForEntries(Opened<?> parts, Duration viewTimeout) {
     long most = viewTimeout.toNanos() / TIMEOUT_NANOS_PER_UNIT;
-    int current = parts.application().regime().machineVersion();
+    Regime regime = parts.application().regime();
+    int current = regime.machineVersion();
     for (int version = parts.machine().machineVersion(); version >= current; version--) {
-      long perCall = parts.machine().workLimits(version).perCall();
-      if (perCall > most) {
+      WorkLimits limits = parts.machine().workLimits(version);
+      boolean isOfCall =
+          !regime.hasThirdRules() && version == current && limits.perCall() >= limits.perMessage();
+      long units = isOfCall ? limits.perCall() : limits.perMessage();
+      if (units > most) {
         throw new HotShotException(
             ("With followL1, a leader needs time for %d messages, and version %d of the machine"
                     + " allows each %d units of work. Raise viewTimeout to at least %.0f ms, or"
-                    + " lower WorkLimits.perCall to at most %d")
+                    + " lower WorkLimits.%s to at most %d")
                 .formatted(
                     L1Batch.MAX_MESSAGES,
                     version,
-                    perCall,
-                    Math.ceil((double) perCall * TIMEOUT_NANOS_PER_UNIT / 1e6),
+                    units,
+                    Math.ceil((double) units * TIMEOUT_NANOS_PER_UNIT / 1e6),
+                    isOfCall ? "perCall" : "perMessage",
                     most));
       }
     }
@@ -208,7 +226,7 @@ final class StateRuns<R> implements NodeExtension {
         read.undelivered(),
         read.missingSigners(),
         read.dropped(),
-        entries.problem().or(read::problem));
+        latest().application().switches().failure().or(entries::problem).or(read::problem));
   }
 
   private PatientBackend patient(NodeRun run, StateBackend backend, Waiter waiter) {
@@ -221,6 +239,14 @@ final class StateRuns<R> implements NodeExtension {
 
   StateApplication<R> application() {
     return Objects.requireNonNull(opened).application();
+  }
+
+  @Override
+  public NodeOptions options(NodeRun run, NodeOptions options) {
+    if (options.startMode() == StartMode.FOUNDING && notFounding.isPresent()) {
+      throw new HotShotException(notFounding.get());
+    }
+    return options;
   }
 
   @Override

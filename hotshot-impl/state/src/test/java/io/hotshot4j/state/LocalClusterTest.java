@@ -4,10 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.state.internal.app.Driver;
+import io.hotshot4j.state.internal.app.Script;
+import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.Store;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -51,6 +58,58 @@ class LocalClusterTest {
       assertThrows(CompletionException.class, call::join);
     } finally {
       released.complete(Outcome.done(0L));
+    }
+  }
+
+  private record Cents(int machineVersion, boolean hasSlip) implements StateMachine<Long> {
+    @Override
+    public void onL1Message(Store state, L1Message message, BlockInfo block) {
+      state.add(message.data().toHex(), message.gwei());
+    }
+
+    @Override
+    public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
+      return Outcome.done(state.getLong(block.client().encoded().toHex()));
+    }
+
+    @Override
+    public boolean migrate(Store state, BlockInfo block) {
+      if (hasSlip) {
+        throw machineVersion == 2 ? new AssertionError("a slip") : new StackOverflowError("a slip");
+      }
+      state
+          .scan("")
+          .forEach(it -> state.put(it.getKey(), Bytes.ofLong(100 * it.getValue().toLong())));
+      return true;
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void migratesTheDepositsOfANamedWalletAndNamesAFailure() {
+    try (LocalCluster<Long> cluster = LocalCluster.start(4, new Cents(1, false))) {
+      for (int held = 1; held <= 20; held++) {
+        cluster.deposit(Script.address(1), 1, LocalCluster.wallet("alice").publicKey().encoded());
+        for (ReplicatedState<Long> node : cluster.nodes()) {
+          assertEquals(held, node.l1Status().position().orElseThrow().next());
+        }
+      }
+      for (int version : new int[] {2, 3}) {
+        String named = "migration to version " + version;
+        Driver.mentions(
+            assertThrows(HotShotException.class, () -> cluster.upgrade(new Cents(version, true))),
+            named,
+            "a slip");
+        Driver.mentions(
+            cluster.nodes().stream().map(it -> it.l1Status().problem()).toList(), named);
+        cluster.upgrade(new Cents(version, false));
+      }
+      cluster.node(3).close();
+      cluster.upgrade(new Cents(4, false));
+      assertEquals(
+          20_000_000, cluster.node(1).execute(cluster.sign("alice", TICK)).join().result());
+      assertEquals(0, cluster.node(1).execute(cluster.sign("bob", TICK)).join().result());
+      assertThrows(IllegalArgumentException.class, () -> cluster.upgrade(new Cents(1, false)));
     }
   }
 

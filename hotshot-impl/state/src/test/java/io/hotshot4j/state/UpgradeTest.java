@@ -102,6 +102,25 @@ class UpgradeTest {
   }
 
   @Test
+  void consentToTheThirdRulesKeepsAnApprovalOfTheMachine() {
+    startAll(StateRules.second(Driver.GENESIS), 2, 2, 2, 1);
+    assertThrows(IllegalArgumentException.class, () -> nodes.get(0).approveRules(4));
+    Driver.mentions(
+        assertThrows(IllegalStateException.class, () -> nodes.get(0).failL1Message(0)),
+        "approveRules(3)");
+    nodes.get(0).approveUpgrade(2);
+    nodes.subList(1, 4).forEach(node -> node.approveRules(3));
+    while (nodes.get(0).summary().rules() < 3) {
+      LockSupport.parkNanos(10_000_000);
+    }
+    assertEquals(3.0, nodes.get(0).metrics().get("hotshot.state.rules"));
+    assertEquals(1, versionOfACall());
+    nodes.subList(1, 3).forEach(node -> node.approveUpgrade(2));
+    await(2);
+    assertEquals(3, nodes.get(0).summary().rules());
+  }
+
+  @Test
   void approvedSwitchStopsTheMemberWithTheOldVersion() {
     Genesis genesis = StateRules.second(Driver.GENESIS);
     startAll(genesis, 2, 2, 2, 1);

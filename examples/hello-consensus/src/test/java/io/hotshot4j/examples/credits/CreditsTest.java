@@ -191,7 +191,7 @@ class CreditsTest {
   void underTheFirstRulesTheStatusSaysWhatToDo() {
     l1.deploy(FIRST_RULES.hash().toString(), 1);
     nodes.add(builder(0, FIRST_RULES).followL1(FakeL1.INBOX, l1.provider().url()).start());
-    assertTrue(nodes.get(0).l1Status().problem().orElseThrow().contains("approveUpgrade(1)"));
+    assertTrue(nodes.get(0).l1Status().problem().orElseThrow().contains("approveRules(3)"));
   }
 
   @Test

@@ -58,6 +58,11 @@ public final class HotShotAutoConfiguration {
   }
 
   @Bean
+  MeterBinder hotshotStateMeters(ReplicatedState<?> node) {
+    return HotShotMeters.ofState(node::metrics);
+  }
+
+  @Bean
   @ConditionalOnProperty("hotshot.l1.inbox")
   MeterBinder hotshotL1Meters(ReplicatedState<?> node) {
     return HotShotMeters.ofEthereum(

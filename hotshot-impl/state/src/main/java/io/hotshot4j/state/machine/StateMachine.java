@@ -57,14 +57,15 @@ public interface StateMachine<R> {
   /**
    * Executes a message from the {@linkplain io.hotshot4j.state.StateBuilder#followL1 inbox on L1}.
    * Each is delivered once and in order, after {@link #beginBlock} and before the block's
-   * transactions. It has the work limit of a call. Adding this method to the machine of a network
-   * that already follows L1 needs a new {@linkplain #machineVersion version}.
+   * transactions. It has a {@linkplain WorkLimits#perMessage work limit}. Adding this method to the
+   * machine of a network that already follows L1 needs a new {@linkplain #machineVersion version}.
    *
    * <p>A {@linkplain L1Message#gwei deposit} is refunded if its message fails. Otherwise the
    * machine {@linkplain StateView#bridgedGwei holds} it, even if it has credited nobody.
    *
    * <p>An {@link Error}, such as a stack overflow or a failed assertion, is no outcome. Blocks
-   * continue, but messages wait until the members run code that returns or throws an exception.
+   * continue, but messages wait until the operators {@linkplain
+   * io.hotshot4j.state.ReplicatedState#failL1Message fail this one}, or run corrected code.
    *
    * @param message anyone can send one, so check its sender and its data
    * @throws Exception to fail the message, as the default does. All its writes are discarded, even
@@ -81,8 +82,8 @@ public interface StateMachine<R> {
   }
 
   /**
-   * Returns the highest version that this code implements, counting from 1. Under state rules
-   * version 2, the network switches to the next version once all members have it. The code must
+   * Returns the highest version that this code implements, counting from 1. From state rules
+   * version 2 on, the network switches to the next version once all members have it. The code must
    * keep the behavior of earlier versions while {@link StateView#machineVersion} names them, for as
    * long as their blocks may be replayed.
    */

@@ -58,7 +58,8 @@ public interface Store extends StateView {
    * can be claimed from the bridge. Debit its owner in the same call. The withdrawal is a write,
    * and is discarded or kept with the others. It stays in the state for good, so charge a fee.
    *
-   * @param to the 20 bytes of an address other than zero
+   * @param to the 20 bytes of an address other than zero. State rules version 3 also refuses the
+   *     bridge itself, and the addresses below 0x200, which are those of precompiled contracts
    * @param gwei from 1 to {@link #bridgedGwei}
    * @return the index of the withdrawal
    * @throws IllegalArgumentException if the address or the amount is not allowed. Nothing is
@@ -74,8 +75,10 @@ public interface Store extends StateView {
    * transaction, including a faulty one.
    *
    * <p>On a rollup, and any other network with the {@code Members} extension, only that extension
-   * changes the members. This call then succeeds without changing them, and nodes log a warning.
+   * changes the members. Under state rules version 3, naming others then throws. Under earlier
+   * rules it has no effect, and nodes log a warning.
    *
+   * @throws IllegalStateException if only the extension can make this change
    * @throws IllegalArgumentException if a key is not valid
    */
   void nameCommittee(Committee next);
@@ -83,13 +86,14 @@ public interface Store extends StateView {
   /**
    * Records that the {@linkplain BlockInfo#client client}, a current member, approves a committee,
    * and names it once a quorum has. A member's approval replaces its earlier one, and lapses when
-   * the epoch ends or a committee is named. Like {@link #nameCommittee}, it does not change the
+   * the epoch ends or a committee is named. Like {@link #nameCommittee}, it cannot change the
    * members of a rollup.
    *
    * <p>A node signs everything that is passed to its {@code execute}, so outsiders must not be able
    * to choose a transaction that leads here.
    *
    * @return whether that committee is named now
+   * @throws IllegalStateException if only the {@code Members} extension can make this change
    * @throws IllegalArgumentException if the client is not a member, or a key is not valid
    */
   boolean approveCommittee(Committee next);

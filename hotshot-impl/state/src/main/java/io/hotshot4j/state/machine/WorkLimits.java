@@ -7,30 +7,48 @@ package io.hotshot4j.state.machine;
  * computation with {@link Store#charge}.
  */
 public final class WorkLimits {
-  /** 250,000 units for a call, and 2,000,000 for a block. */
+  /** 250,000 units for a call or a message, and 2,000,000 for a block. */
   public static final WorkLimits DEFAULT = of(250_000, 2_000_000);
 
   private final long perCall;
   private final long perBlock;
+  private final long perMessage;
 
-  private WorkLimits(long perCall, long perBlock) {
+  private WorkLimits(long perCall, long perBlock, long perMessage) {
     this.perCall = perCall;
     this.perBlock = perBlock;
+    this.perMessage = perMessage;
   }
 
-  /** Returns limits. Both must be positive. */
+  /** Returns limits. Both must be positive. A message from L1 gets the limit of a call. */
   public static WorkLimits of(long perCall, long perBlock) {
     if (perCall < 1 || perBlock < 1) {
       throw new IllegalArgumentException(
           "work limits must be positive, but are " + perCall + " and " + perBlock);
     }
-    return new WorkLimits(perCall, perBlock);
+    return new WorkLimits(perCall, perBlock, perCall);
   }
 
   /**
-   * Returns the most that a call or a message from L1 may use. One that needs more fails as if it
-   * had thrown.
+   * Returns a copy with this {@linkplain #perMessage limit for a message}, which must be positive.
    */
+  public WorkLimits withPerMessage(long units) {
+    if (units < 1) {
+      throw new IllegalArgumentException(
+          "the work limit of a message must be positive, not " + units);
+    }
+    return new WorkLimits(perCall, perBlock, units);
+  }
+
+  /**
+   * Returns the most that a message from L1 may use. One that needs more fails, and is refunded.
+   * Before state rules version 3, {@link #perCall} applies instead.
+   */
+  public long perMessage() {
+    return perMessage;
+  }
+
+  /** Returns the most that a call may use. One that needs more fails as if it had thrown. */
   public long perCall() {
     return perCall;
   }
@@ -45,6 +63,7 @@ public final class WorkLimits {
 
   @Override
   public String toString() {
-    return perCall + " units for a call and " + perBlock + " for a block";
+    String message = perMessage == perCall ? "" : ", " + perMessage + " for a message";
+    return perCall + " units for a call" + message + " and " + perBlock + " for a block";
   }
 }

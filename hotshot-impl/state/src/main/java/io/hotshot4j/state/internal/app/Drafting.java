@@ -165,8 +165,7 @@ final class Drafting<R> {
         objection.ifPresent(why -> quarantine.l1.onUndeliverable(why, null));
         return objection.isEmpty();
       } catch (JvmFailure e) {
-        quarantine.l1.onUndeliverable(
-            e.getMessage() + "; messages wait until the members can execute this one", e);
+        quarantine.l1.onNoOutcome(run.lastMessage(), e);
         run = begin.apply(this::interrupts);
         run.begin();
         return false;

@@ -1,10 +1,12 @@
 package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
 import java.util.Optional;
 
 /** Finds out whether this node's initial state is that of the other members. Any thread. */
@@ -14,10 +16,30 @@ public final class GenesisCheck {
       "Check that the state machine's genesis() writes the same entries on all nodes";
 
   private final boolean isDeclared;
+  private final Optional<String> wrongVersion;
   private volatile Optional<String> mismatch = Optional.empty();
 
-  GenesisCheck(Genesis genesis) {
+  GenesisCheck(Genesis genesis, int machineVersion) {
     this.isDeclared = !genesis.initialState().equals(Hash.ZERO);
+    this.wrongVersion = objectionToFounding(genesis, machineVersion);
+  }
+
+  /** Returns why a machine must not begin a chain, although it may join one that has begun. */
+  public static Optional<String> objectionToFounding(Genesis genesis, int machineVersion) {
+    return machineVersion > 1 && GenesisRules.of(genesis).machineVersion() == GenesisRules.UNNAMED
+        ? Optional.of(
+            ("this node cannot begin a new chain: it has version %d of the machine, but the genesis names"
+                    + " none, so the initial state would be migrated from version 1. For a new chain, create"
+                    + " the genesis with Rollup.genesis(members, machine) or StateRules.third")
+                .formatted(machineVersion))
+        : Optional.empty();
+  }
+
+  /** Throws unless this node may propose or vote for a block at this height. */
+  void requireMaySupport(BlockHeight height) {
+    if (height.value() == 1 && wrongVersion.isPresent()) {
+      throw new HotShotException(wrongVersion.get());
+    }
   }
 
   /** Requires the initial state that the genesis names, if it names one. */
@@ -50,6 +72,6 @@ public final class GenesisCheck {
 
   /** Returns the disagreement, until a first block is applied and settles it. */
   Optional<String> doubt(BlockHeight applied) {
-    return applied.equals(BlockHeight.GENESIS) ? mismatch : Optional.empty();
+    return applied.equals(BlockHeight.GENESIS) ? wrongVersion.or(() -> mismatch) : Optional.empty();
   }
 }

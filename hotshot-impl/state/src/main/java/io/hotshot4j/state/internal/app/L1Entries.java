@@ -2,19 +2,26 @@ package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.l1.internal.L1Step;
+import io.hotshot4j.state.internal.exec.JvmFailure;
 import io.hotshot4j.state.internal.exec.L1Table;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.EntryForm;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,14 +39,24 @@ public final class L1Entries {
   private static final int FAILURES_TO_ALERT = 3;
 
   private static final String NEEDS_SECOND_RULES =
-      "following L1 needs the second state rules; create the genesis with StateRules.second, or"
-          + " call approveUpgrade(1) on the members";
+      "following L1 needs the second state rules or later; create the genesis with StateRules.third,"
+          + " or call approveRules(3) on the members";
 
   private final LongSupplier nanoTime;
   private L1Source source = L1Source.NONE;
   private volatile Optional<L1Position> position = Optional.empty();
   private volatile Optional<String> problem = Optional.empty();
   private volatile boolean hasFirstRules;
+  private volatile boolean hasThirdRules;
+
+  /** The undelivered messages that a quorum has agreed to fail. */
+  private volatile List<Long> skips = List.of();
+
+  /** The undelivered messages that this node's operator has agreed to fail. */
+  private final NavigableSet<Long> consents = new ConcurrentSkipListSet<>();
+
+  /** This node has seen a quorum's signatures for all messages below this index. */
+  private final AtomicLong certified = new AtomicLong();
 
   /** The height of the last failed block with messages; 0 if the position has moved since. */
   private long failedHeight;
@@ -72,23 +89,81 @@ public final class L1Entries {
     return hasFirstRules && isFollowing() ? Optional.of(NEEDS_SECOND_RULES) : problem;
   }
 
+  /**
+   * Notes the operator's consent to failing a message, unless that is delivered. The message must
+   * be certified, so the index can never stand for another. Any thread.
+   */
+  public void consentToFail(long index, Committee members) {
+    source.entry(position, members).ifPresent(this::onCertified);
+    long next = next();
+    long end = Math.min(certified.get(), next + L1Batch.MAX_MESSAGES);
+    if (index < next) {
+      return;
+    }
+    if (index >= end) {
+      throw new IllegalStateException(
+          "cannot fail L1 message %d, because this node's next batch has %s; check the index, or try again"
+              .formatted(
+                  index, end > next ? "messages " + next + " to " + (end - 1) : "no messages yet"));
+    }
+    consents.add(index);
+  }
+
+  /** Returns the operator's consents that still lack a quorum. Any thread. */
+  public List<Long> openConsents() {
+    return consents.tailSet(next()).stream().filter(index -> !skips.contains(index)).toList();
+  }
+
+  /** Keeps the consents from the node's previous run. Any thread. */
+  public void inherit(L1Entries previous) {
+    consents.addAll(previous.consents);
+  }
+
+  /** Returns whether the operators have freed a batch that waits for a block. Any thread. */
+  public boolean isFreed(Supplier<Committee> members) {
+    return !skips.isEmpty()
+        && openConsents().isEmpty()
+        && problem.isEmpty()
+        && source.entry(position, members.get()).isPresent();
+  }
+
+  /** Returns whether any block may bring a consent that matters to this node. */
+  boolean awaitsOperators() {
+    return ownFailures > 0 || !consents.isEmpty();
+  }
+
+  private long next() {
+    return position.map(L1Position::next).orElse(0L);
+  }
+
+  private void onCertified(L1Entry entry) {
+    certified.accumulateAndGet(entry.batch().position().next(), Math::max);
+  }
+
   private boolean isFollowing() {
     return !source.equals(L1Source.NONE);
   }
 
-  /** Takes the position from the applied state, whenever that or the regime may have changed. */
+  /**
+   * Takes the position from the applied state, whenever that, the skips or the regime may have
+   * changed.
+   */
   void onDecided(Trie state, Regime regime) {
     hasFirstRules = regime.rules() == 1;
+    hasThirdRules = regime.hasThirdRules();
     if (hasFirstRules) {
       return; // The source stays idle, and asks for no blocks.
     }
     Optional<L1Position> after = L1Table.position(state);
-    if (!after.equals(position)) {
+    List<Long> agreed = L1Table.skips(state);
+    if (!after.equals(position) || !agreed.equals(skips)) {
       failedHeight = 0;
       ownFailures = 0;
     }
     problem = ownFailures == 0 ? Optional.empty() : problem;
     position = after;
+    skips = agreed;
+    consents.headSet(next()).clear();
     source.onDecided(after);
   }
 
@@ -107,9 +182,11 @@ public final class L1Entries {
         || ownFailures > 0 && nanoTime.getAsLong() - pausedUntilNanos < 0) {
       return Optional.empty();
     }
-    return new L1Step(L1Table.position(parent), slot.epoch().committee(), endsEpoch)
-        .choose(source)
-        .filter(entry -> fits(entry, limits));
+    Optional<L1Entry> chosen =
+        new L1Step(L1Table.position(parent), slot.epoch().committee(), endsEpoch).choose(source);
+    chosen.ifPresent(this::onCertified);
+    // A slow handler must not keep the declarations out of blocks.
+    return chosen.filter(entry -> openConsents().isEmpty() && fits(entry, limits));
   }
 
   private boolean fits(L1Entry entry, BuildContext limits) {
@@ -137,10 +214,25 @@ public final class L1Entries {
         alert(
             "blocks with the next L1 messages keep failing; check that onL1Message is fast,"
                 + " deterministic and the same on all members, and that a quarter of viewTimeout"
-                + " is enough to execute 16 messages",
+                + " is enough to execute 16 messages. Otherwise messages %d to %d wait until %s"
+                    .formatted(next(), certified.get() - 1, remedy("index")),
             null);
       }
     }
+  }
+
+  /** Notes that a message has no outcome on this node. */
+  void onNoOutcome(long index, JvmFailure failure) {
+    onUndeliverable(
+        failure.getMessage()
+            + "; messages wait until the members can execute this one, or "
+            + remedy(Long.toString(index)),
+        failure);
+  }
+
+  private String remedy(String index) {
+    return "a quorum of operators calls %sfailL1Message(%s), which refunds that message"
+        .formatted(hasThirdRules ? "" : "approveRules(3) and then ", index);
   }
 
   /** Notes that this node cannot put the next entry into a block. */

@@ -21,6 +21,7 @@ import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.SwitchForm;
 import io.hotshot4j.state.machine.StateMachine;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds and executes blocks, each once, and keeps their layers until a block is decided. */
 final class Speculation<R> {
   final Quarantine quarantine;
+  final Switches switches = new Switches();
   private final StateMachine<R> machine;
   private final Versions versions;
   private final Signatures signatures;
@@ -47,6 +50,9 @@ final class Speculation<R> {
 
   /** Finds this application's data in a header. */
   Function<BlockHeader, Bytes> ownData = BlockHeader::application;
+
+  /** Whether the network has the Members extension, which all of its nodes must agree on. */
+  boolean hasMembers;
 
   /** This node's latest draft, which comes back as a proposal. */
   private Drafting.@Nullable Draft<R> draft;
@@ -68,8 +74,14 @@ final class Speculation<R> {
   BlockDraft build(Slot slot, BuildContext context, boolean endsEpoch) throws DecodeException {
     Supplier<Optional<L1Entry>> entries =
         () -> quarantine.l1.offer(slot, parentOf(slot), endsEpoch, context);
+    OptionalInt rules = switches.offer(slot, parentOf(slot), context);
     Drafting.Draft<R> built =
-        drafting.draft(slot, interrupts -> begin(slot, interrupts), entries, context);
+        rules.isPresent()
+            ? new Drafting.Draft<>(
+                SwitchForm.encode(rules.getAsInt()),
+                Bytes.EMPTY,
+                switchRules(slot, rules.getAsInt(), Bytes.EMPTY, true))
+            : drafting.draft(slot, interrupts -> begin(slot, interrupts), entries, context);
     draft = built;
     return new BlockDraft(built.payload(), built.layer().trie().commitment(), built.skipped());
   }
@@ -94,13 +106,17 @@ final class Speculation<R> {
     }
     Bytes skipped = ownData.apply(block.header());
     Drafting.Draft<R> own = draft;
-    layer =
-        own != null
-                && own.layer().slot().equals(slot)
-                && own.payload().equals(payload)
-                && own.skipped().equals(skipped)
-            ? own.layer()
-            : run(slot, entry, EntryForm.requests(payload.transactions()), skipped, allowance);
+    OptionalInt rules = SwitchForm.rules(payload.transactions());
+    if (own != null
+        && own.layer().slot().equals(slot)
+        && own.payload().equals(payload)
+        && own.skipped().equals(skipped)) {
+      layer = own.layer();
+    } else if (rules.isPresent()) {
+      layer = switchRules(slot, rules.getAsInt(), skipped, allowance != null);
+    } else {
+      layer = run(slot, entry, EntryForm.requests(payload.transactions()), skipped, allowance);
+    }
     Hash claimed = block.header().stateCommitment();
     Hash computed = layer.trie().commitment();
     if (computed.equals(claimed)) {
@@ -112,6 +128,28 @@ final class Speculation<R> {
           "the proposer computed " + claimed + " and this node " + computed);
     }
     return layer;
+  }
+
+  private Layer<R> switchRules(Slot slot, int rules, Bytes header, boolean isProposal)
+      throws DecodeException {
+    if (!header.isEmpty()) {
+      throw new DecodeException("a block that switches the state rules has no calls to skip");
+    }
+    if (isProposal) {
+      quarantine.onProposing(slot);
+      return switchRules(slot, rules);
+    }
+    quarantine.onExecuting(slot);
+    return LargeStack.ifNeeded(() -> switchRules(slot, rules));
+  }
+
+  private Layer<R> switchRules(Slot slot, int rules) throws DecodeException {
+    BlockRun<R> run = begin(slot, () -> false);
+    Optional<String> objection = run.switchRules(rules);
+    if (objection.isPresent()) {
+      throw new DecodeException(objection.get());
+    }
+    return run.finish();
   }
 
   private Layer<R> run(
@@ -191,7 +229,8 @@ final class Speculation<R> {
   }
 
   private BlockRun<R> begin(Slot slot, BooleanSupplier interrupts) {
-    return new BlockRun<>(machine, signatures.verifier, parentOf(slot), slot, interrupts);
+    return new BlockRun<>(
+        machine, signatures.verifier, parentOf(slot), slot, hasMembers, interrupts);
   }
 
   private Trie parentOf(Slot slot) {

@@ -1,6 +1,5 @@
 package io.hotshot4j.state.internal.app;
 
-import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BlockStamp;
@@ -32,7 +31,6 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Committees;
-import io.hotshot4j.state.internal.exec.Delivery;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
@@ -121,7 +119,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.speculation = new Speculation<>(machine, versions, signatures, admissions, nanoTime);
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
-    this.genesisCheck = new GenesisCheck(genesis);
+    this.genesisCheck = new GenesisCheck(genesis, machine.machineVersion());
     this.receipts = new ReceiptLog(backend, decided.height());
     this.nanoTime = nanoTime;
     if (decided.height().equals(BlockHeight.GENESIS)) {
@@ -143,9 +141,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     }
   }
 
-  /** Sets how to find this application's data in a header that has more. Before the start. */
+  /** Shares headers with the Members extension, which alone changes members. Before the start. */
   public void readHeadersWith(Function<BlockHeader, Bytes> ownData) {
     speculation.ownData = ownData;
+    speculation.hasMembers = true;
   }
 
   /** Keeps receipts of this total size, and tells a listener of new ones. Before the start. */
@@ -175,6 +174,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Returns whether this node has the code for the next switch. Any thread. */
   public boolean implementsNext(Regime current) {
     return current.next().machineVersion() <= machine.machineVersion();
+  }
+
+  public Switches switches() {
+    return speculation.switches;
   }
 
   public L1Entries l1() {
@@ -304,9 +307,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
             members,
             context.view());
     try {
+      genesisCheck.requireMaySupport(slot.height());
       return CompletableFuture.completedStage(
           speculation.build(slot, context, stamp.end().isPresent()));
     } catch (DecodeException | HotShotException e) {
+      switches().onFailed(slot.height(), e);
       return CompletableFuture.failedStage(e);
     }
   }
@@ -328,6 +333,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       return applied.thenCompose(next -> validate(proposed, vote));
     }
     try {
+      vote.ifPresent(any -> genesisCheck.requireMaySupport(proposed.block().height()));
       Trie after =
           proposed.block().commitment().equals(versions.current().leaf())
               ? versions.current().trie()
@@ -338,6 +344,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     } catch (DecodeException e) {
       return CompletableFuture.completedStage(Verdict.reject(String.valueOf(e.getMessage())));
     } catch (HotShotException e) {
+      switches().onFailed(proposed.block().height(), e);
       return CompletableFuture.failedStage(doubt().map(HotShotException::new).orElse(e));
     }
   }
@@ -397,24 +404,16 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private void apply(DecidedBlock decision) {
     Block block = decision.block();
     confirm(block.leaf().parent());
-    Layer<R> layer;
-    try {
-      layer = execute(block, decision.payload(), Optional.empty());
-    } catch (DecodeException e) {
-      throw diverged(block, "rejects the block: " + e.getMessage(), Optional.empty());
-    }
-    Hash computed = layer.trie().commitment();
-    if (!computed.equals(block.header().stateCommitment())) {
-      String failures = layer.delivery().map(Delivery::failures).orElse("");
-      throw diverged(block, "computes " + computed + failures, Optional.of(computed));
-    }
+    Layer<R> layer =
+        Divergence.check(block, () -> execute(block, decision.payload(), Optional.empty()));
+    switches().onDecided(layer);
     decided.remember(layer.executed());
     receipts.append(
         decision.payload(),
         layer,
         records -> versions.commit(decision, layer.trie(), layer.replaced(), records));
     speculation.prune();
-    if (layer.delivery().isPresent() || !layer.regime().equals(regime)) {
+    if (layer.delivery().isPresent() || !layer.regime().equals(regime) || l1().awaitsOperators()) {
       enter(layer.regime());
     }
     onProgress(node -> node.onApplied(block, layer.executed()));
@@ -427,17 +426,6 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       LOG.info("in force after height {}: {}", decided.height(), next);
     }
     l1().onDecided(versions.current().trie(), next);
-  }
-
-  private static DivergenceException diverged(Block block, String how, Optional<Hash> computed) {
-    Hash expected = block.header().stateCommitment();
-    return new DivergenceException(
-        ("The state has diverged at height %s: the network has decided %s, but this node %s. Check"
-                + " that the state machine is deterministic and the same on all nodes")
-            .formatted(block.height(), expected, how),
-        block.height(),
-        expected,
-        computed);
   }
 
   private void onProgress(Consumer<Host<R>> report) {

@@ -47,6 +47,7 @@ public final class BlockRun<R> {
   private final StateMachine<R> machine;
   private final Verifier keys;
   private final Slot slot;
+  private final Trie parent;
   private final Overlay state;
   private final Regime regime;
   private final WorkLimits limits;
@@ -62,6 +63,7 @@ public final class BlockRun<R> {
 
   private Optional<Delivery> delivery = Optional.empty();
   private Regime nextRegime;
+  private long lastMessage;
 
   private record Info(
       BlockHeight height,
@@ -84,15 +86,22 @@ public final class BlockRun<R> {
   /**
    * Prepares a block, without executing anything yet.
    *
+   * @param hasMembers whether the network has the Members extension
    * @param isAbandoned asked every few store operations; if true, the run ends with {@link
    *     Abandoned}
    * @throws OutdatedMachine if the block needs a later version of the machine
    */
   public BlockRun(
-      StateMachine<R> machine, Verifier keys, Trie parent, Slot slot, BooleanSupplier isAbandoned) {
+      StateMachine<R> machine,
+      Verifier keys,
+      Trie parent,
+      Slot slot,
+      boolean hasMembers,
+      BooleanSupplier isAbandoned) {
     this.machine = machine;
     this.keys = keys;
     this.slot = slot;
+    this.parent = parent;
     this.regime = Regime.of(parent);
     regime.requireImplementedBy(machine, new BlockHeight(slot.height().value() - 1));
     this.nextRegime = regime;
@@ -100,7 +109,12 @@ public final class BlockRun<R> {
     this.state = new Overlay(parent);
     this.meter = new Meter(isAbandoned);
     this.store =
-        new Writing(state, slot.height(), meter, new Committees(state, slot.epoch(), keys), regime);
+        new Writing(
+            state,
+            slot.height(),
+            meter,
+            new Committees(state, slot.epoch(), keys, hasMembers),
+            regime);
     this.callsLeft = regime.isMigrating() ? 0 : slot.epoch().genesis().maxTransactions();
   }
 
@@ -110,10 +124,20 @@ public final class BlockRun<R> {
     regime.requireImplementedBy(machine, BlockHeight.GENESIS);
     Overlay state = new Overlay(new Trie(nodes, null));
     regime.writeTo(state);
-    Committees committees = new Committees(state, Membership.of(genesis), keys);
+    Committees committees = new Committees(state, Membership.of(genesis), keys, false);
     machine.genesis(
         new Writing(state, BlockHeight.GENESIS, new Meter(() -> false), committees, regime));
     return state.finish(none -> {});
+  }
+
+  /** Switches to other state rules after this block, or returns why it cannot. */
+  public Optional<String> switchRules(int rules) {
+    if (!Declaration.allowRules(rules, parent, slot.millis(), slot.epoch().committee())) {
+      return Optional.of(
+          "no quorum has approved a switch to state rules %s from %s".formatted(rules, regime));
+    }
+    nextRegime = new Regime(rules, regime.machineVersion(), false);
+    return Optional.empty();
   }
 
   /**
@@ -140,13 +164,22 @@ public final class BlockRun<R> {
     return objection;
   }
 
+  /** Returns the index of the last message whose delivery has begun. */
+  public long lastMessage() {
+    return lastMessage;
+  }
+
   private CallResult<Boolean> deliver(L1Message message) {
+    lastMessage = message.index();
+    if (L1Table.takeSkip(state, message.index())) {
+      return fail(message, new HotShotException("the operators have agreed to fail this message"));
+    }
     String what = "L1 message " + message.index();
     CallResult<Boolean> result =
         run(
             what,
             info(Optional.empty()),
-            limits.perCall(),
+            regime.hasThirdRules() ? limits.perMessage() : limits.perCall(),
             block -> {
               if (message.gwei() > 0) {
                 store.account.credit(message.gwei());
@@ -156,6 +189,9 @@ public final class BlockRun<R> {
             });
     work = Meter.sum(work, meter.used());
     if (result.thrown() == null) {
+      if (meter.used() > limits.perMessage()) {
+        store.count(Refusal.MESSAGE_WORK);
+      }
       return result;
     }
     // Unlike a call, a message cannot be sent again, so a fault of the code must not consume it.
@@ -165,8 +201,12 @@ public final class BlockRun<R> {
           error);
     }
     state.rollBack(true); // A failed message has no effect, whatever it has kept.
+    return fail(message, result.thrown());
+  }
+
+  private CallResult<Boolean> fail(L1Message message, Throwable cause) {
     L1Table.addFailure(state, message.index(), slot.height());
-    CallResult<Boolean> failed = CallResult.threw(result.thrown());
+    CallResult<Boolean> failed = CallResult.threw(cause);
     return message.gwei() > 0 ? Delivery.refunded(failed, store.account.refund(message)) : failed;
   }
 
@@ -205,6 +245,8 @@ public final class BlockRun<R> {
     if (Declaration.completesSwitch(request, state, regime, slot.epoch().committee())) {
       nextRegime = regime.next();
     }
+    Declaration.completedSkip(request, state, regime, slot.epoch().committee())
+        .ifPresent(index -> L1Table.addSkip(state, index));
     return Optional.empty();
   }
 
@@ -284,17 +326,20 @@ public final class BlockRun<R> {
 
   /** A failed step must not be decided: corrected code could not replay it. */
   private List<Event> migrate() {
-    CallResult<Boolean> result =
-        run(
-            "migrate",
-            info(Optional.empty()),
-            limits.perBlock(),
-            block -> Outcome.done(machine.migrate(store, block)));
+    CallResult<Boolean> result;
+    try {
+      result =
+          run(
+              "migrate",
+              info(Optional.empty()),
+              limits.perBlock(),
+              block -> Outcome.done(machine.migrate(store, block)));
+    } catch (JvmFailure e) {
+      // It keeps its type, because a decided block is then tried again with a larger stack.
+      throw new JvmFailure(String.valueOf(e.getMessage()), new FailedMigration(regime, slot, e));
+    }
     if (result.thrown() != null) {
-      throw new HotShotException(
-          "the migration to version %s has failed at height %s: %s; correct migrate and restart the members"
-              .formatted(regime.machineVersion(), slot.height(), result.reason()),
-          result.thrown());
+      throw new FailedMigration(regime, slot, result.thrown());
     }
     nextRegime =
         new Regime(regime.rules(), regime.machineVersion(), !Objects.equals(result.result(), true));
@@ -343,6 +388,14 @@ public final class BlockRun<R> {
     }
     List<Ref> replaced = new ArrayList<>();
     return new Layer<>(
-        slot, state.finish(replaced::add), replaced, executed, first, delivery, last, nextRegime);
+        slot,
+        state.finish(replaced::add),
+        replaced,
+        executed,
+        first,
+        delivery,
+        last,
+        nextRegime,
+        store.tolerated);
   }
 }

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
 /** The ether that the machine holds, and the tree of its withdrawals. Nothing here is metered. */
 public final class BridgeAccount {
   private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
+
+  /** Ethereum and its rollups put their precompiled contracts below this address. */
+  private static final Bytes FIRST_ORDINARY = Bytes.ofHex("00".repeat(18) + "0200");
+
   private static final Bytes KEY = Space.ACCOUNT.prefix();
   private static final Bytes ABSENT = encode(0, BlockTree.EMPTY);
 
@@ -64,6 +68,15 @@ public final class BridgeAccount {
   Withdrawal refund(L1Message deposit) {
     OptionalLong message = OptionalLong.of(deposit.index());
     return append(new Withdrawal(count(), deposit.sender(), deposit.gwei(), message), held());
+  }
+
+  /**
+   * Returns whether the state shows that nobody can receive ether at an address other than zero.
+   */
+  boolean isUnpayable(Bytes to) {
+    return !address(to).equals(ZERO_ADDRESS)
+        && (to.compareTo(FIRST_ORDINARY) < 0
+            || L1Table.position(state).filter(at -> at.inbox().equals(to)).isPresent());
   }
 
   /** Applies rule W3. */

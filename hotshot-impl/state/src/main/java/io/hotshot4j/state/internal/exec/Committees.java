@@ -20,11 +20,18 @@ public final class Committees {
   private final Overlay state;
   private final Membership current;
   private final Verifier keys;
+  private final boolean hasMembers;
 
-  Committees(Overlay state, Membership current, Verifier keys) {
+  Committees(Overlay state, Membership current, Verifier keys, boolean hasMembers) {
     this.state = state;
     this.current = current;
     this.keys = keys;
+    this.hasMembers = hasMembers;
+  }
+
+  /** Returns whether the Members extension keeps a committee from taking over. */
+  boolean isOverridden(Committee next) {
+    return hasMembers && !next.equals(current.committee());
   }
 
   /** Returns the committee that a state names. */

@@ -1,15 +1,22 @@
 package io.hotshot4j.state.internal.exec;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
- * A member's statement about the next switch. It is a request without calls, whose sequence number
- * says what it declares. The request table records it like any other, so it needs no rule that an
- * older release lacks. Declarations count together if they have the same expiry, so they lapse
- * unless members renew them.
+ * A member's statement about a switch or a message from L1. It is a request without calls, whose
+ * sequence number says what it declares. The request table records it like any other, so it needs
+ * no rule that an older release lacks. Declarations count together if they have the same expiry, so
+ * they lapse unless members renew them.
  */
 public enum Declaration {
   /** The member has the next version of the machine. All members must declare this. */
@@ -20,6 +27,10 @@ public enum Declaration {
 
   private static final long PERIOD_MILLIS = 30_000;
 
+  private static final long RULES_TAG = 0x6873_7275;
+  private static final long SKIP_TAG = 0x6866;
+  private static final int INDEX_BITS = 48;
+
   private final long tag;
 
   Declaration(long tag) {
@@ -29,6 +40,16 @@ public enum Declaration {
   /** Returns the sequence number that declares this about the switch after a regime. */
   public long sequence(Regime current) {
     return tag << Integer.SIZE | current.next().machineVersion();
+  }
+
+  /** Returns the sequence number that consents to a version of the state rules, from 3 on. */
+  public static long ofRules(int rules) {
+    return RULES_TAG << Integer.SIZE | rules;
+  }
+
+  /** Returns the sequence number that consents to failing a message without its handler. */
+  public static long ofSkip(long index) {
+    return SKIP_TAG << INDEX_BITS | Objects.checkIndex(index, 1L << INDEX_BITS);
   }
 
   /** Returns the expiry of the declarations that are made at this time. */
@@ -44,19 +65,53 @@ public enum Declaration {
       Envelope request, Overlay state, Regime current, Committee members) {
     boolean isApproval = request.sequence() == APPROVED.sequence(current);
     boolean isReadiness = request.sequence() == READY.sequence(current) && current.rules() > 1;
-    if (!isApproval && !isReadiness
-        || current.isMigrating()
-        || !request.calls().isEmpty()
-        || request.expiry() % PERIOD_MILLIS != 0
-        || members.indexOf(request.client()).isEmpty()) {
-      return false;
-    }
-    long missing = 0;
+    return (isApproval || isReadiness)
+        && !current.isMigrating()
+        && completes(
+            request, state, members, isReadiness ? members.totalStake() : members.quorum());
+  }
+
+  /**
+   * Returns the message whose failure has a quorum's consent with this recorded request, if any.
+   */
+  static OptionalLong completedSkip(
+      Envelope request, Overlay state, Regime current, Committee members) {
+    return current.hasThirdRules()
+            && request.sequence() >>> INDEX_BITS == SKIP_TAG
+            && completes(request, state, members, members.quorum())
+        ? OptionalLong.of(request.sequence() - ofSkip(0))
+        : OptionalLong.empty();
+  }
+
+  /** Returns whether a block with this parent state, time and members may switch to these rules. */
+  public static boolean allowRules(int rules, Trie parent, long millis, Committee members) {
+    Regime current = Regime.of(parent);
+    return rules > Math.max(2, current.rules())
+        && !current.isMigrating()
+        && LongStream.of(expiry(millis), expiry(millis) - PERIOD_MILLIS)
+            .anyMatch(
+                expiry -> reach(ofRules(rules), expiry, parent::get, members, members.quorum()));
+  }
+
+  private static boolean completes(Envelope request, Overlay state, Committee members, long stake) {
+    return request.calls().isEmpty()
+        && request.expiry() % PERIOD_MILLIS == 0
+        && members.indexOf(request.client()).isPresent()
+        && reach(request.sequence(), request.expiry(), state::get, members, stake);
+  }
+
+  private static boolean reach(
+      long sequence,
+      long expiry,
+      Function<Bytes, Optional<Bytes>> state,
+      Committee members,
+      long stake) {
+    long possible = members.totalStake();
     for (Member member : members.members()) {
-      Hash id = Envelope.barrierId(member.key(), request.sequence(), request.expiry());
-      if (state.get(RequestTable.key(request.expiry(), id)).isEmpty()) {
-        missing += member.stake();
-        if (isReadiness || members.totalStake() - missing < members.quorum()) {
+      Hash id = Envelope.barrierId(member.key(), sequence, expiry);
+      if (state.apply(RequestTable.key(expiry, id)).isEmpty()) {
+        possible -= member.stake();
+        if (possible < stake) {
           return false;
         }
       }

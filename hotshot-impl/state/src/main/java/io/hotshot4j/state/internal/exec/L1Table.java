@@ -4,11 +4,15 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.state.internal.trie.Trie;
+import java.util.List;
 import java.util.Optional;
 
-/** What the state records about L1: the position, and the messages that have failed. */
+/**
+ * What the state records about L1: the position, and the messages that have failed or must fail.
+ */
 public final class L1Table {
   private L1Table() {}
 
@@ -39,6 +43,32 @@ public final class L1Table {
 
   static Optional<BlockHeight> failure(Overlay state, long index) {
     return state.get(failureOf(index)).map(height -> new BlockHeight(height.toLong()));
+  }
+
+  /** Returns the undelivered messages that the operators have agreed to fail. */
+  public static List<Long> skips(Trie state) {
+    return new Overlay(state)
+        .scan(Space.L1_SKIPS.prefix(), Bytes.EMPTY)
+        .map(entry -> entry.getKey().slice(1, Long.BYTES).toLong())
+        .toList();
+  }
+
+  /** Records that a message must fail, if the next batch can have it. */
+  static void addSkip(Overlay state, long index) {
+    long next = position(state).map(L1Position::next).orElse(0L);
+    if (index >= next && index - next < L1Batch.MAX_MESSAGES) {
+      state.set(Space.L1_SKIPS.key(Bytes.ofLong(index)), Optional.of(Bytes.EMPTY));
+    }
+  }
+
+  /** Removes that record, and returns whether there was one. */
+  static boolean takeSkip(Overlay state, long index) {
+    Bytes key = Space.L1_SKIPS.key(Bytes.ofLong(index));
+    boolean isPresent = state.get(key).isPresent();
+    if (isPresent) {
+      state.set(key, Optional.empty());
+    }
+    return isPresent;
   }
 
   private static Bytes failureOf(long index) {

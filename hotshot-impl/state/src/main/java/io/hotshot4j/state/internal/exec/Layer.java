@@ -4,6 +4,7 @@ import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.machine.Event;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param replaced the nodes of the parent's trie that are not in this one
  * @param beginEvents those of the first hook, or of a migration
  * @param regime that of the next block
+ * @param tolerated how often the block has done what later rules refuse
  */
 public record Layer<R>(
     Slot slot,
@@ -21,4 +23,5 @@ public record Layer<R>(
     List<Event> beginEvents,
     Optional<Delivery> delivery,
     List<Event> endEvents,
-    Regime regime) {}
+    Regime regime,
+    Map<Refusal, Integer> tolerated) {}

@@ -2,7 +2,10 @@ package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.api.HotShotException;
 
-/** Signals that the network has switched to a version of the state machine that this node lacks. */
+/**
+ * Signals that the network has switched to a version of the machine or the rules that this node
+ * lacks.
+ */
 public final class OutdatedMachine extends HotShotException {
   private static final long serialVersionUID = 1L;
 

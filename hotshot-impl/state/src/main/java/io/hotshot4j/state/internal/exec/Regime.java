@@ -28,7 +28,7 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
           "the genesis names state rules %s and machine version %s, which this release cannot run"
               .formatted(named.rules(), named.machineVersion()));
     }
-    return new Regime(named.rules(), named.machineVersion(), false);
+    return new Regime(named.rules(), Math.max(1, named.machineVersion()), false);
   }
 
   static Regime decode(Optional<Bytes> stored) {
@@ -44,9 +44,16 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
     }
   }
 
-  /** Returns the regime after the next switch: the second rules, and then one version at a time. */
+  /**
+   * Returns the regime after the next upgrade: the second rules, and then one version at a time.
+   */
   public Regime next() {
     return rules == 1 ? new Regime(2, 1, false) : new Regime(rules, machineVersion + 1, true);
+  }
+
+  /** Returns whether state rules version 3 or later applies. */
+  public boolean hasThirdRules() {
+    return rules >= 3;
   }
 
   /** Returns whether a block may have an entry from L1. */
@@ -54,8 +61,14 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
     return rules > 1 && !isMigrating;
   }
 
-  /** Throws unless a machine can execute the blocks after this height. */
+  /** Throws unless this release and a machine can execute the blocks after this height. */
   public void requireImplementedBy(StateMachine<?> machine, BlockHeight height) {
+    if (rules > GenesisRules.LATEST) {
+      throw new OutdatedMachine(
+          ("The network runs state rules version %s after height %s, but this release of hotshot4j has"
+                  + " only versions 1 to %s. The node's state is intact: start it again with a later release")
+              .formatted(rules, height, GenesisRules.LATEST));
+    }
     if (machineVersion > machine.machineVersion()) {
       throw new OutdatedMachine(
           ("The network runs version %s of the state machine after height %s, but this node has"

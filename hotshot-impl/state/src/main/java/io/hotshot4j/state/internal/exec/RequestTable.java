@@ -38,6 +38,10 @@ public final class RequestTable {
       boolean isMerged = each.status() == CallResult.Status.THREW && regime.rules() > 1;
       value.u8((isMerged ? CallResult.Status.REFUSED : each.status()).ordinal());
     }
+    if (regime.hasThirdRules()) {
+      // Release 4 does not check the rules of a state that it opens or restores. This stops it.
+      value.u8(0);
+    }
     state.set(key(request), Optional.of(value.toBytes()));
   }
 

@@ -14,7 +14,8 @@ enum Space {
   ACCOUNT,
   WITHDRAWALS,
   SUBTREES,
-  RECIPIENTS;
+  RECIPIENTS,
+  L1_SKIPS;
 
   /** Returns the trie's key for a key in this space. */
   Bytes key(Bytes within) {

@@ -7,14 +7,23 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Store;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /** The store that a state machine is given. */
 final class Writing extends Reading implements Store {
   private static final int MAX_EVENT_BYTES = 1 << 20;
   private static final int EVENT_OVERHEAD = 64;
 
+  /** How many calls, messages and hooks of the block have done what later rules refuse. */
+  final Map<Refusal, Integer> tolerated = new EnumMap<>(Refusal.class);
+
+  private final Set<Refusal> toleratedInCall = EnumSet.noneOf(Refusal.class);
   private final Committees committees;
   private final Regime regime;
   private final List<Event> events = new ArrayList<>();
@@ -32,6 +41,7 @@ final class Writing extends Reading implements Store {
   void begin(Optional<PublicKey> sender, long workLimit) {
     client = sender;
     events.clear();
+    toleratedInCall.clear();
     keptEvents = 0;
     eventBytes = 0;
     overlay.begin();
@@ -40,12 +50,26 @@ final class Writing extends Reading implements Store {
 
   /** Ends it, discards what its status does not keep, and returns the remaining events. */
   List<Event> end(CallResult.Status status) {
+    if (status != CallResult.Status.LATER) {
+      toleratedInCall.forEach(this::count);
+    }
     if (status == CallResult.Status.DONE) {
       return events.isEmpty() ? List.of() : List.copyOf(events);
     }
     boolean runsAgain = status == CallResult.Status.LATER;
     overlay.rollBack(runsAgain);
     return List.copyOf(events.subList(0, runsAgain ? 0 : keptEvents));
+  }
+
+  void count(Refusal what) {
+    tolerated.merge(what, 1, Integer::sum);
+  }
+
+  private void refuse(Refusal what, Function<String, RuntimeException> exception) {
+    if (regime.hasThirdRules()) {
+      throw exception.apply("the state rules refuse " + what);
+    }
+    toleratedInCall.add(what);
   }
 
   @Override
@@ -110,28 +134,34 @@ final class Writing extends Reading implements Store {
     overlay.requireOpen();
     meter.charge(Meter.WITHDRAWAL);
     requireRoom();
+    if (account.isUnpayable(to)) {
+      refuse(Refusal.RECIPIENT, IllegalArgumentException::new);
+    }
     return account.withdraw(to, gwei).index();
   }
 
   @Override
   public void nameCommittee(Committee next) {
-    chargeFor(next);
+    admit(next);
     committees.name(next);
   }
 
   @Override
   public boolean approveCommittee(Committee next) {
-    chargeFor(next);
+    admit(next);
     return committees.approve(
         client.orElseThrow(
             () -> new IllegalArgumentException("only a call has a client that can approve")),
         next);
   }
 
-  /** Checking a key takes about as long as a write. */
-  private void chargeFor(Committee next) {
+  private void admit(Committee next) {
     overlay.requireOpen();
+    // Checking a key takes about as long as a write.
     next.members().forEach(member -> meter.write(0));
+    if (committees.isOverridden(next)) {
+      refuse(Refusal.COMMITTEE, IllegalStateException::new);
+    }
   }
 
   private void set(Bytes key, Optional<Bytes> value) {

@@ -5,19 +5,20 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.state.internal.exec.Declaration;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews this member's declarations while a switch is pending, and asks for the blocks of a
- * migration.
+ * Renews this member's declarations until they have had their effect, and asks for the blocks that
+ * follow from them.
  */
-final class Declarations {
+public final class Declarations {
   private static final Logger LOG = LoggerFactory.getLogger(Declarations.class);
 
   private final Setting<?> node;
@@ -26,8 +27,8 @@ final class Declarations {
   /** The last expiry with which each sequence number was submitted. */
   private final Map<Long, Long> submitted = new TreeMap<>();
 
-  /** The regime whose end the operator has approved. */
-  private volatile @Nullable Regime approved;
+  /** The version of the machine that the operator has approved, or 0. */
+  private volatile int approved;
 
   Declarations(Setting<?> node, Flights<?> flights) {
     this.node = node;
@@ -43,10 +44,7 @@ final class Declarations {
     if (machineVersion < current.next().machineVersion()) {
       return;
     }
-    if (!isMember()) {
-      throw new IllegalStateException(
-          "only a member can approve an upgrade, and this node is an observer");
-    }
+    requireMember("approve an upgrade");
     if (current.isMigrating() || machineVersion > current.next().machineVersion()) {
       throw new IllegalStateException(
           "cannot approve version %s yet (%s); the next switch is to version %s, after any migration"
@@ -57,16 +55,57 @@ final class Declarations {
           "this node does not have version %s of the state machine; start it with that version"
               .formatted(machineVersion));
     }
-    approved = current;
+    approved = machineVersion;
+  }
+
+  /** Approves the switch to a version of the state rules, unless it has been made. Any thread. */
+  public void approveRules(int rules) {
+    if (rules < 2 || rules > GenesisRules.LATEST) {
+      throw new IllegalArgumentException(
+          "this release can switch to state rules 2 to %s, not %s"
+              .formatted(GenesisRules.LATEST, rules));
+    }
+    if (rules == 2) {
+      approve(1);
+    } else if (rules > node.application().regime().rules()) {
+      requireMember("approve state rules");
+      node.application().switches().approve(rules);
+    }
+  }
+
+  /** Consents to failing a message from L1, unless it has been delivered. Any thread. */
+  public void failMessage(long index) {
+    if (index < 0) {
+      throw new IllegalArgumentException("the index must be 0 or more, not " + index);
+    }
+    requireMember("fail a message");
+    if (!node.application().regime().hasThirdRules()) {
+      throw new IllegalStateException(
+          "failing a message needs state rules version 3; call approveRules(3) on the members, and"
+              + " wait until summary().rules() shows the switch");
+    }
+    node.application().l1().consentToFail(index, members());
   }
 
   void inherit(Declarations previous) {
     approved = previous.approved;
+    node.application().switches().approve(previous.node.application().switches().approvedRules());
+    node.application().l1().inherit(previous.node.application().l1());
+  }
+
+  private void requireMember(String action) {
+    if (!isMember()) {
+      throw new IllegalStateException(
+          "only a member can " + action + ", and this node is an observer");
+    }
+  }
+
+  private Committee members() {
+    return node.engine().epochStatus().membership().committee();
   }
 
   private boolean isMember() {
-    Committee members = node.engine().epochStatus().membership().committee();
-    return members.indexOf(node.signer().publicKey()).isPresent();
+    return members().indexOf(node.signer().publicKey()).isPresent();
   }
 
   void renew() {
@@ -75,26 +114,45 @@ final class Declarations {
       node.engine().requestBlock();
       return;
     }
-    if (current.rules() > 1 && node.application().implementsNext(current)) {
-      declare(Declaration.READY, current);
-    }
-    if (current.equals(approved)) {
-      declare(Declaration.APPROVED, current);
+    Map<Long, String> pending = pending(current);
+    submitted.keySet().retainAll(pending.keySet());
+    pending.forEach(this::declare);
+    if (node.application().switches().isDue() || node.application().l1().isFreed(this::members)) {
+      node.engine().requestBlock();
     }
   }
 
-  private void declare(Declaration what, Regime current) {
-    long sequence = what.sequence(current);
+  /** Returns the sequence numbers to declare, each with what it waits for. */
+  private Map<Long, String> pending(Regime current) {
+    Map<Long, String> all = new LinkedHashMap<>();
+    if (current.rules() > 1 && node.application().implementsNext(current)) {
+      all.put(
+          Declaration.READY.sequence(current),
+          "all members to be ready to switch to " + current.next());
+    }
+    if (current.next().machineVersion() == approved) {
+      all.put(
+          Declaration.APPROVED.sequence(current),
+          "a quorum to approve to switch to " + current.next());
+    }
+    int rules = node.application().switches().approvedRules();
+    if (rules > current.rules()) {
+      all.put(Declaration.ofRules(rules), "a quorum to approve state rules " + rules);
+    }
+    for (long index : node.application().l1().openConsents()) {
+      all.put(Declaration.ofSkip(index), "a quorum to fail L1 message " + index);
+    }
+    return all;
+  }
+
+  private void declare(long sequence, String awaited) {
     long expiry = Declaration.expiry(node.now());
     Long last = submitted.get(sequence);
     if (last != null && last == expiry || !isMember()) {
       return;
     }
     if (last == null) {
-      LOG.info(
-          "this member waits for {} to switch to {}",
-          what == Declaration.READY ? "all members to be ready" : "a quorum to approve",
-          current.next());
+      LOG.info("this member waits for {}", awaited);
     }
     submitted.put(sequence, expiry);
     CompletableFuture.completedStage(node.genesis().domain())

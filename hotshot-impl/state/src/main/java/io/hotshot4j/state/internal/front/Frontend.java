@@ -76,6 +76,10 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     declarations.approve(machineVersion);
   }
 
+  public Declarations declarations() {
+    return declarations;
+  }
+
   /** Keeps the operator's approval from the node's previous run. */
   public void inheritApproval(Frontend<?> previous) {
     declarations.inherit(previous.declarations);

@@ -38,9 +38,11 @@ public final class EntryForm {
         L1Entry.decode(Bytes.wrap(bytes.slice(1, bytes.length() - 1).toByteArray())));
   }
 
-  /** Returns the other transactions. An entry among them is a malformed request. */
+  /** Returns what follows an entry or a switch. Another of these is a malformed request. */
   public static List<Transaction> requests(List<Transaction> block) {
-    return hasEntry(block) ? block.subList(1, block.size()) : block;
+    return hasEntry(block) || SwitchForm.rules(block).isPresent()
+        ? block.subList(1, block.size())
+        : block;
   }
 
   private static boolean hasEntry(List<Transaction> block) {

@@ -148,9 +148,12 @@ public final class Driver {
 
   /** Returns a quorum's approvals of the next switch. */
   public Transaction[] approvals() {
-    long approved = Declaration.APPROVED.sequence(application.regime());
+    return declarations(Declaration.APPROVED.sequence(application.regime()), 0, 1, 2);
+  }
+
+  Transaction[] declarations(long approved, int... members) {
     long expiry = Declaration.expiry(millis);
-    return IntStream.range(0, 3)
+    return IntStream.of(members)
         .mapToObj(
             i -> join(Envelope.sign(genesis.domain(), signer(i), approved, expiry, List.of())))
         .map(Envelope::encoded)

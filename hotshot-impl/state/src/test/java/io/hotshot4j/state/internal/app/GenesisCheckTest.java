@@ -24,7 +24,7 @@ class GenesisCheckTest {
 
   @Test
   void noLeaderCanCastDoubtOnADeclaredInitialState() {
-    GenesisCheck check = new GenesisCheck(GENESIS.withInitialState(GENESIS.hash()));
+    GenesisCheck check = new GenesisCheck(GENESIS.withInitialState(GENESIS.hash()), 1);
     check.onExecuted(node.next().block(), GENESIS.hash());
     assertEquals(Optional.empty(), check.doubt(BlockHeight.GENESIS));
   }

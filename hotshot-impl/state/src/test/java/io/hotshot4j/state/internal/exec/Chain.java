@@ -37,6 +37,7 @@ final class Chain {
           Committee.ofEqualStake(
               IntStream.range(0, 4).mapToObj(i -> Driver.signer(i).publicKey()).toList()));
   static final Genesis SECOND = StateRules.second(FIRST);
+  static final Genesis THIRD = StateRules.third(FIRST, 1);
   static final long EXPIRY = Declaration.expiry(0);
   static final int WALLET = 9;
   private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
@@ -45,6 +46,7 @@ final class Chain {
   final LocalInbox inbox;
   StateMachine<Object> machine;
   Trie state;
+  boolean hasMembers;
 
   /** How many nodes of the trie have been read. */
   long loads;
@@ -80,7 +82,7 @@ final class Chain {
 
   BlockRun<Object> begin(BooleanSupplier isAbandoned) {
     Slot slot = new Slot(Hash.ZERO, height.next(), 1, Membership.of(genesis), new View(1));
-    return new BlockRun<>(machine, KEYS, state, slot, isAbandoned);
+    return new BlockRun<>(machine, KEYS, state, slot, hasMembers, isAbandoned);
   }
 
   Layer<Object> block(Envelope... requests) {

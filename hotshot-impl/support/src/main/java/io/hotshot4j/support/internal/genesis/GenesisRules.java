@@ -7,13 +7,18 @@ import io.hotshot4j.api.types.Genesis;
 /**
  * The rules and the version with which a state machine starts. They are appended to the genesis's
  * application data, so the genesis hash covers them. The first rules append nothing.
+ *
+ * @param machineVersion from state rules version 3 on, it may be {@link #UNNAMED}
  */
 public record GenesisRules(int rules, int machineVersion) {
   /** The rules of a genesis that names none. */
   public static final GenesisRules FIRST = new GenesisRules(1, 1);
 
   /** The latest rules that this release implements. */
-  public static final int LATEST = 2;
+  public static final int LATEST = 3;
+
+  /** Stands for version 1, where the author of the genesis has not chosen one. */
+  public static final int UNNAMED = 0;
 
   private static final Bytes TAG = CanonicalWriter.tagged("hotshot4j/state-rules", 0).toBytes();
   private static final int LENGTH = TAG.length() + Long.BYTES;
@@ -37,14 +42,15 @@ public record GenesisRules(int rules, int machineVersion) {
 
   /** Returns whether this release can start a network with these values. */
   public boolean isSupported() {
-    return equals(FIRST) || rules == LATEST && machineVersion >= 1;
+    return equals(FIRST)
+        || rules >= 2 && rules <= LATEST && machineVersion >= (rules == 2 ? 1 : UNNAMED);
   }
 
   /** Returns a genesis that names these rules in place of its own. */
   public Genesis applyTo(Genesis genesis) {
     if (!isSupported()) {
       throw new IllegalArgumentException(
-          "the machine version is %s, but must be 1 under the first state rules and at least 1 under the second"
+          "the machine version is %s, but must be 1 under the first state rules and at least 1 under later ones"
               .formatted(machineVersion));
     }
     CanonicalWriter data = new CanonicalWriter(LENGTH).raw(otherData(genesis));

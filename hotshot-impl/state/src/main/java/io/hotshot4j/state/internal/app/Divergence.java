@@ -1,0 +1,42 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.state.internal.exec.Delivery;
+import io.hotshot4j.state.internal.exec.Layer;
+import java.util.Optional;
+
+/** Compares this node's execution of a decided block with the network's. */
+final class Divergence {
+
+  private Divergence() {}
+
+  /** Returns the state after a block, or throws unless its header commits to that. */
+  static <R> Layer<R> check(Block block, LargeStack.Execution<Layer<R>> execution) {
+    Layer<R> layer;
+    try {
+      layer = execution.run();
+    } catch (DecodeException e) {
+      throw diverged(block, "rejects the block: " + e.getMessage(), Optional.empty());
+    }
+    Hash computed = layer.trie().commitment();
+    if (!computed.equals(block.header().stateCommitment())) {
+      String failures = layer.delivery().map(Delivery::failures).orElse("");
+      throw diverged(block, "computes " + computed + failures, Optional.of(computed));
+    }
+    return layer;
+  }
+
+  private static DivergenceException diverged(Block block, String how, Optional<Hash> computed) {
+    Hash expected = block.header().stateCommitment();
+    return new DivergenceException(
+        ("The state has diverged at height %s: the network has decided %s, but this node %s. Check"
+                + " that the state machine is deterministic and the same on all nodes")
+            .formatted(block.height(), expected, how),
+        block.height(),
+        expected,
+        computed);
+  }
+}

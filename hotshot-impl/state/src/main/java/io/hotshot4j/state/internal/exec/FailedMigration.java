@@ -1,0 +1,15 @@
+package io.hotshot4j.state.internal.exec;
+
+import io.hotshot4j.api.HotShotException;
+
+/** Signals that a step of a migration has failed, so that there is no block. */
+public final class FailedMigration extends HotShotException {
+  private static final long serialVersionUID = 1L;
+
+  FailedMigration(Regime regime, Slot slot, Throwable cause) {
+    super(
+        "the migration to version %s has failed at height %s: %s; correct migrate and restart the members"
+            .formatted(regime.machineVersion(), slot.height(), cause),
+        cause);
+  }
+}

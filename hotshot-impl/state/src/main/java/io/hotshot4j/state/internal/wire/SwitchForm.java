@@ -1,0 +1,30 @@
+package io.hotshot4j.state.internal.wire;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * The only transaction of a block that switches the state rules. Releases up to 4 reject it, so
+ * none of their blocks has one, and none of their nodes passes it.
+ */
+public final class SwitchForm {
+  private static final byte VERSION = 3;
+
+  private SwitchForm() {}
+
+  /** Returns the payload of the block that switches to these rules. */
+  public static Payload encode(int rules) {
+    return Payload.of(List.of(Transaction.of(Bytes.wrap(new byte[] {VERSION, (byte) rules}))));
+  }
+
+  /** Returns the rules to which a block switches, if it does. */
+  public static OptionalInt rules(List<Transaction> block) {
+    Bytes only = block.size() == 1 ? block.get(0).bytes() : Bytes.EMPTY;
+    return only.length() == 2 && only.get(0) == VERSION
+        ? OptionalInt.of(only.get(1))
+        : OptionalInt.empty();
+  }
+}
