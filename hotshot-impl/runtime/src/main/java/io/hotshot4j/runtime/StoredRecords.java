@@ -113,6 +113,11 @@ public final class StoredRecords {
         .map(it -> new Streamed(stored.block(), it.name().toString(), it.length()));
   }
 
+  /** Returns what a streamed snapshot has beside the state, such as a pending change of members. */
+  public static Bytes attachment(Bytes encoded) throws DecodeException {
+    return SnapshotRecord.decode(encoded).attachment();
+  }
+
   /** Decodes a snapshot record that contains the state. */
   public static Snapshot snapshot(Bytes encoded) throws DecodeException {
     SnapshotRecord stored = SnapshotRecord.decode(encoded);

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime;
 
+import io.hotshot4j.support.internal.chain.AttachedChunks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.app.DecidedBlock;
@@ -22,7 +23,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A tally with streamed snapshots: the state, then chunks of filler that depends on it. */
 class StreamedTally extends Tally implements StreamingSnapshotApplication {
   final AtomicInteger open = new AtomicInteger();
-  private final List<Integer> lengths;
+  Bytes attachment = Bytes.EMPTY;
+private final List<Integer> lengths;
 
   /** With chunks that are longer and shorter than a frame. */
   StreamedTally() {
@@ -54,7 +56,7 @@ class StreamedTally extends Tally implements StreamingSnapshotApplication {
     State fixed = state;
     snapshots.incrementAndGet();
     open.incrementAndGet();
-    return new SnapshotChunks() {
+    SnapshotChunks chunks = new SnapshotChunks() {
       private int next;
 
       @Override
@@ -67,6 +69,7 @@ class StreamedTally extends Tally implements StreamingSnapshotApplication {
         open.decrementAndGet();
       }
     };
+return AttachedChunks.attach(attachment, chunks);
   }
 
   Bytes produce(State of, int index) {

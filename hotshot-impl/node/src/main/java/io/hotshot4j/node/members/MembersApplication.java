@@ -129,8 +129,8 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     return at.height().value() == last.height() ? last.state() : host.stored().stateAt(at, epochs);
   }
 
-  final MembersState verified(Block at, Bytes snapshot) throws DecodeException {
-    return MembersSnapshot.read(host.format(), at, snapshot, epochs);
+  final EpochHistory epochs() {
+    return epochs;
   }
 
   final void restored(Block at, MembersState state) {

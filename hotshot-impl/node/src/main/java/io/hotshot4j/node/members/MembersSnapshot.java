@@ -13,18 +13,18 @@ import java.util.Optional;
 
 /**
  * The members' state at a snapshot. It follows from the snapshot's header and the ends of epochs,
- * apart from what they name only by a hash, which is usually nothing. That rest follows the tree in
- * a snapshot that {@linkplain #hasTree has one}. Other snapshots are the application's own bytes,
- * so they are possible only at blocks where there is no rest.
+ * apart from what they name only by a hash, which is usually nothing. That <em>rest</em> follows
+ * the tree in a snapshot that has one, precedes an application's own bytes, and is attached to a
+ * stream. Without a rest, a snapshot is exactly the application's.
  */
 final class MembersSnapshot {
-  private MembersSnapshot() {}
+  /** Precedes the rest in place of a bare executor's snapshot, which is empty. */
+  private static final Bytes NO_TREE = Bytes.ofLong(0);
 
-  /** Returns whether a snapshot starts with a block tree. That of a bare executor is empty. */
-  static boolean hasTree(ChainFormat format, Bytes snapshot) {
-    return format == ChainFormat.BLOCK_TREE
-        || format == ChainFormat.EXECUTED && !snapshot.isEmpty();
-  }
+  /** The verified state of the members, and the application's unverified snapshot. */
+  record Parts(MembersState state, Bytes own) {}
+
+  private MembersSnapshot() {}
 
   /** A header without a payload or data may be a fallback, which hides a due change. */
   static boolean isPossibleAt(ChainFormat format, Block at) {
@@ -49,38 +49,55 @@ final class MembersSnapshot {
     return writer.toBytes();
   }
 
-  /** Reads and verifies the state. The application checks its own part of the snapshot. */
-  static MembersState read(ChainFormat format, Block at, Bytes snapshot, EpochHistory epochs)
+  /** Adds the members' state to an application's snapshot. */
+  static Bytes join(Bytes own, MembersState state) {
+    Bytes rest = of(Bytes.EMPTY, state);
+    if (rest.isEmpty()) {
+      return own;
+    }
+    return state.base().format() == ChainFormat.GENERAL
+        ? new CanonicalWriter(Integer.BYTES + rest.length() + own.length())
+            .bytes(rest)
+            .raw(own)
+            .toBytes()
+        : ChainFormat.concat(own.isEmpty() ? NO_TREE : own, rest);
+  }
+
+  /** Reverses {@link #join}. */
+  static Parts split(ChainFormat format, Block at, Bytes snapshot, EpochHistory epochs)
+      throws DecodeException {
+    if (format != ChainFormat.GENERAL) {
+      Bytes tree = snapshot.isEmpty() ? snapshot : tree(snapshot);
+      Bytes rest = snapshot.slice(tree.length(), snapshot.length() - tree.length());
+      return new Parts(
+          readRest(format, at, rest, epochs),
+          tree.equals(NO_TREE) && !rest.isEmpty() ? Bytes.EMPTY : tree);
+    }
+    try {
+      return new Parts(readRest(format, at, Bytes.EMPTY, epochs), snapshot);
+    } catch (DecodeException e) {
+      if (!isPossibleAt(format, at) || epochs.membership(at.leaf().epoch()).isEmpty()) {
+        throw e;
+      }
+      CanonicalReader reader = new CanonicalReader(snapshot);
+      Bytes rest = reader.bytes(snapshot.length(), "length of the members' state");
+      return new Parts(readRest(format, at, rest, epochs), reader.raw(reader.remaining()));
+    }
+  }
+
+  /** Verifies a rest against its block, and returns the whole state. */
+  static MembersState readRest(ChainFormat format, Block at, Bytes rest, EpochHistory epochs)
       throws DecodeException {
     if (!isPossibleAt(format, at)) {
       throw new DecodeException("block " + at.height() + " does not show whether a change is due");
     }
-    if (hasTree(format, snapshot)) {
-      return read(format, at, tree(snapshot), snapshot, epochs);
-    }
-    try {
-      return read(format, at, Bytes.EMPTY, Bytes.EMPTY, epochs);
-    } catch (DecodeException e) {
-      if (epochs.membership(at.leaf().epoch()).isEmpty()) {
-        throw e;
-      }
-      throw new DecodeException(
-          "none is possible during a change of members, or once a change has named more than %d"
-              .formatted(HeaderPart.Ending.MAX_LISTED));
-    }
-  }
-
-  private static MembersState read(
-      ChainFormat format, Block at, Bytes tree, Bytes snapshot, EpochHistory epochs)
-      throws DecodeException {
-    CanonicalReader reader = new CanonicalReader(snapshot);
-    reader.raw(tree.length());
+    CanonicalReader reader = new CanonicalReader(rest);
     try {
       MembersState state = readEpochs(format, at, reader, epochs);
       if (at.header().end().isEmpty()) {
         state = readChanges(at, reader, state).at(at);
       }
-      if (!of(tree, state).equals(snapshot)) {
+      if (!of(Bytes.EMPTY, state).equals(rest)) {
         throw new DecodeException("the snapshot has bytes that its block does not commit to");
       }
       return state;

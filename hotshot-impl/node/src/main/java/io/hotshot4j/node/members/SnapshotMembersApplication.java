@@ -34,11 +34,11 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
 
   private Bytes completed(Block at, Bytes own) {
     try {
-      if (MembersSnapshot.hasTree(format, own)) {
-        return MembersSnapshot.of(own, stateAt(at));
+      Bytes snapshot = MembersSnapshot.join(own, stateAt(at));
+      if (format == ChainFormat.GENERAL || own.isEmpty()) {
+        MembersSnapshot.split(format, at, snapshot, epochs());
       }
-      verified(at, own);
-      return own;
+      return snapshot;
     } catch (DecodeException e) {
       throw new CompletionException(e);
     }
@@ -47,15 +47,13 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     try {
-      MembersState state = verified(at, snapshot);
+      MembersSnapshot.Parts parts = MembersSnapshot.split(format, at, snapshot, epochs());
       return inner
-          .restore(
-              at,
-              MembersSnapshot.hasTree(format, snapshot) ? MembersSnapshot.tree(snapshot) : snapshot)
+          .restore(at, parts.own())
           .thenApply(
               commitment -> {
                 if (commitment.equals(at.header().stateCommitment())) {
-                  restored(at, state);
+                  restored(at, parts.state());
                 }
                 return commitment;
               });

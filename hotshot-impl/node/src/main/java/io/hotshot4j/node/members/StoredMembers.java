@@ -122,15 +122,17 @@ final class StoredMembers {
       if (record.isEmpty()) {
         return Optional.empty();
       }
-      // A streamed snapshot has only the application's state, so its header suffices.
       Optional<StoredRecords.Streamed> streamed = StoredRecords.streamed(record.get());
-      StoredRecords.Snapshot snapshot =
-          streamed.isPresent()
-              ? new StoredRecords.Snapshot(streamed.get().block(), Bytes.EMPTY)
-              : StoredRecords.snapshot(record.get());
+      if (streamed.isPresent()) {
+        Block at = streamed.get().block();
+        Bytes rest = StoredRecords.attachment(record.get());
+        return Optional.of(
+            new At(at.height().value(), MembersSnapshot.readRest(format, at, rest, epochs)));
+      }
+      StoredRecords.Snapshot snapshot = StoredRecords.snapshot(record.get());
       Block at = snapshot.block();
-      return Optional.of(
-          new At(at.height().value(), MembersSnapshot.read(format, at, snapshot.state(), epochs)));
+      MembersState state = MembersSnapshot.split(format, at, snapshot.state(), epochs).state();
+      return Optional.of(new At(at.height().value(), state));
     } catch (IOException | DecodeException e) {
       return Optional.empty(); // The engine reports it, and the blocks may be enough.
     }

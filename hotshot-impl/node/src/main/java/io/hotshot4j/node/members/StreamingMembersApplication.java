@@ -8,7 +8,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.chain.AttachedChunks;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -16,20 +18,29 @@ import java.util.concurrent.CompletionStage;
 final class StreamingMembersApplication extends MembersApplication
     implements StreamingSnapshotApplication {
   private final StreamingSnapshotApplication inner;
+  private final ChainFormat format;
 
   StreamingMembersApplication(StreamingSnapshotApplication inner, Host host) {
     super(inner, host);
     this.inner = inner;
+    this.format = host.format();
   }
 
   @Override
   public SnapshotChunks openSnapshot(DecidedBlock at) throws IOException {
+    Bytes rest;
     try {
-      verified(at.block(), Bytes.EMPTY);
+      rest = MembersSnapshot.of(Bytes.EMPTY, stateAt(at.block()));
+      MembersSnapshot.readRest(format, at.block(), rest, epochs());
     } catch (DecodeException e) {
       throw new IOException(e.getMessage(), e);
     }
-    return inner.openSnapshot(innerOf(at));
+    if (rest.length() > AttachedChunks.MAX_BYTES) {
+      throw new IOException(
+          "the members' state has %d bytes, but at most %d are allowed"
+              .formatted(rest.length(), AttachedChunks.MAX_BYTES));
+    }
+    return AttachedChunks.attach(rest, inner.openSnapshot(innerOf(at)));
   }
 
   @Override
@@ -40,7 +51,8 @@ final class StreamingMembersApplication extends MembersApplication
   @Override
   public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
     try {
-      MembersState state = verified(at, Bytes.EMPTY);
+      MembersState state =
+          MembersSnapshot.readRest(format, at, AttachedChunks.of(chunks), epochs());
       return inner.restore(at, chunks).thenRun(() -> restored(at, state));
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);

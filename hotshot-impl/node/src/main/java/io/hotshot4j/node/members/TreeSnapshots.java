@@ -17,8 +17,7 @@ public final class TreeSnapshots {
    * has to check against the block.
    */
   public static Bytes verify(Block at, Bytes snapshot, EpochHistory epochs) throws DecodeException {
-    MembersSnapshot.read(ChainFormat.BLOCK_TREE, at, snapshot, epochs);
-    return MembersSnapshot.tree(snapshot);
+    return MembersSnapshot.split(ChainFormat.BLOCK_TREE, at, snapshot, epochs).own();
   }
 
   /**

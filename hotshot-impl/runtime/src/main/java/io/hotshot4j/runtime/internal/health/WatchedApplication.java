@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.health;
 
+import io.hotshot4j.support.internal.chain.AttachedChunks;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
@@ -56,7 +57,7 @@ public record WatchedApplication(Object target, Callbacks callbacks) implements 
     Object result = null;
     try {
       if (arguments != null && arguments[arguments.length - 1] instanceof SnapshotChunks chunks) {
-        arguments[arguments.length - 1] = renewing(chunks, call);
+        arguments[arguments.length - 1] = AttachedChunks.attach(AttachedChunks.of(chunks), renewing(chunks, call));
       }
       result = method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
@@ -65,7 +66,11 @@ public record WatchedApplication(Object target, Callbacks callbacks) implements 
       callbacks.end(call, result instanceof CompletionStage<?> stage ? stage : null);
     }
     Class<?> type = method.getReturnType();
-    return result != null && (type == SnapshotChunks.class || type == SnapshotVerifier.class)
+    if (type == SnapshotChunks.class && result instanceof SnapshotChunks chunks) {
+ var watched = (SnapshotChunks) proxy(new WatchedApplication(chunks, callbacks), type);
+ return AttachedChunks.attach(AttachedChunks.of(chunks), watched);
+}
+return result != null && type == SnapshotVerifier.class
         ? proxy(new WatchedApplication(result, callbacks), type)
         : result;
   }

@@ -16,13 +16,15 @@ import java.util.Optional;
  *
  * @param block the block
  * @param proof why it is final; about this very block
- * @param content the block's payload, then the application's state unless that is streamed
+ * @param content the block's payload, then the application's state or, if that is streamed, its
+ *     attachment
  * @param chunks the file with the state, if it is streamed
  */
 public record SnapshotRecord(
     Block block, CommitProof proof, Bytes content, Optional<Chunks> chunks) {
   private static final int VERSION = 1;
   private static final int STREAMED_VERSION = 2;
+  private static final int ATTACHED_VERSION = 3;
   private static final int LENGTH_BYTES = 4;
 
   /** A complete file of chunks, and its length in bytes. */
@@ -33,6 +35,26 @@ public record SnapshotRecord(
       Block block, CommitProof proof, Bytes payload, Chunks chunks) {
     return new SnapshotRecord(
         block, proof, of(block, proof, payload, Bytes.EMPTY).content, Optional.of(chunks));
+  }
+
+  /** Returns this streamed snapshot, which has no attachment yet, with one. */
+  public SnapshotRecord with(Bytes attachment) {
+    return attachment.isEmpty()
+        ? this
+        : new SnapshotRecord(
+            block,
+            proof,
+            new CanonicalWriter(content.length() + attachment.length())
+                .raw(content)
+                .raw(attachment)
+                .toBytes(),
+            chunks);
+  }
+
+  /** Returns the attachment of a streamed snapshot, which is usually empty. */
+  public Bytes attachment() {
+    int from = LENGTH_BYTES + block.header().payloadLength();
+    return chunks.isEmpty() ? Bytes.EMPTY : content.slice(from, content.length() - from);
   }
 
   /**
@@ -91,7 +113,10 @@ public record SnapshotRecord(
   public Bytes encoded() {
     CanonicalWriter writer =
         new CanonicalWriter(1024 + content.length())
-            .u8(chunks.isPresent() ? STREAMED_VERSION : VERSION);
+            .u8(
+                chunks.isEmpty()
+                    ? VERSION
+                    : attachment().isEmpty() ? STREAMED_VERSION : ATTACHED_VERSION);
     proof.write(block.write(writer));
     chunks.ifPresent(
         file ->
@@ -102,7 +127,7 @@ public record SnapshotRecord(
   /** Reads what {@link #encoded} gave. */
   public static SnapshotRecord decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    int version = FormatVersion.read(reader, "snapshot record", STREAMED_VERSION);
+    int version = FormatVersion.read(reader, "snapshot record", ATTACHED_VERSION);
     Block block = Block.read(reader);
     CommitProof proof = CommitProof.read(reader);
     if (version == VERSION) {
@@ -116,10 +141,12 @@ public record SnapshotRecord(
         new StreamName(origin == 1, reader.counter("height"), block.header().stateCommitment());
     Chunks chunks = new Chunks(name, reader.counter("length of a snapshot"));
     Bytes payload = reader.bytes(reader.remaining(), "length of a payload");
+    Bytes attachment =
+        version == ATTACHED_VERSION ? reader.raw(Math.max(1, reader.remaining())) : Bytes.EMPTY;
     reader.end();
     if (payload.length() != block.header().payloadLength()) {
       throw new DecodeException("the snapshot's payload does not have the length in its header");
     }
-    return streamed(block, proof, payload, chunks);
+    return streamed(block, proof, payload, chunks).with(attachment);
   }
 }

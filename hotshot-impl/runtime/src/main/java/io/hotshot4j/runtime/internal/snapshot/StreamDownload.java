@@ -2,11 +2,13 @@ package io.hotshot4j.runtime.internal.snapshot;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.support.internal.chain.AttachedChunks;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,7 +18,7 @@ import java.util.stream.IntStream;
 /**
  * A download into a file, which another member's download may extend too. Each chunk is put
  * together from the pieces of one member, so a wrong one shows who sent it. Memory holds one chunk,
- * or the payload, and one window of pieces.
+ * or the payload and the attachment, and one window of pieces.
  */
 final class StreamDownload extends Download {
   private final ChunkFile file;
@@ -125,14 +127,33 @@ final class StreamDownload extends Download {
 
   private Optional<SnapshotRecord> finish() throws IOException, DecodeException {
     Block block = candidate.offer.block();
-    if (!has(file.position(), block.header().payloadLength())) {
+    Optional<Bytes> attachment = attachment(file.position() + block.header().payloadLength());
+    if (attachment.isEmpty() || !has(file.position(), block.header().payloadLength())) {
       return Optional.empty();
     }
     Bytes payload = read(file.position(), block.header().payloadLength());
     if (!payloads.matches(block.header(), payload)) {
       throw new DecodeException("the payload does not match the block");
     }
-    return Optional.of(file.finish(block, candidate.offer.proof(), payload));
+    return Optional.of(file.finish(block, candidate.offer.proof(), payload).with(attachment.get()));
+  }
+
+  /** Returns what follows the payload, once it has arrived. */
+  private Optional<Bytes> attachment(long from) throws DecodeException {
+    if (length() - from < StreamOffers.LENGTH_UNIT) {
+      return Optional.of(Bytes.EMPTY);
+    }
+    if (!has(from, Integer.BYTES)) {
+      return Optional.empty();
+    }
+    long start = from + Integer.BYTES;
+    long most = Math.min(AttachedChunks.MAX_BYTES, length() - start);
+    int length = new CanonicalReader(read(from, Integer.BYTES)).i32();
+    if (length < 1 || length > most) {
+      throw new DecodeException(
+          "its attachment has %d bytes, but must have 1 to %d".formatted(length, most));
+    }
+    return has(start, length) ? Optional.of(read(start, length)) : Optional.empty();
   }
 
   private int index(long position) {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves streamed snapshots: the latest one, and older ones while peers keep asking for them. The
- * content is the file of chunks followed by the block's payload, cut into pieces that fit a frame.
- * Any thread.
+ * content is the file of chunks followed by the block's payload and any attachment, cut into pieces
+ * that fit a frame. Any thread.
  */
 final class StreamOffers {
   /** Requests only the offer for a state, and that the member keep it. */
@@ -77,7 +77,17 @@ final class StreamOffers {
   }
 
   static long length(SnapshotRecord record) {
-    return record.chunks().orElseThrow().length() + record.block().header().payloadLength();
+    return record.chunks().orElseThrow().length()
+        + record.block().header().payloadLength()
+        + trailerLength(record);
+  }
+
+  /**
+   * An attachment is padded to a whole unit, so that the offered length shows that there is one.
+   */
+  private static int trailerLength(SnapshotRecord record) {
+    int length = record.attachment().length();
+    return length == 0 ? 0 : (int) Math.max(LENGTH_UNIT, Integer.BYTES + length);
   }
 
   synchronized void setLatest(Optional<SnapshotRecord> record) {
@@ -178,8 +188,19 @@ final class StreamOffers {
       return head;
     }
     try {
-      Bytes tail = record.payload().slice((int) (from + stored - file.length()), length - stored);
-      return new CanonicalWriter(length).raw(head).raw(tail).toBytes();
+      Bytes attachment = record.attachment();
+      CanonicalWriter piece = new CanonicalWriter(length).raw(head);
+      long skipped = from + stored - file.length();
+      int left = length - stored;
+      Bytes prefix = new CanonicalWriter(Integer.BYTES).i32(attachment.length()).toBytes();
+      for (Bytes part : List.of(record.payload(), prefix, attachment)) {
+        int start = (int) Math.min(skipped, part.length());
+        int count = Math.min(left, part.length() - start);
+        piece.raw(part.slice(start, count));
+        skipped -= start;
+        left -= count;
+      }
+      return piece.raw(Bytes.wrap(new byte[left])).toBytes();
     } catch (DecodeException e) {
       throw new IOException("the snapshot record is damaged: " + e.getMessage(), e);
     }

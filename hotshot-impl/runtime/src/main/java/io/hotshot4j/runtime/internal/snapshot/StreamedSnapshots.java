@@ -6,7 +6,6 @@ import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
@@ -19,6 +18,7 @@ import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.record.StreamName;
+import io.hotshot4j.support.internal.chain.AttachedChunks;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.util.Objects;
@@ -62,7 +62,8 @@ public final class StreamedSnapshots extends Snapshots {
   /** How many snapshots have been begun. On the application lane. */
   private long attempts;
 
-  private record Taking(DecidedBlock at, ChunkFile file, SnapshotChunks chunks, long begunNanos) {}
+  private record Taking(
+      DecidedBlock at, ChunkFile file, SnapshotChunks chunks, Bytes attachment, long begunNanos) {}
 
   /**
    * Creates the loop without starting it.
@@ -206,7 +207,7 @@ public final class StreamedSnapshots extends Snapshots {
       ChunkFile file = files.open(StreamName.of(false, at.block()));
       SnapshotChunks chunks =
           Objects.requireNonNull(application.openSnapshot(at), "openSnapshot returned null");
-      taking.set(new Taking(at, file, chunks, now()));
+      taking.set(new Taking(at, file, chunks, AttachedChunks.of(chunks), now()));
     } catch (IOException | RuntimeException e) {
       // Failure policy: the node continues with its previous snapshot.
       failed(at, e);
@@ -253,7 +254,7 @@ public final class StreamedSnapshots extends Snapshots {
         file.append(chunk.get());
         return false;
       }
-      write(file.finish(at.block(), at.proof(), at.payload().encoded()));
+      write(file.finish(at.block(), at.proof(), at.payload().encoded()).with(current.attachment()));
       if (file.position() >= REPORT_BYTES) {
         info.accept(
             "took the snapshot at height %s (%d bytes) in %d ms"
@@ -309,27 +310,25 @@ public final class StreamedSnapshots extends Snapshots {
     Hash state = record.block().header().stateCommitment();
     return record.chunks().isEmpty()
         ? super.restoration(record)
-        : () -> restore(record.block(), record.chunks().get()).thenApply(done -> state);
+        : () -> restore(record, record.chunks().get()).thenApply(done -> state);
   }
 
   /** Restores a stored snapshot, and verifies it again on the way. On the application lane. */
-  private CompletionStage<Void> restore(Block at, SnapshotRecord.Chunks stored) {
+  private CompletionStage<Void> restore(SnapshotRecord record, SnapshotRecord.Chunks stored) {
     ChunkFile file = files.open(stored.name());
-    return application.restore(
-        at,
-        () -> {
-          if (closed) {
-            throw new IOException("the node is closing");
-          }
-          long before = file.position() / REPORT_BYTES;
-          Optional<Bytes> chunk = file.isComplete() ? Optional.empty() : Optional.of(read(file));
-          if (file.position() / REPORT_BYTES > before) {
-            info.accept(
-                "restored %d of %d bytes of the snapshot"
-                    .formatted(file.position(), stored.length()));
-          }
-          return chunk;
-        });
+    SnapshotChunks chunks = () -> {
+            if (closed) {
+              throw new IOException("the node is closing");
+            }
+            long before = file.position() / REPORT_BYTES;
+            Optional<Bytes> chunk = file.isComplete() ? Optional.empty() : Optional.of(read(file));
+            if (file.position() / REPORT_BYTES > before) {
+              info.accept(
+                  "restored %d of %d bytes of the snapshot"
+                      .formatted(file.position(), stored.length()));
+            }
+            return chunk; };
+return application.restore(record.block(), AttachedChunks.attach(record.attachment(), chunks));
   }
 
   private Bytes read(ChunkFile file) throws IOException {

@@ -52,7 +52,8 @@ public final class ChangesFuzz {
                 input ->
                     Map.entry(
                         MembersSnapshot.tree(input),
-                        MembersSnapshot.read(ChainFormat.BLOCK_TREE, CARRYING, input, EPOCHS)),
+                        MembersSnapshot.split(ChainFormat.BLOCK_TREE, CARRYING, input, EPOCHS)
+                            .state()),
                 read -> MembersSnapshot.of(read.getKey(), read.getValue()))
             .map(Map.Entry::getValue);
     Laws.require(

@@ -1,0 +1,41 @@
+package io.hotshot4j.support.internal.chain;
+
+import java.io.IOException;
+import java.util.Optional;
+import io.hotshot4j.api.app.SnapshotChunks;
+import io.hotshot4j.api.types.Bytes;
+
+/**
+ * A streamed snapshot with data that the state commitment does not cover. The engine stores and
+ * sends this attachment unverified, so the application that restores it must verify it.
+ */
+public interface AttachedChunks extends SnapshotChunks {
+  /** The maximum size of an attachment. */
+  int MAX_BYTES = 16 << 20;
+
+  /** Returns the attachment. Must be called before a chunk is read. */
+  Bytes attachment();
+
+  /** Returns chunks with an attachment. */
+static SnapshotChunks attach(Bytes attachment, SnapshotChunks chunks) {
+ return attachment.isEmpty() ? chunks : new AttachedChunks() {
+ private volatile boolean isTaken;
+
+ @Override public Bytes attachment() { isTaken = true; return attachment; }
+
+ @Override public Optional<Bytes> next() throws IOException {
+  if (!isTaken) { // The node would prune the blocks of a change that its snapshot lacks.
+    throw new IOException("the members' state in the snapshot would be lost: add Members after any extension that wraps its chunks");
+  }
+  return chunks.next();
+ }
+
+ @Override public void close() { chunks.close(); }
+ };
+}
+
+/** Returns the attachment of any chunks. */
+  static Bytes of(SnapshotChunks chunks) {
+    return chunks instanceof AttachedChunks attached ? attached.attachment() : Bytes.EMPTY;
+  }
+}
