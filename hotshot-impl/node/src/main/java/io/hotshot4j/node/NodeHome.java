@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of one node: {@code key.pem}, {@code genesis.json}, {@code consensus/}, and the
- * files of its transport and extensions. It is created on first use. Only a {@linkplain #lock
- * locked} home needs closing. Methods throw a {@link NodeException} if a file cannot be used.
- * Thread-safe.
+ * files of its transport and extensions. Backups include what an extension keeps under {@code
+ * extensions/}. The home is created on first use. Only a {@linkplain #lock locked} home needs
+ * closing. Methods throw a {@link NodeException} if a file cannot be used. Thread-safe.
  */
 public final class NodeHome implements AutoCloseable {
   /** {@link #isInUse} holds the lock for a moment, so locking is retried for about a second. */
@@ -205,14 +205,23 @@ public final class NodeHome implements AutoCloseable {
     return directory.resolve("unfinished-import");
   }
 
-  /** Returns why nothing may use the blocks here, if an import with a checkpoint is unfinished. */
+  /**
+   * Returns why nothing may use the blocks here, if a restore or an import with a checkpoint is
+   * unfinished.
+   */
   public Optional<String> unfinishedImport() {
     try {
+      String mark = Files.readString(importMark()).strip();
+      if (mark.equals("restore")) {
+        return Optional.of(
+            "a restore into %s has not finished: move away everything but key.pem and genesis.json, and restore again"
+                .formatted(directory));
+      }
       return Optional.of(
           ("an import with --checkpoint %s into %s has not succeeded, so the blocks there may be"
                   + " forged: import again with that checkpoint or a later one, or use a new"
                   + " directory")
-              .formatted(Files.readString(importMark()).strip(), directory));
+              .formatted(mark, directory));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {

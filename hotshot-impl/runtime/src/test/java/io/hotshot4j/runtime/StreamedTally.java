@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime;
 
-import io.hotshot4j.support.internal.chain.AttachedChunks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.app.DecidedBlock;
@@ -13,6 +12,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.chain.AttachedChunks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 class StreamedTally extends Tally implements StreamingSnapshotApplication {
   final AtomicInteger open = new AtomicInteger();
   Bytes attachment = Bytes.EMPTY;
-private final List<Integer> lengths;
+  private final List<Integer> lengths;
 
   /** With chunks that are longer and shorter than a frame. */
   StreamedTally() {
@@ -56,20 +56,21 @@ private final List<Integer> lengths;
     State fixed = state;
     snapshots.incrementAndGet();
     open.incrementAndGet();
-    SnapshotChunks chunks = new SnapshotChunks() {
-      private int next;
+    SnapshotChunks chunks =
+        new SnapshotChunks() {
+          private int next;
 
-      @Override
-      public Optional<Bytes> next() {
-        return next > lengths.size() ? Optional.empty() : Optional.of(produce(fixed, next++));
-      }
+          @Override
+          public Optional<Bytes> next() {
+            return next > lengths.size() ? Optional.empty() : Optional.of(produce(fixed, next++));
+          }
 
-      @Override
-      public void close() {
-        open.decrementAndGet();
-      }
-    };
-return AttachedChunks.attach(attachment, chunks);
+          @Override
+          public void close() {
+            open.decrementAndGet();
+          }
+        };
+    return AttachedChunks.attach(attachment, chunks);
   }
 
   Bytes produce(State of, int index) {

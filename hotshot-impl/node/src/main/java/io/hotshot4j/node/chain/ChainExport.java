@@ -51,8 +51,9 @@ final class ChainExport {
   }
 
   /**
-   * Writes a backup, which adds the node's public key, its payload shares and optionally its
-   * private key. The safety record is omitted, because a copy is stale as soon as it is written.
+   * Writes a backup, which adds the node's public key, its payload shares, the {@link HomeTable
+   * files that it cannot rebuild} and optionally its private key. The safety record is omitted,
+   * because a copy is stale as soon as it is written.
    */
   ChainReport backup(boolean withKey) throws IOException {
     if (settings.needsSnapshot && state.first() > 1 && state.snapshot.isEmpty()) {
@@ -70,7 +71,7 @@ final class ChainExport {
           state.home.keyFile()
               + " does not exist: if the key is elsewhere, omit it (no --with-key) and back up that file separately");
     }
-    copy(ChainFile.END_SIGNATURES, state.home.path().resolve(ChainFile.END_SIGNATURES_FILE));
+    HomeTable.forEachCopied(state.home.path(), file::file);
     for (Bytes block : CertifiedBlocks.toBackUp(state)) {
       file.record(ChainFile.CERTIFIED, block);
     }

@@ -19,6 +19,10 @@ final class ChainFile {
   static final byte END = 7;
   static final byte END_SIGNATURES = 8;
   static final byte CHUNK = 9;
+  static final byte FILE = 10;
+  static final byte PIECE = 11;
+
+  static final int PIECE_BYTES = 1 << 20;
 
   static final String END_SIGNATURES_FILE = "end-signatures";
   static final String BLOCK_TREE_FILE = "block-tree";
@@ -55,7 +59,8 @@ final class ChainFile {
     // A share and its proof are together shorter than twice the payload.
     long block = 2L * genesis.maxBlockBytes() + MAX_BESIDE_PAYLOAD;
     return switch (type) {
-      case MEMBER -> 1 << 10;
+      case MEMBER, FILE -> 1 << 10;
+      case PIECE -> PIECE_BYTES;
       case KEY -> 1 << 16;
       case BLOCK, CERTIFIED -> block;
       case SNAPSHOT -> block + settings.maxSnapshotBytes;

@@ -12,12 +12,14 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -49,6 +51,7 @@ final class ChainFileReader {
 
   private final DataInputStream in;
   private final Settings settings;
+  private final FileSink files;
   private final Map<Byte, Bytes> extras = new HashMap<>();
   private @Nullable Bytes tree;
   private @Nullable PublicKey member;
@@ -59,13 +62,30 @@ final class ChainFileReader {
   private byte type;
   private Bytes data = Bytes.EMPTY;
 
+  /** Receives the copied files of a backup. It must write each content exactly once. */
+  interface FileSink {
+    void accept(String name, DurableFiles.Content content) throws IOException;
+  }
+
+  /** Verifies the copied files, and discards them. */
+  ChainFileReader(String name, InputStream in, ChainFile.Kind kind, Settings settings) {
+    this(
+        name,
+        in,
+        kind,
+        settings,
+        (file, content) -> content.writeTo(OutputStream.nullOutputStream()));
+  }
+
   /**
    * Reads the records before the blocks, and that of the first block.
    *
    * @param name the file name, for messages
    * @throws NodeException if the file is of another kind, or damaged
    */
-  ChainFileReader(String name, InputStream in, ChainFile.Kind kind, Settings settings) {
+  ChainFileReader(
+      String name, InputStream in, ChainFile.Kind kind, Settings settings, FileSink files) {
+    this.files = files;
     this.name = name;
     this.kind = kind;
     this.settings = settings;
@@ -117,7 +137,10 @@ final class ChainFileReader {
   private void keepExtra() {
     switch (type) {
       case ChainFile.MEMBER -> member = publicKey();
-      case ChainFile.KEY, ChainFile.END_SIGNATURES -> extras.put(type, data);
+      case ChainFile.KEY -> extras.put(type, data);
+      case ChainFile.END_SIGNATURES ->
+          file(ChainFile.END_SIGNATURES_FILE, out -> out.write(data.toByteArray()));
+      case ChainFile.FILE -> file();
       case ChainFile.SNAPSHOT -> tree = extras.put(type, data);
       case ChainFile.CERTIFIED -> {
         if (certified.size() == CommitProof.MAX_PATH) {
@@ -135,6 +158,39 @@ final class ChainFileReader {
     }
   }
 
+  private void file() {
+    try {
+      CanonicalReader head = new CanonicalReader(data);
+      long length = head.counter("the length of a file");
+      file(head.raw(head.remaining()).utf8(), out -> copyPieces(length, out));
+    } catch (DecodeException e) {
+      throw damaged(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void file(String file, DurableFiles.Content content) {
+    if (!HomeTable.mayCopy(file)) {
+      throw new NodeException(
+          "%s has the file '%s', but this version restores only %s"
+              .formatted(name, file.replaceAll("[^ -~]", "?"), HomeTable.Origin.COPIED.names()));
+    }
+    try {
+      files.accept(file, content);
+    } catch (IOException e) {
+      throw new NodeException("cannot restore " + file + ": " + Problems.describe(e), e);
+    }
+  }
+
+  private void copyPieces(long length, OutputStream out) throws IOException {
+    for (long left = length; left > 0; left -= data.length()) {
+      record(genesis);
+      if (type != ChainFile.PIECE || data.length() > left) {
+        throw misplaced("the last " + left + " bytes of a file");
+      }
+      out.write(data.toByteArray());
+    }
+  }
+
   private PublicKey publicKey() {
     try {
       return new PublicKey(data);
@@ -148,7 +204,7 @@ final class ChainFileReader {
     return Optional.ofNullable(member);
   }
 
-  /** Returns the unverified key file, signatures on ends, or snapshot record. */
+  /** Returns the unverified key file or snapshot record. */
   Optional<Bytes> extra(byte wanted) {
     return Optional.ofNullable(extras.get(wanted));
   }

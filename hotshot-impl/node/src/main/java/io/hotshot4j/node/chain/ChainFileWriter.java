@@ -7,7 +7,13 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.storage.GenesisFile;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -37,6 +43,30 @@ final class ChainFileWriter {
     all.add(0, new CanonicalWriter(4).i32(parts.stream().mapToInt(Bytes::length).sum()).toBytes());
     all.add(proof);
     record(ChainFile.BLOCK, all);
+  }
+
+  /** Writes a file of the home with the length that it has now, unless it has just been deleted. */
+  void file(String name, Path source) throws IOException {
+    if (!HomeTable.mayCopy(name)) {
+      throw new NodeException(
+          source
+              + " cannot be backed up: a name may have up to 200 ASCII letters, digits and . _ + = @ -");
+    }
+    try (SeekableByteChannel channel = Files.newByteChannel(source)) {
+      long length = channel.size();
+      record(ChainFile.FILE, new CanonicalWriter(64).i64(length).raw(Bytes.ofUtf8(name)).toBytes());
+      InputStream in = Channels.newInputStream(channel);
+      for (long left = length; left > 0; ) {
+        byte[] piece = in.readNBytes((int) Math.min(left, ChainFile.PIECE_BYTES));
+        if (piece.length == 0) {
+          throw new IOException(source + " has shrunk during the backup: try again");
+        }
+        record(ChainFile.PIECE, Bytes.wrap(piece));
+        left -= piece.length;
+      }
+    } catch (NoSuchFileException e) {
+      // The node no longer needs it.
+    }
   }
 
   /** Writes a record, unless a reader would refuse its size. */

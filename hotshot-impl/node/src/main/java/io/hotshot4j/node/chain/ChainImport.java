@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Imports a chain from an untrusted file into a node's storage. A block is written once it is known
  * to be final and to extend the previous block. An interrupted import can be repeated with the same
- * file. A node can also start on a partial import, unless it had a checkpoint ({@link
- * ImportGuard}), or the chain begins above block 1 and its snapshot has not been imported yet.
+ * file. A node can also start on a partial import, unless it was a restore or had a checkpoint
+ * ({@link ImportGuard}), or the chain begins above block 1 and its snapshot has not been imported
+ * yet.
  */
 final class ChainImport {
   /** The number of blocks that are verified in parallel. */
@@ -73,6 +74,11 @@ final class ChainImport {
   /** Why the file ends early. It is thrown once the blocks before that are written. */
   private @Nullable NodeException early;
 
+  /** Writes the other files of a home whose chain is durable, before any node may start on it. */
+  interface Completion {
+    void run() throws IOException;
+  }
+
   private ChainImport(
       Path place,
       Settings settings,
@@ -99,7 +105,8 @@ final class ChainImport {
    *
    * @throws NodeException with the height of the first error
    */
-  static ChainReport run(NodeHome target, Settings settings, ChainFileReader file)
+  static ChainReport run(
+      NodeHome target, Settings settings, ChainFileReader file, Completion completion)
       throws IOException {
     settings.genesis.ifPresent(genesis -> requireSame(file, genesis, "the expected genesis"));
     settings.checkpoint.ifPresent(trusted -> ImportGuard.requireCheckpoint(file, trusted));
@@ -107,23 +114,25 @@ final class ChainImport {
       Path place = home.path();
       home.genesis().ifPresent(genesis -> requireSame(file, genesis, "the genesis in " + place));
       Epochs epochs = importedEpochs(home, file.genesis);
-      ImportGuard guard = new ImportGuard(home, settings.checkpoint);
+      ImportGuard guard = new ImportGuard(home, settings.checkpoint, file.kind);
+      ChainReport report;
       try {
         if (!home.hasRun()) {
           guard.beforeWrite();
         }
         home.store(file.genesis);
-        ChainReport report;
         try (FileStorage storage = FileStorage.open(home.consensus())) {
           report = new ChainImport(place, settings, file, storage, epochs, guard).run();
         }
-        guard.release();
-        return report;
+
       } catch (NodeException | IOException e) {
         throw guard.undo(String.valueOf(e.getMessage()), e);
       } catch (CompletionException e) {
         throw guard.undo("cannot write to " + place + ": " + Problems.describe(e.getCause()), e);
       }
+      completion.run();
+      guard.release();
+      return report;
     }
   }
 

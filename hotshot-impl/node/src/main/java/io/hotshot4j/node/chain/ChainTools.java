@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -105,8 +106,10 @@ public final class ChainTools {
   }
 
   /**
-   * Durably writes a new file with the genesis, the blocks and, if the chain is pruned, the
-   * snapshot. It contains neither the private key nor the safety record.
+   * Durably writes a new file with the genesis, the blocks, the snapshot of a pruned chain, the
+   * other files that a node cannot rebuild, and the directory {@code extensions/}. It omits the
+   * private key, the safety record, pending transactions and {@linkplain #unknownFiles unknown
+   * files}.
    */
   public ChainReport backup(Path file) {
     return write(file, export -> export.backup(false));
@@ -118,9 +121,17 @@ public final class ChainTools {
   }
 
   /**
+   * Returns the names in the home that no node writes. Backups omit them, because they may be
+   * secrets or open databases.
+   */
+  public List<String> unknownFiles() {
+    return run(1, () -> HomeTable.unknown(home.requireReadable()));
+  }
+
+  /**
    * Verifies a backup and durably fills the home, which may hold only the same node's {@code
    * key.pem} and {@code genesis.json}. A member that starts on it signs nothing until a quorum of
-   * the other members has reported its progress.
+   * the other members has reported its progress. No node starts on an interrupted restore.
    */
   public Restored restore(Path file) {
     return run(1, () -> Restore.run(home, settings, file));
@@ -168,7 +179,7 @@ public final class ChainTools {
    */
   public ChainReport importChain(InputStream in, String name) {
     var file = new ChainFileReader(name, in, ChainFile.Kind.EXPORT, settings);
-    return run(1, () -> ChainImport.run(home, settings, file));
+    return run(1, () -> ChainImport.run(home, settings, file, () -> {}));
   }
 
   /** Verifies and returns the epochs that a node would start with. */

@@ -18,11 +18,16 @@ import java.util.stream.Stream;
 /**
  * Keeps nodes away from the blocks of an import with a checkpoint until it has succeeded. Blocks
  * are stored as they are read, and those that a former committee has forged show only at the
- * checkpoint. The directory is marked before the first write, so a killed import is covered too.
+ * checkpoint. The directory is marked before the first write, so a killed import is covered too. A
+ * restore is always guarded, because a part of a backup lacks blocks and proofs.
  */
 final class ImportGuard {
   private final NodeHome home;
   private final Optional<Checkpoint> checkpoint;
+
+  /** The content of the mark, if this job needs one. */
+  private final Optional<String> mark;
+
   private final boolean hadChain;
   private final boolean hadGenesis;
 
@@ -36,7 +41,12 @@ final class ImportGuard {
    *
    * @throws NodeException if it holds an unfinished import that this one would not confirm
    */
-  ImportGuard(NodeHome home, Optional<Checkpoint> checkpoint) throws IOException {
+  ImportGuard(NodeHome home, Optional<Checkpoint> checkpoint, ChainFile.Kind kind)
+      throws IOException {
+    this.mark =
+        kind == ChainFile.Kind.BACKUP
+            ? Optional.of("restore")
+            : checkpoint.map(Checkpoint::toString);
     this.home = home;
     this.checkpoint = checkpoint;
     this.hadChain = home.hasRun();
@@ -94,10 +104,10 @@ final class ImportGuard {
     }
   }
 
-  /** Durably marks the directory, if the import has a checkpoint. */
+  /** Durably marks the directory, if the job needs that. */
   void beforeWrite() throws IOException {
-    if (!marked && checkpoint.isPresent()) {
-      DurableFiles.write(home.importMark(), Bytes.ofUtf8(checkpoint.get() + "\n").toByteArray());
+    if (!marked && mark.isPresent()) {
+      DurableFiles.write(home.importMark(), Bytes.ofUtf8(mark.get() + "\n").toByteArray());
       marked = true;
     }
   }
@@ -110,13 +120,13 @@ final class ImportGuard {
   }
 
   /**
-   * Deletes what a failed import with a checkpoint has created. The log cannot be cut back to an
-   * earlier import, so such a directory stays marked. The storage must be closed.
+   * Deletes what a failed, guarded job has created. The log cannot be cut back to an earlier
+   * import, so such a directory stays marked. The storage must be closed.
    *
    * @return the failure to report
    */
   NodeException undo(String message, Exception failure) {
-    if (checkpoint.isPresent() && !hadChain) {
+    if (mark.isPresent() && !hadChain) {
       try {
         deleteChain();
         release();

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.NewFile;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
@@ -44,13 +45,19 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
     }
     try (InputStream in = Files.newInputStream(file)) {
       var reader = new ChainFileReader(file.toString(), in, ChainFile.Kind.BACKUP, settings);
-      ChainReport chain = ChainImport.run(home, settings, reader);
-      write(
-          home.path().resolve(ChainFile.END_SIGNATURES_FILE),
-          reader.extra(ChainFile.END_SIGNATURES));
-      // Last, because a node that finds only its key behaves as a new one.
       Optional<Bytes> key = reader.extra(ChainFile.KEY);
-      write(home.keyFile(), key.filter(any -> !hadKey));
+      ChainReport chain =
+          ChainImport.run(
+              home,
+              settings,
+              reader,
+              () -> {
+                copyFiles(home, settings, file);
+                // Last, because a node that finds only its key behaves as a new one.
+                if (key.isPresent() && !hadKey) {
+                  NewFile.write(home.keyFile(), out -> out.write(key.get().toByteArray()));
+                }
+              });
       Membership present = reader.epochs.at(new BlockHeight(chain.last()).next());
       return new Restore(chain, present, reader.member(), hadKey || key.isPresent());
     }
@@ -98,9 +105,18 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
     }
   }
 
-  private static void write(Path file, Optional<Bytes> content) throws IOException {
-    if (content.isPresent()) {
-      NewFile.write(file, out -> out.write(content.get().toByteArray()));
+  private static void copyFiles(NodeHome home, Settings settings, Path backup) throws IOException {
+    ChainFileReader.FileSink files =
+        (name, content) -> {
+          Path file = home.path().toAbsolutePath().resolve(name);
+          DurableFiles.createDirectories(file.resolveSibling(""));
+          Files.deleteIfExists(
+              file); // One that was replaced during the backup may be listed twice.
+          NewFile.write(file, content);
+        };
+    try (InputStream in = Files.newInputStream(backup)) {
+      var unused =
+          new ChainFileReader(backup.toString(), in, ChainFile.Kind.BACKUP, settings, files);
     }
   }
 

@@ -29,9 +29,12 @@ import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -168,6 +171,118 @@ class ChainToolsTest {
         () -> tools(home).maxSnapshotBytes(1).backup(other));
     assertRefused("belongs to another application", () -> ChainTools.of(home).backup(other));
     assertTrue(Files.notExists(other));
+  }
+
+  private void decideABlock() throws IOException {
+    try (HotShotNode node =
+        start(home, new Counter(), NodeOptions.defaults().withStartMode(StartMode.FOUNDING))) {
+      add(node);
+    }
+  }
+
+  private void put(String name, String content) throws IOException {
+    Path path = home.path().resolve(name);
+    Files.createDirectories(path.resolveSibling(""));
+    Files.writeString(path, content);
+  }
+
+  @Test
+  void aBackupHasTheFilesThatCannotBeRebuiltAndNoOthers() throws IOException {
+    decideABlock();
+    List<String> copied =
+        List.of(
+            "executed-block-tree",
+            "exits/copied",
+            "exits/block-7",
+            "tree-from-peer",
+            "tree-confirmed",
+            "end-signatures",
+            "light-clients",
+            "extensions/mine/large");
+    List<String> omitted =
+        List.of("accepted.log", "exits/block-8.new", "payer.key", "query/a", "consensus/novel");
+    for (String name : copied) {
+      put(name, name.repeat(name.endsWith("large") ? 110_000 : name.startsWith("tree") ? 0 : 1));
+    }
+    for (String name : omitted) {
+      put(name, name);
+    }
+    List<String> order = new ArrayList<>();
+    HomeTable.forEachCopied(home.path(), (name, path) -> order.add(name));
+    assertEquals(copied, order);
+
+    tools(home).backup(file);
+    tools(empty).restore(file);
+    for (String name : copied) {
+      assertEquals(-1, Files.mismatch(home.path().resolve(name), empty.path().resolve(name)), name);
+    }
+    omitted.forEach(name -> assertTrue(Files.notExists(empty.path().resolve(name)), name));
+    assertTrue(Files.notExists(empty.keyFile()));
+    assertEquals(List.of("consensus/novel", "payer.key"), tools(home).unknownFiles());
+    empty.lock().close();
+
+    Files.createSymbolicLink(home.path().resolve("extensions/far"), temporary.resolve("unmounted"));
+    assertRefused("is its disk mounted", () -> tools(home).backup(temporary.resolve("other")));
+  }
+
+  /** Returns a copy of the backup with another record after the first one. */
+  private Path with(byte type, Bytes data) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    int at = 17 + ByteBuffer.wrap(bytes).getInt(9);
+    var out = new ByteArrayOutputStream();
+    out.write(bytes, 0, at);
+    new ChainFileWriter(out, home.genesis().orElseThrow(), new Settings()).record(type, data);
+    out.write(bytes, at, bytes.length - at);
+    return Files.write(temporary.resolve("changed"), out.toByteArray());
+  }
+
+  private Path withFile(String name, long length) throws IOException {
+    return with(
+        ChainFile.FILE, new CanonicalWriter(64).i64(length).raw(Bytes.ofUtf8(name)).toBytes());
+  }
+
+  @Test
+  void aRestoreWritesOnlyWhatABackupMayHold() throws IOException {
+    decideABlock();
+    tools(home).backup(file);
+    for (String name :
+        List.of(
+            "../out",
+            "exits/../../out",
+            temporary.resolve("out").toString(),
+            "exits/a\\..\\..\\b",
+            "exits//a",
+            "exits/",
+            "",
+            "consensus/safety",
+            "key.pem",
+            "accepted.log")) {
+      assertRefused("restores only", () -> tools(empty).restore(withFile(name, 0)));
+    }
+    assertRefused("bytes of a file", () -> tools(empty).restore(withFile("exits/a", 1L << 40)));
+    assertTrue(empty.isUnused());
+
+    tools(empty).restore(with(ChainFile.END_SIGNATURES, Bytes.ofUtf8("of release 4")));
+    assertEquals("of release 4", Files.readString(empty.path().resolve("end-signatures")));
+  }
+
+  @Test
+  void noNodeStartsOnAnInterruptedRestore() throws IOException {
+    decideABlock();
+    put("exits/a/b", "proof");
+    tools(home).backupWithKey(file);
+    assertRefused("cannot restore exits/a/b", () -> tools(empty).restore(withFile("exits/a", 0)));
+    assertRefused("has not finished", empty::lock);
+
+    NodeHome killed = NodeHome.of(temporary.resolve("killed"));
+    Progress kill =
+        (step, done, total) -> {
+          if (step.equals("blocks imported")) {
+            throw new IllegalStateException();
+          }
+        };
+    assertThrows(IllegalStateException.class, () -> tools(killed).progress(kill).restore(file));
+    assertRefused("has not finished", killed::lock);
   }
 
   private static StoredRecords.Signed signed(StorageView view) {

@@ -158,11 +158,11 @@ class StoredMembersTest {
     assertEquals(any.treeBelow(1).encoded(), any.snapshot());
     any.carry(approved(any.membership(), 1, roster(0, 5)));
     SampleNode joined = any.newcomer();
-assertFalse(joined.restores(any.treeBelow(2).encoded()), "a hidden change");
-assertTrue(joined.restores(any.snapshot()));
-assertEquals(observed(any), observed(joined));
-any.keepSnapshot();
-any.prunedBelow = 3;
+    assertFalse(joined.restores(any.treeBelow(2).encoded()), "a hidden change");
+    assertTrue(joined.restores(any.snapshot()));
+    assertEquals(observed(any), observed(joined));
+    any.keepSnapshot();
+    any.prunedBelow = 3;
     // This fallback block looks like one of an untouched epoch, although it changes the state.
     any.decide(any.block(1, Bytes.EMPTY));
     assertNoSnapshot(any);
@@ -217,16 +217,16 @@ any.prunedBelow = 3;
   }
 
   @Test
-void anEmptySnapshotCarriesAChange() throws Exception {
- SampleNode bare = new SampleNode(genesis(0, 4), ChainFormat.EXECUTED);
- bare.carry(approved(bare.membership(), 1, roster(0, 5)));
- Bytes snapshot = MembersSnapshot.join(Bytes.EMPTY, bare.application.stateAt(bare.tip()));
- var parts = MembersSnapshot.split(bare.format, bare.tip(), snapshot, bare.epochs);
- assertEquals(Bytes.EMPTY, parts.own());
- assertTrue(parts.state().due().isPresent());
-}
+  void anEmptySnapshotCarriesAChange() throws Exception {
+    SampleNode bare = new SampleNode(genesis(0, 4), ChainFormat.EXECUTED);
+    bare.carry(approved(bare.membership(), 1, roster(0, 5)));
+    Bytes snapshot = MembersSnapshot.join(Bytes.EMPTY, bare.application.stateAt(bare.tip()));
+    var parts = MembersSnapshot.split(bare.format, bare.tip(), snapshot, bare.epochs);
+    assertEquals(Bytes.EMPTY, parts.own());
+    assertTrue(parts.state().due().isPresent());
+  }
 
-private static void assertNoSnapshot(SampleNode of) {
+  private static void assertNoSnapshot(SampleNode of) {
     assertThrows(CompletionException.class, of::snapshot);
     assertFalse(of.newcomer().restores(of.treeBelow(of.tip().height().value()).encoded()));
   }

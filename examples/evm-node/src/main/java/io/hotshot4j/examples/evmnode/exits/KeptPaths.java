@@ -56,7 +56,8 @@ record KeptPaths(Path directory) {
 
   private Hash root(ChainReader chain, int level, long index) {
     long last = ((index + 1) << level) - 1;
-    long oldest = chain.oldest();
+    // A restored node may have older blocks than its tree, and has copied their paths already.
+    long oldest = Math.max(chain.oldest(), chain.provableFrom());
     if (last >= oldest) {
       return ending(chain, last, level);
     }

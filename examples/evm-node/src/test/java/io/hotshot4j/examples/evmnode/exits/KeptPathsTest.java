@@ -47,6 +47,9 @@ class KeptPathsTest {
               new Class<?>[] {ChainReader.class},
               (proxy, method, arguments) -> {
                 if (method.getName().equals("oldest")) {
+                  return 1L; // As after a restore.
+                }
+                if (method.getName().equals("provableFrom")) {
                   return oldest;
                 }
                 int height = Math.toIntExact((Long) arguments[0]);

@@ -4,6 +4,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "sequencer backup",
     description =
-        "Writes the chain and the genesis of a state directory to a checksummed file. The sequencer"
+        "Writes the chain, and the files that cannot be rebuilt, to a checksummed file. The sequencer"
             + " may be running. The safety record is not included, so a restored member rejoins: it"
             + " asks the other members for their progress before it signs.")
 final class BackupProgram extends StateProgram {
@@ -40,13 +41,9 @@ final class BackupProgram extends StateProgram {
     Path to = Objects.requireNonNull(file);
     ChainTools tools = tools(from);
     say("saved " + timed(() -> withKey ? tools.backupWithKey(to) : tools.backup(to)) + " to " + to);
-    Path exits = from.resolve("exits");
-    if (Files.isDirectory(exits)) {
-      say(
-          ("the backup does not include the proofs of withdrawals: copy %s now, and put it into"
-                  + " the restored directory before the node starts. With --retain, that may not be"
-                  + " enough; see doc/guide/recovery.md#limits-with-a-bridge")
-              .formatted(exits));
+    List<String> unknown = tools.unknownFiles();
+    if (!unknown.isEmpty()) {
+      say("the backup omits files that the node has not written: " + String.join(", ", unknown));
     }
     if (!withKey) {
       Path key = NodeHome.of(from).keyFile();

@@ -1,12 +1,12 @@
 package io.hotshot4j.runtime.internal.health;
 
-import io.hotshot4j.support.internal.chain.AttachedChunks;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.support.internal.chain.AttachedChunks;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -57,7 +57,8 @@ public record WatchedApplication(Object target, Callbacks callbacks) implements 
     Object result = null;
     try {
       if (arguments != null && arguments[arguments.length - 1] instanceof SnapshotChunks chunks) {
-        arguments[arguments.length - 1] = AttachedChunks.attach(AttachedChunks.of(chunks), renewing(chunks, call));
+        arguments[arguments.length - 1] =
+            AttachedChunks.attach(AttachedChunks.of(chunks), renewing(chunks, call));
       }
       result = method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
@@ -67,10 +68,10 @@ public record WatchedApplication(Object target, Callbacks callbacks) implements 
     }
     Class<?> type = method.getReturnType();
     if (type == SnapshotChunks.class && result instanceof SnapshotChunks chunks) {
- var watched = (SnapshotChunks) proxy(new WatchedApplication(chunks, callbacks), type);
- return AttachedChunks.attach(AttachedChunks.of(chunks), watched);
-}
-return result != null && type == SnapshotVerifier.class
+      var watched = (SnapshotChunks) proxy(new WatchedApplication(chunks, callbacks), type);
+      return AttachedChunks.attach(AttachedChunks.of(chunks), watched);
+    }
+    return result != null && type == SnapshotVerifier.class
         ? proxy(new WatchedApplication(result, callbacks), type)
         : result;
   }

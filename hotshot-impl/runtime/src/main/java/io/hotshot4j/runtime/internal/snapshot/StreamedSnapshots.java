@@ -316,19 +316,21 @@ public final class StreamedSnapshots extends Snapshots {
   /** Restores a stored snapshot, and verifies it again on the way. On the application lane. */
   private CompletionStage<Void> restore(SnapshotRecord record, SnapshotRecord.Chunks stored) {
     ChunkFile file = files.open(stored.name());
-    SnapshotChunks chunks = () -> {
-            if (closed) {
-              throw new IOException("the node is closing");
-            }
-            long before = file.position() / REPORT_BYTES;
-            Optional<Bytes> chunk = file.isComplete() ? Optional.empty() : Optional.of(read(file));
-            if (file.position() / REPORT_BYTES > before) {
-              info.accept(
-                  "restored %d of %d bytes of the snapshot"
-                      .formatted(file.position(), stored.length()));
-            }
-            return chunk; };
-return application.restore(record.block(), AttachedChunks.attach(record.attachment(), chunks));
+    SnapshotChunks chunks =
+        () -> {
+          if (closed) {
+            throw new IOException("the node is closing");
+          }
+          long before = file.position() / REPORT_BYTES;
+          Optional<Bytes> chunk = file.isComplete() ? Optional.empty() : Optional.of(read(file));
+          if (file.position() / REPORT_BYTES > before) {
+            info.accept(
+                "restored %d of %d bytes of the snapshot"
+                    .formatted(file.position(), stored.length()));
+          }
+          return chunk;
+        };
+    return application.restore(record.block(), AttachedChunks.attach(record.attachment(), chunks));
   }
 
   private Bytes read(ChunkFile file) throws IOException {

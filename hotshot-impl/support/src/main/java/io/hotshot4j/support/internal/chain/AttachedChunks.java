@@ -1,9 +1,9 @@
 package io.hotshot4j.support.internal.chain;
 
-import java.io.IOException;
-import java.util.Optional;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.types.Bytes;
+import java.io.IOException;
+import java.util.Optional;
 
 /**
  * A streamed snapshot with data that the state commitment does not cover. The engine stores and
@@ -17,24 +17,35 @@ public interface AttachedChunks extends SnapshotChunks {
   Bytes attachment();
 
   /** Returns chunks with an attachment. */
-static SnapshotChunks attach(Bytes attachment, SnapshotChunks chunks) {
- return attachment.isEmpty() ? chunks : new AttachedChunks() {
- private volatile boolean isTaken;
+  static SnapshotChunks attach(Bytes attachment, SnapshotChunks chunks) {
+    return attachment.isEmpty()
+        ? chunks
+        : new AttachedChunks() {
+          private volatile boolean isTaken;
 
- @Override public Bytes attachment() { isTaken = true; return attachment; }
+          @Override
+          public Bytes attachment() {
+            isTaken = true;
+            return attachment;
+          }
 
- @Override public Optional<Bytes> next() throws IOException {
-  if (!isTaken) { // The node would prune the blocks of a change that its snapshot lacks.
-    throw new IOException("the members' state in the snapshot would be lost: add Members after any extension that wraps its chunks");
+          @Override
+          public Optional<Bytes> next() throws IOException {
+            if (!isTaken) { // The node would prune the blocks of a change that its snapshot lacks.
+              throw new IOException(
+                  "the members' state in the snapshot would be lost: add Members after any extension that wraps its chunks");
+            }
+            return chunks.next();
+          }
+
+          @Override
+          public void close() {
+            chunks.close();
+          }
+        };
   }
-  return chunks.next();
- }
 
- @Override public void close() { chunks.close(); }
- };
-}
-
-/** Returns the attachment of any chunks. */
+  /** Returns the attachment of any chunks. */
   static Bytes of(SnapshotChunks chunks) {
     return chunks instanceof AttachedChunks attached ? attached.attachment() : Bytes.EMPTY;
   }

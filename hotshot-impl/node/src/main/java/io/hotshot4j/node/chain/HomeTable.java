@@ -1,0 +1,158 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.node.NodeHome;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Accounts for every file of a home. It covers all kinds of node, so that the tools make a complete
+ * backup without being told the kind.
+ */
+final class HomeTable {
+  private static final String EXITS_MARK = "exits/copied";
+
+  /** How a restored node gets a file. A name that ends with a slash covers a whole directory. */
+  enum Origin {
+    /** The backup has its content in records that a restore verifies. */
+    CHAIN(
+        "genesis.json",
+        "block-tree",
+        "consensus/ends",
+        "consensus/log-*",
+        "consensus/snapshot",
+        "consensus/snapshot-*"),
+
+    /**
+     * Copied unchanged, in this order, after the blocks have been chosen. A node writes proofs,
+     * then their mark, then the tree, and then prunes its log. Reading in the reverse order gives
+     * each copy all that it relies on.
+     */
+    COPIED(
+        "executed-block-tree",
+        EXITS_MARK,
+        "exits/",
+        "tree-from-peer",
+        "tree-confirmed",
+        "end-signatures",
+        "light-clients",
+        "extensions/"),
+
+    /** In the backup only on request. */
+    KEY("key.pem"),
+
+    /** An old copy would let the node sign twice, or submit decided transactions again. */
+    NEVER("consensus/safety", "accepted.log", "accepted.size"),
+
+    /** The node rebuilds it, or does not need it. */
+    REBUILT(
+        "query/",
+        "latest-tree",
+        "peers",
+        "timing.json",
+        "unfinished-import",
+        "lock",
+        "lock.jvm",
+        "consensus/FORMAT",
+        "consensus/LOCK*",
+        "consensus/log.spare");
+
+    private final String names;
+
+    Origin(String... names) {
+      this.names = String.join(" ", names);
+    }
+
+    List<String> names() {
+      return List.of(names.split(" ", -1));
+    }
+  }
+
+  /** Receives a file with its name in the home. */
+  interface Visitor {
+    void visit(String name, Path file) throws IOException;
+  }
+
+  private HomeTable() {}
+
+  /** Looks up a relative name whose parts are separated by slashes. */
+  static Optional<Origin> origin(String name) {
+    if (Stream.of(name.split("/", -1)).anyMatch(HomeTable::isScratch)) {
+      return Optional.of(Origin.REBUILT);
+    }
+    return Stream.of(Origin.values())
+        .filter(origin -> origin.names().stream().anyMatch(row -> covers(row, name)))
+        .findFirst();
+  }
+
+  private static boolean isScratch(String part) {
+    return part.startsWith(".") || part.endsWith(".new") || part.equals("lost+found");
+  }
+
+  private static boolean covers(String row, String name) {
+    return row.endsWith("*")
+        ? name.startsWith(row.substring(0, row.length() - 1))
+        : row.endsWith("/") ? (name + "/").startsWith(row) : name.equals(row);
+  }
+
+  /** Returns whether a backup may hold this name, which then leaves the home on no file system. */
+  static boolean mayCopy(String name) {
+    return Stream.of(name.split("/", -1)).allMatch(part -> part.matches("[\\w.+=@-]{1,200}"))
+        && origin(name).equals(Optional.of(Origin.COPIED));
+  }
+
+  /** Visits the files to copy, in order, without keeping their names in memory. */
+  static void forEachCopied(Path home, Visitor visitor) throws IOException {
+    for (String row : Origin.COPIED.names()) {
+      String name = row.replaceFirst("/$", "");
+      walk(name, home.resolve(name), visitor);
+    }
+  }
+
+  private static void walk(String name, Path path, Visitor visitor) throws IOException {
+    if (Files.isDirectory(path)) {
+      forEachIn(
+          name + "/",
+          path,
+          (inner, file) -> {
+            if (!inner.equals(EXITS_MARK) && !isScratch(String.valueOf(file.getFileName()))) {
+              walk(inner, file, visitor);
+            }
+          });
+    } else if (Files.isRegularFile(path)) {
+      visitor.visit(name, path);
+    } else if (!Files.notExists(path, LinkOption.NOFOLLOW_LINKS)
+        && !Files.isRegularFile(path)
+        && !Files.isDirectory(path)) {
+      throw new IOException(
+          path + " is neither a readable file nor a directory; is its disk mounted?");
+    }
+  }
+
+  /** Returns the sorted names of the files and directories that the table lacks. */
+  static List<String> unknown(NodeHome home) throws IOException {
+    List<String> names = new ArrayList<>();
+    forEachIn("", home.path(), (name, file) -> names.add(name));
+    if (names.remove("consensus")) {
+      forEachIn("consensus/", home.consensus(), (name, file) -> names.add(name));
+    }
+    return names.stream().filter(name -> origin(name).isEmpty()).sorted().toList();
+  }
+
+  private static void forEachIn(String prefix, Path directory, Visitor visitor) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+      for (Path file : files) {
+        visitor.visit(prefix + file.getFileName(), file);
+      }
+    } catch (DirectoryIteratorException e) {
+      throw new IOException("cannot list " + directory, e);
+    }
+  }
+}
