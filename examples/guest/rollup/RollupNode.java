@@ -85,7 +85,7 @@ public final class RollupNode {
                   "ready=%s epoch=%d may-stop=%s%n",
                   node.readiness().isReady(),
                   node.engine().epochStatus().membership().epoch().value(),
-                  node.engine().epochStatus().mayLeave() && settlement.reasonToStay().isEmpty());
+                  settlement.reasonToStay().isEmpty());
           default -> System.out.println(USAGE);
         }
       }

@@ -130,8 +130,7 @@ function showEpoch(state) {
   find('change').hidden = !epoch?.change
   if (!epoch) return
   setText('upgrade', `This release does not implement protocol version ${epoch.protocol_version}. Upgrade this node; until then it only serves the blocks that it has.`)
-  const stop = state.dispersed ? 'Consensus no longer needs it, but other nodes may still retrieve the payloads of its epochs from it.' : 'You can stop it now.'
-  setText('leave', 'This node is no longer a member. ' + (epoch.may_leave ? stop : 'Keep it running: the network still needs it.'))
+  setText('leave', 'This node is no longer a member. ' + (epoch.may_leave ? 'You can stop it now.' : 'Keep it running: the network still needs it.'))
   find('leave').className = 'notice' + (epoch.may_leave ? ' good' : '')
   setText('checkpoint', epoch.checkpoint ?? '')
   const change = epoch.change

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports a committee that the application names, because {@link Members} overrides it. Refusing it
- * would change the results of decided calls. This affects no block.
+ * Reports a committee that the application names, because {@link Members} overrides it. This
+ * affects no block.
  */
 final class IgnoredCommittee {
   private static final Logger LOG = LoggerFactory.getLogger(IgnoredCommittee.class);

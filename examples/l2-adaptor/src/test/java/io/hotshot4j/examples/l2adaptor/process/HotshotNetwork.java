@@ -134,6 +134,7 @@ final class HotshotNetwork implements AutoCloseable {
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             List.of()),
         follower);
   }

@@ -99,6 +99,9 @@ final class ChangeProgress {
   }
 
   private String due(MembersStatus.@Nullable Due due) {
+    if (due != null && due.heldBack() != null) {
+      return "the change is held back: " + due.heldBack();
+    }
     List<String> awaited = due == null ? List.of() : due.awaited(change.current());
     Long ends = due == null ? null : due.patienceEndsMillis();
     return awaited.isEmpty()

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
@@ -99,6 +100,18 @@ public final class NodeConverters {
     @Override
     public Duration convert(String value) {
       return upToAYear(value, Duration.ZERO);
+    }
+  }
+
+  static final class ToEpoch implements ITypeConverter<Epoch> {
+    @Override
+    public Epoch convert(String value) {
+      if (!value.strip().matches("[1-9][0-9]{0,14}")) {
+        throw new TypeConversionException(
+            "'%s' is not an epoch: use a number from 1, as 'sequencer members status' prints it"
+                .formatted(value));
+      }
+      return new Epoch(Long.parseLong(value.strip()));
     }
   }
 

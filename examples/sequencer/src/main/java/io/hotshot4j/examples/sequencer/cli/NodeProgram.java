@@ -126,6 +126,7 @@ public abstract class NodeProgram extends Program {
             Optional.ofNullable(arguments.commitVotes),
             arguments.changePatience,
             Optional.ofNullable(arguments.checkpoint),
+            Optional.ofNullable(arguments.uncertifiedEnd),
             Optional.ofNullable(arguments.recoverFrom),
             absent()),
         l1());

@@ -34,7 +34,7 @@ final class OptionGroups {
               String.join("|", TimingArguments.NAMES).replace("--", "")),
           new Group(
               "Consensus",
-              "protocol-version|commit-votes|change-patience|spin-wait|vote-broadcast-limit"),
+              "protocol-version|commit-votes|change-patience|allow-uncertified-end|spin-wait|vote-broadcast-limit"),
           new Group("L1", "l1-.*|stake-table"),
           new Group("Logging", "log-.*"),
           new Group("General", "config|help|version"));

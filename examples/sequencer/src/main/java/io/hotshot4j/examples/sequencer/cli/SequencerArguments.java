@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.examples.common.cli.AccessArguments;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
@@ -287,6 +288,15 @@ final class SequencerArguments {
               + " be ready, up to 365d. After that, a quorum of them is enough. Use the same value"
               + " on all members. [default: 10m]")
   Duration changePatience = Duration.ZERO;
+
+  @Option(
+      names = "--allow-uncertified-end",
+      paramLabel = "EPOCH",
+      converter = NodeConverters.ToEpoch.class,
+      description =
+          "Let this epoch end even if too few members can sign for L1. Contracts may then never"
+              + " follow the chain again, which locks a bridge's funds. [default: none]")
+  @Nullable Epoch uncertifiedEnd;
 
   @Option(
       names = "--checkpoint",

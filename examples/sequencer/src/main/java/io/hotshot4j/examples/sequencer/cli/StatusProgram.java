@@ -7,6 +7,7 @@ import io.hotshot4j.node.members.Roster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,6 +69,7 @@ final class StatusProgram extends StateProgram {
     }
     String role = self.member() ? ", a member" : ", an observer";
     line("this node", self.key() + role + (self.upToDate() ? "" : " as far as it knows"));
+    Optional.ofNullable(self.keyProblem()).ifPresent(why -> line("wrong key", why));
     line("may leave", self.mayLeave() ? "yes" : "no: " + String.join("; ", self.neededFor()));
   }
 
@@ -85,6 +87,7 @@ final class StatusProgram extends StateProgram {
     if (due.number() != null) {
       ChangeText.difference(current, next).forEach(this::say);
     }
+    Optional.ofNullable(due.heldBack()).ifPresent(why -> line("held back", why));
     Long ends = due.patienceEndsMillis();
     if (ends != null) {
       line("patience ends", ChangeText.time(ends) + "; from then on a quorum is enough");

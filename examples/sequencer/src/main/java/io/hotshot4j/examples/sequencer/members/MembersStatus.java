@@ -12,7 +12,6 @@ import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Roster;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,7 +71,8 @@ public record MembersStatus(
       int protocolVersion,
       @Nullable Long sinceMillis,
       @Nullable Long patienceEndsMillis,
-      List<String> notReady) {
+      List<String> notReady,
+      @Nullable String heldBack) {
     /**
      * Returns the members that the change waits for. It needs one that it removes only while the
      * other current members that are ready lack a quorum.
@@ -103,15 +103,16 @@ public record MembersStatus(
       List<String> neededFor,
       boolean upToDate,
       @Nullable String staleReason,
-      @Nullable List<String> unreachable) {}
+      @Nullable List<String> unreachable,
+      @Nullable String keyProblem) {}
 
   /**
    * Returns the status of a running node.
    *
-   * @param obstacles why the node must not be stopped, apart from the engine's reasons
+   * @param keyProblem what is known of a wrong Ethereum key
    */
   public static MembersStatus of(
-      PublicKey self, ChangeStatus state, EpochStatus engine, List<String> obstacles) {
+      PublicKey self, ChangeStatus state, EpochStatus engine, Optional<String> keyProblem) {
     Membership membership = state.membership();
     Block root = membership.root();
     return new MembersStatus(
@@ -130,7 +131,7 @@ public record MembersStatus(
         state.lastChange().map(Hash::toString).orElse(null),
         state.held().map(change -> Held.of(change, state)).orElse(null),
         due(state, engine).orElse(null),
-        node(self, state, engine, obstacles));
+        node(self, state, engine, keyProblem));
   }
 
   private static Optional<Due> due(ChangeStatus state, EpochStatus engine) {
@@ -156,29 +157,22 @@ public record MembersStatus(
                 .flatMap(EpochStatus.Change::patienceEnds)
                 .map(Instant::toEpochMilli)
                 .orElse(null),
-            texts(change.map(EpochStatus.Change::missing).orElse(List.of()))));
+            texts(change.map(EpochStatus.Change::missing).orElse(List.of())),
+            change.flatMap(EpochStatus.Change::heldBack).orElse(null)));
   }
 
   private static Node node(
-      PublicKey self, ChangeStatus state, EpochStatus engine, List<String> obstacles) {
+      PublicKey self, ChangeStatus state, EpochStatus engine, Optional<String> keyProblem) {
     boolean isMember = state.membership().committee().indexOf(self).isPresent();
-    List<String> reasons = new ArrayList<>();
-    if (isMember) {
-      reasons.add("it is a member");
-    } else if (state.due().filter(due -> due.committee().indexOf(self).isPresent()).isPresent()) {
-      reasons.add("the change that is due names it");
-    } else {
-      state.staleReason().or(engine::neededFor).ifPresent(reasons::add);
-    }
-    reasons.addAll(isMember ? List.of() : obstacles);
     return new Node(
         self.toString(),
         isMember,
-        reasons.isEmpty(),
-        reasons,
+        engine.mayLeave(),
+        engine.neededFor().stream().toList(),
         state.staleReason().isEmpty(),
         state.staleReason().orElse(null),
-        texts(engine.unreachable()));
+        texts(engine.unreachable()),
+        keyProblem.orElse(null));
   }
 
   private static List<String> texts(List<PublicKey> keys) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.runtime.NodeBuilder;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param commitVotes whether to cast commit votes in version 2; empty for the library's default
  * @param changePatience how long a change waits for all of the next members
  * @param checkpoint a block that the chain must contain
+ * @param uncertifiedEnd the epoch that may end even if too few members can sign for L1
  * @param recoverFrom the block from which a joint recovery continues
  * @param absent the members that take no part in that recovery
  */
@@ -22,6 +24,7 @@ public record EpochOptions(
     Optional<Boolean> commitVotes,
     Duration changePatience,
     Optional<Checkpoint> checkpoint,
+    Optional<Epoch> uncertifiedEnd,
     Optional<Checkpoint> recoverFrom,
     List<PublicKey> absent) {
 

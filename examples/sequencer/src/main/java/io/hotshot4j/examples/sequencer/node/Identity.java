@@ -152,11 +152,13 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         KeyFiles.write(file, Ed25519.generate(), settings.keyPassword());
         LOG.info("generated a key in {}", file);
         // With an imported chain, the directory is the one that the operator has prepared.
-        if (knowsMembers && !state.get().hasRun()) {
+        if ((knowsMembers || settings.startMode() == StartMode.EXISTING) && !state.get().hasRun()) {
           LOG.warn(
               "the new key in {} is not in the genesis, so this node is an observer; if it should"
                   + " be a member, check --key and --storage, and that the disk is mounted",
               file);
+        } else if (settings.startMode() == StartMode.EXISTING) {
+          LOG.warn("the key in {} is new; if this node is a member, restore its key", file);
         }
       }
       return KeyFiles.read(file, settings.keyPassword());

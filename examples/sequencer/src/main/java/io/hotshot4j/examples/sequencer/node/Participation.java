@@ -94,6 +94,7 @@ final class Participation implements NodeExtension {
     members.keepAddresses(() -> execution.flatMap(Execution::l1Position).isPresent());
     this.settlement =
         Settlement.builder().members(members).root(this::rootBelow).paths(this::path).build();
+    settings.epochs().uncertifiedEnd().ifPresent(settlement::allowUncertifiedEnd);
     boolean hasRelay = settings.network().cdn().isPresent() || nats.isPresent();
     this.gate = new SubmitGate(identity, state, hasRelay, gateway.activity()::isPresent);
   }
@@ -113,6 +114,7 @@ final class Participation implements NodeExtension {
         .application(this::application)
         .options(this::configured)
         .engine(settings.epochs()::applyTo)
+        .engine(it -> it.stayWhile(gateway::undecidedTransactions))
         .engine(it -> it.spinWait(settings.spinWait()).forceRejoin(settings.forceRejoin()))
         .engine(it -> it.voteBroadcastLimit(settings.voteBroadcastLimit()))
         .engine(it -> it.deny(settings.network().denied()))

@@ -33,7 +33,6 @@ import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.transport.tcp.MeshStatus;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -226,26 +225,21 @@ public final class SequencerGateway implements NodeGateway {
         .map(
             now ->
                 MembersStatus.of(
-                    key().orElseThrow(), now, engine.get().epochStatus(), obstaclesToLeaving()));
+                    key().orElseThrow(),
+                    now,
+                    engine.get().epochStatus(),
+                    settlement.flatMap(Settlement::keyProblem)));
   }
 
-  @Override
-  public boolean mayLeave() {
-    return NodeGateway.super.mayLeave() && obstaclesToLeaving().isEmpty();
-  }
-
-  /** Returns why a node that the engine no longer needs must keep running. */
-  private List<String> obstaclesToLeaving() {
-    List<String> obstacles = new ArrayList<>();
-    int pending = submissions.pending();
-    if (pending > 0) {
-      obstacles.add(
-          "transactions in its pool are not decided yet ("
-              + pending
-              + "); if the members do not take them, clients must resubmit them to a member");
-    }
-    settlement.flatMap(Settlement::reasonToStay).ifPresent(obstacles::add);
-    return obstacles;
+  /** Returns the sequencer's own reason to stay, which is part of the engine's answer. */
+  Optional<String> undecidedTransactions() {
+    return Optional.of(submissions.pending())
+        .filter(pending -> pending > 0)
+        .map(
+            pending ->
+                "transactions in its pool are not decided yet ("
+                    + pending
+                    + "); if the members do not take them, clients must resubmit them to a member");
   }
 
   /** Connects the transports, before the engine is {@linkplain #started}. */

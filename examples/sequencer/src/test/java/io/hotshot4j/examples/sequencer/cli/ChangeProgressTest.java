@@ -88,7 +88,7 @@ class ChangeProgressTest {
             null,
             held,
             null,
-            new MembersStatus.Node("", true, false, List.of(), true, null, List.of())));
+            new MembersStatus.Node("", true, false, List.of(), true, null, List.of(), null)));
   }
 
   /** Answers every route with the status, which has the members of an epoch too. */

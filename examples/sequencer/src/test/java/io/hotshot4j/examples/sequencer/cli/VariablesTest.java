@@ -12,6 +12,7 @@ class VariablesTest {
   void sequencerArgumentsKeepTheirVariables() {
     assertVariables(
         """
+        --allow-uncertified-end=ESPRESSO_SEQUENCER_ALLOW_UNCERTIFIED_END
         --block-spacing=ESPRESSO_SEQUENCER_BLOCK_SPACING
         --cdn-url=ESPRESSO_SEQUENCER_CDN_URL
         --chain-id=ESPRESSO_SEQUENCER_CHAIN_ID
@@ -51,6 +52,8 @@ class VariablesTest {
         --port=ESPRESSO_SEQUENCER_API_PORT
         --protocol-version=ESPRESSO_SEQUENCER_PROTOCOL_VERSION
         --query-db=ESPRESSO_SEQUENCER_QUERY_DB
+        --recover-from=ESPRESSO_SEQUENCER_RECOVER_FROM
+        --recover-without=ESPRESSO_SEQUENCER_RECOVER_WITHOUT
         --rejoin=ESPRESSO_SEQUENCER_REJOIN
         --retain=ESPRESSO_SEQUENCER_RETAIN
         --retrieval=ESPRESSO_SEQUENCER_RETRIEVAL

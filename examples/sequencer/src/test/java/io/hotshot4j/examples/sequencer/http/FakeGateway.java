@@ -233,7 +233,8 @@ final class FakeGateway implements NodeGateway {
                     0,
                     null,
                     new MembersStatus.Held(2, Hash.ZERO.toString(), true, List.of()),
-                    new MembersStatus.Due(1L, members, 1, 0L, 0L, List.of(members.get(0).key())),
+                    new MembersStatus.Due(
+                        1L, members, 1, 0L, 0L, List.of(members.get(0).key()), "why"),
                     new MembersStatus.Node(
                         members.get(0).key(),
                         true,
@@ -241,7 +242,8 @@ final class FakeGateway implements NodeGateway {
                         List.of("it is a member"),
                         true,
                         null,
-                        List.of())));
+                        List.of(),
+                        null)));
   }
 
   @Override

@@ -28,7 +28,7 @@ class MembersStatusTest {
 
   private static List<String> awaitedWithout(int... notReady) {
     return new MembersStatus.Due(
-            1L, MembersStatus.Entry.of(roster(1, 5)), 1, null, null, keys(notReady))
+            1L, MembersStatus.Entry.of(roster(1, 5)), 1, null, null, keys(notReady), null)
         .awaited(roster(0, 4).committee());
   }
 

@@ -72,6 +72,7 @@ public final class SampleSettings {
             NodeBuilder.DEFAULT_CHANGE_PATIENCE,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             List.of()),
         l1);
   }

@@ -56,8 +56,9 @@ class SequencerGatewayTest {
     assertFalse(gateway.mayLeave());
     node.mayLeave = true;
     assertTrue(gateway.mayLeave());
+    assertTrue(gateway.undecidedTransactions().isEmpty());
     node.waiting = 1;
-    assertFalse(gateway.mayLeave());
+    assertTrue(gateway.undecidedTransactions().isPresent());
   }
 
   /** A database that is behind would not know which of them are decided already. */

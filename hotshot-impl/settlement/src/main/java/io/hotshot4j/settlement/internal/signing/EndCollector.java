@@ -52,7 +52,7 @@ final class EndCollector {
   private static final int ENDS_PER_ROUND = 8;
 
   /** After 10 minutes, the signers of an end are no longer expected. */
-  static final int COLLECTING_TICKS = 2_400;
+  private static final int COLLECTING_TICKS = 2_400;
 
   /** The limit on answers to all non-members together. The engine's does not see these frames. */
   private static final int NON_MEMBER_BYTES_PER_TICK = 32 << 10;

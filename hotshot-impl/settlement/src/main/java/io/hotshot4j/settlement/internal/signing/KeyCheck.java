@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class KeyCheck {
   private static final Logger LOG = LoggerFactory.getLogger(KeyCheck.class);
   private static final int REPEAT_TICKS = 8;
-  static final int EXPIRY_TICKS = 4 * REPEAT_TICKS;
+  private static final int EXPIRY_TICKS = 4 * REPEAT_TICKS;
 
   private record Report(EthereumAddress address, long tick) {}
 

@@ -251,6 +251,18 @@ class AgreementTest {
     until("the table's members", 50, () -> net.node(0).isCurrent);
     assertReports(0, "until L1 has the end of its last epoch");
     assertFalse(net.node(4).detail.contains("last epoch"));
+    net.node(0).neededFor = Optional.of("a reason");
+    net.run(1);
+    assertReports(0, "must keep running: a reason");
+  }
+
+  @Test
+  void aNewcomerWithAWrongKeyGetsNoSeat() {
+    net.seal(10, 10, 10, 10, 10);
+    net.start(0, 9);
+    net.node(8).wrongKey = Optional.of("a wrong key");
+    until("the other seats", 50, () -> sit(4, 5, 6, 7));
+    assertReports(8, "not ready: a wrong key");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,7 @@ class EndCollectorTest {
   private int sent;
   private final Set<Integer> pruned = new HashSet<>();
   private final Set<PeerId> withholding = new HashSet<>();
+  private final Set<PeerId> ofRelease4 = new HashSet<>();
   private int lostPercent = 20;
   private long bytesToOutsiders;
 
@@ -92,6 +95,9 @@ class EndCollectorTest {
     @Override
     public void send(PeerId to, Message message) {
       sent++;
+      if (ofRelease4.contains(to) && message.encoded().get(1) > 6) {
+        return;
+      }
       if (to.equals(peer(OUTSIDER)) || to.equals(peer(OUTSIDER + 1))) {
         bytesToOutsiders += message.encoded().length();
       }
@@ -192,12 +198,79 @@ class EndCollectorTest {
   }
 
   @Test
-  void aMemberThatHasLostTheRootOfAnEndIsNotKeptForIt() throws IOException {
+  void aLeaverThatCannotGetTheRootFromRelease4WaitsForReceiptsOnly() throws IOException {
     pruned.add(3);
-    start(0, 1, 2, 3);
+    ofRelease4.addAll(List.of(peer(0), peer(1), peer(2)));
+    start(0, 1, 3);
     change(SampleChain.KEYS.subList(0, 3));
     run();
+    assertMustStay(3, "current members have stored");
+    start(2);
+    run();
     assertMayLeave(3);
+  }
+
+  @Test
+  void nodesWithoutTheRootSignStoreAndServeAnEnd() throws IOException {
+    pruned.addAll(List.of(2, 4));
+    start(0, 1, 2, 4);
+    change(keys(4, 5));
+    run();
+    assertMayLeave(0, 1, 2);
+    stop(0, 1, 2);
+    start(4);
+    node(4).tick();
+    assertServes(4, FIRST);
+  }
+
+  @Test
+  void aRootThatOnlyOneMemberHasSignedIsRefused() throws IOException {
+    pruned.add(0);
+    start(0);
+    change(keys(4, 5));
+    Hash forged =
+        FinalizedState.at(chain.epochs().latest().root(), Hash.ZERO, committee(keys(4, 5)).hash())
+            .signingHash(chain.genesis().hash());
+    deliver(
+        0,
+        3,
+        new Message.SignedState(
+            FIRST, Hash.ZERO, Stream.of(3, 3, 4).map(it -> key(it).sign(forged)).toList()));
+    node(0).tick();
+    assertEquals(Optional.empty(), node(0).collector.signatures(FIRST));
+  }
+
+  @Test
+  void aFileOfRelease4GainsTheRoot() throws IOException {
+    change(keys(4, 5));
+    Hash state = Objects.requireNonNull(states.get(FIRST)).signingHash(chain.genesis().hash());
+    CanonicalWriter records = new CanonicalWriter(256);
+    IntStream.range(0, 3).forEach(it -> records.i64(1).raw(key(it).sign(state).encoded()));
+    Files.write(file(4), records.toBytes().toByteArray());
+    for (int restarts = 0; restarts < 2; restarts++) {
+      start(4);
+      node(4).tick();
+      assertServes(4, FIRST);
+      assertEquals(4 * 73, Files.size(file(4)));
+      pruned.add(4);
+    }
+  }
+
+  @Test
+  void aNodeThatMayNotSignGivesNeitherSignatureNorReceipt() throws IOException {
+    withholding.addAll(List.of(peer(2), peer(4)));
+    start(0, 1, 2, 4);
+    change(keys(4, 5));
+    run();
+    assertMustStay(0, "signed (stake 2 ");
+    assertTrue(node(4).collector.isCollecting());
+    withholding.remove(peer(2));
+    run();
+    assertMustStay(0, "current members have stored");
+    assertFalse(node(4).collector.isCollecting());
+    withholding.clear();
+    run();
+    assertMayLeave(0);
   }
 
   @Test
