@@ -287,12 +287,16 @@ public final class Rollup<R> implements AutoCloseable {
   }
 
   /**
-   * Returns why a former member must keep running, or empty if the bridge no longer needs it. If
-   * too many members stop earlier, no further withdrawal can be confirmed. It is also empty while
-   * the node is still a member, so first wait for {@link io.hotshot4j.api.EpochStatus#mayLeave}.
+   * Returns why this node must keep running, or empty if it may stop permanently. It is empty
+   * exactly if {@link io.hotshot4j.api.EpochStatus#mayLeave} is true.
    */
   public Optional<String> reasonToStay() {
     return settlement.reasonToStay();
+  }
+
+  /** Lets an epoch end at the risk of the funds; see {@link Settlement#allowUncertifiedEnd}. */
+  public void allowUncertifiedEnd(Epoch epoch) {
+    settlement.allowUncertifiedEnd(epoch);
   }
 
   /** Stops the node. A transaction that has been sent to L1 may still be mined. Idempotent. */

@@ -5,20 +5,25 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.l1.internal.BridgeAccess;
+import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.GenesisCheck;
 import io.hotshot4j.state.internal.app.L1Entries;
+import io.hotshot4j.state.internal.app.SettlingApplication;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.backend.Outage;
 import io.hotshot4j.state.internal.backend.PatientBackend;
@@ -35,6 +40,7 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -115,6 +121,8 @@ final class StateRuns<R> implements NodeExtension {
 
   private final BridgeAccess bridge = new BridgeReads(() -> latest().frontend().reads());
   private volatile PatientBackend.@Nullable Shared shared;
+  private volatile Optional<EndSigning> endSigning = Optional.empty();
+  private volatile @Nullable PublicKey self;
   private volatile @Nullable Opened<R> opened;
   private volatile @Nullable Started<R> started;
 
@@ -141,6 +149,11 @@ final class StateRuns<R> implements NodeExtension {
     StateApplication<R> application =
         new StateApplication<>(machine, patient, run.genesis(), run.crypto(), cacheBytes, clock);
     run.own(application::close);
+    self = run.crypto().signer().publicKey();
+    endSigning = run.find(EndSigning.class);
+    if (endSigning.isEmpty() && application.outdated().isPresent()) {
+      throw application.outdated().get();
+    }
     application.keepReceipts(receiptBytes, subscriptions::wake);
     application.decided().retain(history);
     application.l1().follow(l1);
@@ -201,6 +214,18 @@ final class StateRuns<R> implements NodeExtension {
   @Override
   public void prepare(Node.Builder node) {
     follower().map(NodeExtension::following).ifPresent(node::with);
+    node.engine(engine -> engine.discountInChanges(this::outdatedIn));
+  }
+
+  /** An outdated node that keeps running votes for nothing, so no change may rely on it. */
+  private Map<PublicKey, String> outdatedIn(Committee committee) {
+    PublicKey key = Objects.requireNonNull(self);
+    return Objects.requireNonNull(opened)
+        .application()
+        .outdated()
+        .filter(any -> committee.indexOf(key).isPresent())
+        .map(any -> Map.of(key, "this node is outdated; upgrade it"))
+        .orElse(Map.of());
   }
 
   @Override
@@ -237,8 +262,9 @@ final class StateRuns<R> implements NodeExtension {
     return new PatientBackend(shared, waiter, () -> run.restart(backend + lost));
   }
 
-  StateApplication<R> application() {
-    return Objects.requireNonNull(opened).application();
+  Application application() {
+    StateApplication<R> state = Objects.requireNonNull(opened).application();
+    return endSigning.isPresent() ? new SettlingApplication(state) : state;
   }
 
   @Override
@@ -267,6 +293,7 @@ final class StateRuns<R> implements NodeExtension {
     Frontend<R> frontend = Frontend.start(setting);
     Optional.ofNullable(started).ifPresent(last -> frontend.inheritApproval(last.frontend()));
     frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));
+    endSigning.ifPresent(frontend.declarations()::awaitEnds);
     started = new Started<>(parts.application(), frontend);
     if (run.genesis().initialState().equals(Hash.ZERO)) {
       requestFirstBlock(setting);

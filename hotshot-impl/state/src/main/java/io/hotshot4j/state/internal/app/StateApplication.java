@@ -128,7 +128,6 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       versions.replace(genesis.block(), initial);
     }
     regime = Regime.of(versions.current().trie());
-    regime.requireImplementedBy(machine, decided.height());
   }
 
   private Trie initialState(StateMachine<R> machine, Genesis genesis) {
@@ -218,11 +217,16 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
    * or a snapshot has brought the state of a later version of the machine. Any thread.
    */
   public Optional<String> objectionToReads() {
+    return outdated().map(Throwable::getMessage).or(() -> genesisCheck.doubt(decided.height()));
+  }
+
+  /** Returns why this node cannot execute the next block, if it lacks the code. Any thread. */
+  public Optional<OutdatedMachine> outdated() {
     try {
       regime.requireImplementedBy(machine, decided.height());
-      return genesisCheck.doubt(decided.height());
+      return Optional.empty();
     } catch (OutdatedMachine e) {
-      return Optional.ofNullable(e.getMessage());
+      return Optional.of(e);
     }
   }
 

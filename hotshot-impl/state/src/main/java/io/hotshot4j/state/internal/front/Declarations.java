@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.state.internal.exec.Declaration;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.wire.Envelope;
@@ -29,6 +30,8 @@ public final class Declarations {
 
   /** The version of the machine that the operator has approved, or 0. */
   private volatile int approved;
+
+  private volatile EndSigning ends = () -> false;
 
   Declarations(Setting<?> node, Flights<?> flights) {
     this.node = node;
@@ -85,6 +88,11 @@ public final class Declarations {
               + " wait until summary().rules() shows the switch");
     }
     node.application().l1().consentToFail(index, members());
+  }
+
+  /** Declares nothing while an end lacks its signatures: a switch stops leavers of release 4. */
+  public void awaitEnds(EndSigning signing) {
+    ends = signing;
   }
 
   void inherit(Declarations previous) {
@@ -148,7 +156,7 @@ public final class Declarations {
   private void declare(long sequence, String awaited) {
     long expiry = Declaration.expiry(node.now());
     Long last = submitted.get(sequence);
-    if (last != null && last == expiry || !isMember()) {
+    if (last != null && last == expiry || ends.isCollecting() || !isMember()) {
       return;
     }
     if (last == null) {

@@ -215,6 +215,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   }
 
   private void tick() {
+    node.application().outdated().ifPresent(any -> stop());
     synchronized (this) {
       if (stopped != null) {
         return;
@@ -245,11 +246,12 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     }
   }
 
-  /** Returns what has stopped the engine, unless it runs or was closed. */
+  /** Returns what has stopped the engine or the execution of blocks, unless it was closed. */
   public Optional<Throwable> failure() {
     // Not a copy: another listener, such as the node's own end, may hear of it before this one.
     return Optional.ofNullable(node.engine().termination().toCompletableFuture().getNow(null))
-        .flatMap(Termination::cause);
+        .flatMap(Termination::cause)
+        .or(node.application()::outdated);
   }
 
   private static <T> CompletableFuture<T> failed(Reason reason, boolean inDoubt, String message) {
