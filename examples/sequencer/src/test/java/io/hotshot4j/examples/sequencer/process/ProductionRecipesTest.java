@@ -68,6 +68,7 @@ class ProductionRecipesTest {
       usePostgresql();
       restartBehindNat();
       loseADisk();
+      loseTwoDisks();
       moveAMember();
       replaceALostKey();
       removeAMember();
@@ -151,6 +152,30 @@ class ProductionRecipesTest {
     Machine rolledBack = members.get(2);
     rolledBack.kill();
     assertRejoins(rolledBack, Recipe.of("recovery.md", " --rejoin"));
+  }
+
+  /** One of the two has a backup, which is out of date. */
+  private void loseTwoDisks() {
+    List<Machine> lost = members.subList(2, 4);
+    lost.get(0).run(backup);
+    String latest = assertDecides(members);
+    lost.forEach(Machine::kill);
+    lost.forEach(member -> member.run(clear));
+    lost.get(0).run(restore);
+    List<Program> waiting = lost.stream().map(member -> member.start(start)).toList();
+    waiting.forEach(node -> node.awaitLog("--recover-from"));
+    String advice = lost.get(1).api(API).get("/readyz").toString();
+    String block = advice.replaceFirst("(?s).*--recover-from (\\d+:0x\\w{64}).*", "$1");
+    members.forEach(Operator::stop);
+    Recipe recover = Recipe.of("recovery.md", "--recover-from");
+    List<Program> nodes =
+        members.stream().map(member -> member.set("BLOCK", block).start(recover)).toList();
+    for (int i = 0; i < nodes.size(); i++) {
+      Operator.awaitReady(nodes.get(i), members.get(i).api(API));
+      members.get(i).api(API).awaitTransaction(latest);
+    }
+    assertDecides(members);
+    assertSameChain();
   }
 
   private void assertRejoins(Machine member, Recipe recipe) {

@@ -1,0 +1,168 @@
+package io.hotshot4j.runtimesim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.runtime.internal.context.RecoveryPlan;
+import io.hotshot4j.runtimesim.kit.Fault;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.FreshSeeds;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Joint recoveries of whole nodes. {@link LostDisks} checks safety at the end of each run. */
+@Tag("slow")
+class JointRecoveryTest {
+  private static LostDisks halted(int members, int... lost) {
+    LostDisks run = new LostDisks(1, members, members, Availability.ALL, 1).begin();
+    run.lose(lost);
+    run.network.run(Duration.ofSeconds(20));
+    return run;
+  }
+
+  private static void assertHalted(LostDisks run, int node, String why) {
+    assertFalse(run.decides(0, 20), run::toString);
+    assertFalse(run.network.node(node).readiness().isReady());
+    assertTrue(run.detail(node).contains(why), run::toString);
+  }
+
+  @Test
+  void anIdleNetworkRecoversOnceForEachPlan() {
+    try (LostDisks run = halted(4, 2, 3)) {
+      RecoveryPlan plan = run.plan();
+      assertTrue(
+          run.detail(2).endsWith("--recover-from " + plan.height() + ":" + plan.leaf()),
+          run::toString);
+      run.recover(plan, run.all);
+      run.network.run(Duration.ofSeconds(5));
+      assertTrue(
+          run.running().allMatch(node -> run.network.node(node).readiness().isReady()),
+          run::toString);
+
+      run.restart(run.all);
+      run.lose(0);
+      run.network.require("the rejoin", () -> run.network.node(0).readiness().isReady());
+
+      run.lose(1, 2);
+      assertHalted(run, 2, RecoveryPlan.ADVICE);
+      run.recover(run.plan(), run.all);
+      assertTrue(run.decides(0, 20), run::toString);
+    }
+  }
+
+  @Test
+  void everyParticipantMustHaveTheSamePlan() {
+    try (LostDisks run = halted(4, 2, 3)) {
+      RecoveryPlan plan = run.plan();
+      run.recover(plan, 0, 1, 2);
+      assertHalted(run, 0, "waiting for " + run.network.key(3));
+      assertEquals(0, run.network.node(3).status().framesRejected());
+      run.recover(new RecoveryPlan(plan.height(), Hash.ZERO, List.of()), run.all);
+      assertHalted(run, 3, "the last decided block is " + plan.height() + ":" + plan.leaf());
+      run.recover(run.plan(3), 0, 2);
+      run.recover(run.plan(2), 1, 3);
+      assertHalted(run, 0, "waiting for " + run.network.key(1));
+      run.recover(run.plan(3), 1);
+      assertTrue(run.decides(0, 20), run::toString);
+    }
+  }
+
+  @Test
+  void tooFewParticipantsOrSurvivorsAreRefused() {
+    try (LostDisks run = halted(4, 2, 3)) {
+      run.recover(run.plan(2, 3), run.all);
+      assertHalted(run, 0, "take part have a stake of 2, but 3 is needed");
+      assertHalted(run, 2, "is not that of another member");
+      run.recover(run.plan(1), 0, 2, 3);
+      assertHalted(run, 2, "intact safety records have a stake of 1, but 2 is needed");
+    }
+  }
+
+  @Test
+  void aMinorityDoesNotDisturbARunningNetwork() {
+    try (LostDisks run = halted(4)) {
+      run.recover(run.plan(), 0, 1);
+      run.network.run(Duration.ofSeconds(3));
+      assertTrue(run.decides(0, 5), run::toString);
+    }
+  }
+
+  @Test
+  void aPauseOutlivesItsPlanAndALaterRecoveryEndsIt() {
+    try (LostDisks run = halted(4, 2, 3)) {
+      assertFalse(run.decides(0, 10));
+      run.recover(run.plan(), run.all);
+      run.network.require("the pause", () -> run.network.node(0).status().rejoining().isPresent());
+      run.network.run(Duration.ofMillis(100));
+      run.running().forEach(node -> run.network.machine(node).recovery = Optional.empty());
+      run.restart(run.all);
+      assertHalted(run, 0, "signs in views above");
+      run.recover(run.plan(), run.all);
+      assertTrue(run.decides(0, 20), run::toString);
+    }
+  }
+
+  static LongStream seeds() {
+    long first = Long.getLong("recovery.first", FreshSeeds.first("joint recovery"));
+    return LongStream.range(first, first + Long.getLong("recovery.seeds", 40));
+  }
+
+  /** Node 0 survives, and the last node observes until a change makes it a member. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void disksAreLostAtAnyMoment(long seed) {
+    int shape = Math.floorMod(seed, 5);
+    int members = shape == 1 ? 7 : 4;
+    int[] lost = shape == 1 ? new int[] {3, 4, 5} : new int[] {2, 3};
+    Dice dice = Dice.of(seed);
+    Availability availability = shape == 2 ? Availability.committee(2) : Availability.ALL;
+    try (LostDisks run =
+        new LostDisks(seed, members + 1, members, availability, 1 + dice.below(2))) {
+      QuietNetwork network = run.network;
+      if (shape == 3) {
+        network.setStakes(1, 2, 3, 3); // The survivors are blocking, but too light to be joined.
+      }
+      run.begin();
+      network.universe.faults.only(
+          List.of(Fault.LOSS, Fault.DELAY, Fault.DUPLICATION, Fault.PARTITION, Fault.SLOW_DISK),
+          dice);
+      if (shape == 4) {
+        network.name(network.committee(3, 2, 4, 1, 0));
+      }
+      for (int step = dice.below(60); step >= 0; step--) {
+        network.submit(dice.below(members));
+        network.run(Duration.ofMillis(dice.between(0, 40)));
+      }
+      int[] absent = shape == 1 && dice.chance(0.5) ? new int[] {6} : new int[0];
+      network.kill(absent);
+      run.lose(lost);
+      run.recover(run.plan(absent), run.running().toArray());
+      for (int step = dice.below(8); step > 0; step--) {
+        network.run(Duration.ofMillis(dice.between(0, 3000)));
+        switch (dice.below(4)) {
+          case 0 -> run.lose(lost[dice.below(lost.length)]);
+          case 1 -> run.recover(run.plan(absent), run.running().toArray());
+          default -> run.restart(dice.below(members));
+        }
+      }
+      network.universe.faults.heal();
+      network.net.heal();
+      // A late certificate and the end of the epoch may each make a plan expire.
+      for (int plans = 0; !run.decides(0, 20); plans++) {
+        assertTrue(plans < 3, run::toString);
+        run.recover(run.plan(absent), run.running().toArray());
+      }
+      run.restart(absent);
+      assertTrue(absent.length == 0 || run.decides(0, 60), run::toString);
+    }
+  }
+}

@@ -1,0 +1,198 @@
+package io.hotshot4j.runtimesim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.StatementType;
+import io.hotshot4j.runtime.internal.context.RecoveryPlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A network whose members lose their disks, with its operators and the checks of J2, J3 and T1. */
+final class LostDisks implements AutoCloseable {
+  final QuietNetwork network;
+  final int[] all;
+  private final String seed;
+  private final List<QuietNetwork.Ledger> ledgers = new ArrayList<>();
+  private final List<Signed> signed = new ArrayList<>();
+  private final int[] disks;
+
+  private record Signed(int node, int disk, Statement statement) {}
+
+  LostDisks(long seed, int nodes, int members, Availability availability, int version) {
+    this.seed = "seed " + seed + ": ";
+    network = new QuietNetwork(seed, nodes, members, availability, version);
+    all = IntStream.range(0, nodes).toArray();
+    disks = new int[nodes];
+    for (int node : all) {
+      ledgers.add(network.machine(node).ledger);
+      network.machine(node).onSigned =
+          statement -> {
+            if (statement.view().value() > 0) {
+              signed.add(new Signed(node, disks[node], statement));
+            }
+          };
+    }
+  }
+
+  LostDisks begin() {
+    network.options = network.options.withStartMode(StartMode.FOUNDING);
+    network.start(all);
+    network.options = network.options.withStartMode(StartMode.EXISTING);
+    network.decide(0);
+    return this;
+  }
+
+  /** Replaces the disks of these nodes by empty ones at the same moment, and starts them. */
+  void lose(int... nodes) {
+    for (int node : nodes) {
+      network.machine(node).wipe();
+      ledgers.add(network.machine(node).ledger);
+      disks[node]++;
+    }
+    network.start(nodes);
+  }
+
+  /** Returns the plan for the highest block of the running members. */
+  RecoveryPlan plan(int... absent) {
+    NodeStatus highest =
+        running()
+            .filter(
+                node ->
+                    network
+                        .node(node)
+                        .epochs()
+                        .latest()
+                        .committee()
+                        .indexOf(network.key(node))
+                        .isPresent())
+            .mapToObj(node -> network.node(node).status())
+            .max(Comparator.comparing(NodeStatus::decidedHeight))
+            .orElseThrow();
+    return new RecoveryPlan(
+        highest.decidedHeight(),
+        highest.decidedLeaf(),
+        Arrays.stream(absent).mapToObj(network::key).toList());
+  }
+
+  void recover(RecoveryPlan plan, int... nodes) {
+    Arrays.stream(nodes).forEach(node -> network.machine(node).recovery = Optional.of(plan));
+    restart(nodes);
+  }
+
+  void restart(int... nodes) {
+    for (int node : nodes) {
+      assertEquals(null, network.machine(node).failure, seed);
+      network.machine(node).losePower();
+    }
+    network.start(nodes);
+  }
+
+  IntStream running() {
+    return Arrays.stream(all).filter(node -> network.machine(node).node != null);
+  }
+
+  /** Returns whether all running nodes decide a new transaction within so many seconds. */
+  boolean decides(int via, int seconds) {
+    String text = network.submit(via);
+    return network.runUntil(
+        () -> running().allMatch(node -> network.machine(node).ledger.transactions.contains(text)),
+        Duration.ofSeconds(seconds));
+  }
+
+  String detail(int node) {
+    return network.node(node).readiness().detail();
+  }
+
+  /** Ends the run, and checks everything that any node has signed or decided on any disk. */
+  @Override
+  public void close() {
+    try (network) {
+      running().forEach(node -> assertEquals(null, network.machine(node).failure, seed));
+      Map<Long, Hash> chain = new HashMap<>();
+      ledgers.forEach(
+          ledger ->
+              ledger.blocks.forEach(
+                  (height, block) ->
+                      assertEquals(
+                          chain.computeIfAbsent(height, any -> block.commitment()),
+                          block.commitment(),
+                          seed + "a fork")));
+      signed.stream().map(each -> each.statement.epoch()).distinct().forEach(this::check);
+    }
+  }
+
+  private void check(Epoch epoch) {
+    List<Signed> ofEpoch =
+        signed.stream().filter(each -> each.statement.epoch().equals(epoch)).distinct().toList();
+    Map<List<?>, Integer> diskOfView = new HashMap<>();
+    Map<List<?>, Signed> statements = new HashMap<>();
+    for (Signed each : ofEpoch) {
+      List<?> view = List.of(each.node, each.statement.view());
+      assertEquals(
+          each.disk,
+          diskOfView.computeIfAbsent(view, any -> each.disk),
+          () -> seed + "J2: " + each);
+      assertEquals(null, statements.put(List.of(view, each.statement.type()), each), seed + "L1");
+    }
+    running()
+        .mapToObj(node -> network.node(node).epochs().membership(epoch))
+        .flatMap(Optional::stream)
+        .findFirst()
+        .ifPresent(membership -> checkLocks(ofEpoch, membership.committee()));
+  }
+
+  /** A block counts as decided if the signatures exist, even if no node has seen them all. */
+  private void checkLocks(List<Signed> ofEpoch, Committee committee) {
+    List<Long> decided = new ArrayList<>(quorums(ofEpoch, committee, StatementType.COMMIT));
+    List<Long> certified = quorums(ofEpoch, committee, StatementType.VOTE);
+    List<Long> failed = quorums(ofEpoch, committee, StatementType.TIMEOUT);
+    certified.stream()
+        .filter(view -> certified.contains(view + 1) && !failed.contains(view))
+        .forEach(decided::add);
+    for (Signed each : ofEpoch) {
+      Statement timeout = each.statement;
+      assertFalse(
+          timeout.type() == StatementType.TIMEOUT
+              && decided.stream()
+                  .anyMatch(
+                      view -> timeout.view().value() > view + 1 && timeout.body().toLong() < view),
+          () -> seed + "J3: " + each);
+    }
+  }
+
+  private List<Long> quorums(List<Signed> ofEpoch, Committee committee, StatementType type) {
+    Map<Long, Long> stakes = new TreeMap<>();
+    for (Signed each : ofEpoch) {
+      if (each.statement.type() == type) {
+        long stake =
+            committee.member(committee.indexOf(network.key(each.node)).orElseThrow()).stake();
+        stakes.merge(each.statement.view().value(), stake, Long::sum);
+      }
+    }
+    stakes.values().removeIf(stake -> stake < committee.quorum());
+    return List.copyOf(stakes.keySet());
+  }
+
+  @Override
+  public String toString() {
+    return seed
+        + network
+        + running().mapToObj(node -> "\n  " + node + ": " + detail(node)).toList();
+  }
+}
