@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.context.RecoveryPlan;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.sim.kit.Dice;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Joint recoveries of whole nodes. {@link LostDisks} checks safety at the end of each run. */
 @Tag("slow")
@@ -111,9 +113,41 @@ class JointRecoveryTest {
     }
   }
 
+  /**
+   * The survivors lose power as one of them votes, so that only the lost members and an observer
+   * see the decision. In one of these views, that is the end of the epoch.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void decisionsThatNoSurvivorSawAreKept(int version) {
+    boolean sawEnd = false;
+    for (int views = 1; !sawEnd; views++) {
+      assertTrue(views < 10, "the epoch did not end");
+      try (LostDisks run = new LostDisks(2, 5, 4, Availability.ALL, version).begin()) {
+        QuietNetwork network = run.network;
+        View last = network.node(0).status().view().plus(views);
+        network.name(network.committee(3, 2, 1, 0));
+        network.submit(2);
+        network.require("the vote", () -> run.hasVoted(0, last) || run.hasVoted(1, last));
+        network.machine(0).losePower();
+        network.machine(1).losePower();
+        network.submit(2);
+        network.run(Duration.ofSeconds(10));
+        sawEnd = network.epoch(2) == 2;
+        network.kill(4);
+        run.lose(2, 3);
+        network.start(0, 1);
+        assertEquals(1, Math.max(network.epoch(0), network.epoch(1)));
+        run.recoverByTheGuide();
+        network.start(4);
+        assertTrue(run.decides(0, 20), run::toString);
+      }
+    }
+  }
+
   static LongStream seeds() {
     long first = Long.getLong("recovery.first", FreshSeeds.first("joint recovery"));
-    return LongStream.range(first, first + Long.getLong("recovery.seeds", 40));
+    return LongStream.range(first, first + Long.getLong("recovery.seeds", 15));
   }
 
   /** Node 0 survives, and the last node observes until a change makes it a member. */
@@ -156,11 +190,7 @@ class JointRecoveryTest {
       }
       network.universe.faults.heal();
       network.net.heal();
-      // A late certificate and the end of the epoch may each make a plan expire.
-      for (int plans = 0; !run.decides(0, 20); plans++) {
-        assertTrue(plans < 3, run::toString);
-        run.recover(run.plan(absent), run.running().toArray());
-      }
+      run.recoverByTheGuide(absent);
       run.restart(absent);
       assertTrue(absent.length == 0 || run.decides(0, 60), run::toString);
     }

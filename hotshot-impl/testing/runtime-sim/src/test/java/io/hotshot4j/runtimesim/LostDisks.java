@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.StartMode;
@@ -11,6 +12,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.context.RecoveryPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,6 +95,23 @@ final class LostDisks implements AutoCloseable {
   void recover(RecoveryPlan plan, int... nodes) {
     Arrays.stream(nodes).forEach(node -> network.machine(node).recovery = Optional.of(plan));
     restart(nodes);
+  }
+
+  /** A late certificate and the end of the epoch may each make a plan expire. */
+  void recoverByTheGuide(int... absent) {
+    for (int plans = 0; !decides(0, 20); plans++) {
+      assertTrue(plans < 3, this::toString);
+      recover(plan(absent), running().toArray());
+    }
+  }
+
+  boolean hasVoted(int node, View view) {
+    return signed.stream()
+        .anyMatch(
+            each ->
+                each.node == node
+                    && each.statement.type() == StatementType.VOTE
+                    && each.statement.view().equals(view));
   }
 
   void restart(int... nodes) {

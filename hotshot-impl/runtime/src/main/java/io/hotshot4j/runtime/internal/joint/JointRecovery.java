@@ -40,6 +40,9 @@ import java.util.stream.IntStream;
 public final class JointRecovery implements EpochSink {
   private static final long TICK_NANOS = 250_000_000L;
 
+  /** A round may take this long before the node names the members that it waits for. */
+  private static final int USUAL_TICKS = 8;
+
   private final NodeContext node;
   private final RecoveryPlan plan;
   private final ReplicaLoop loop;
@@ -57,6 +60,8 @@ public final class JointRecovery implements EpochSink {
   private final BitSet answered = new BitSet();
 
   private Hash nonce;
+  private long roundTicks;
+  private String roundResult = "asking the other members";
   private Map<Integer, Standing> previous = new TreeMap<>();
   private Map<Integer, Standing> round = new TreeMap<>();
 
@@ -94,8 +99,8 @@ public final class JointRecovery implements EpochSink {
       readiness.setRecovery(Optional.empty());
       node.reports()
           .info(
-              "the chain has passed height %s, so --recover-from has no more effect; remove it"
-                  .formatted(plan.height()));
+              "--recover-from has no more effect, because the later block %s is decided"
+                  .formatted(RecoveryPlan.name(loop.status().decided())));
       return;
     }
     answered.clear();
@@ -145,17 +150,20 @@ public final class JointRecovery implements EpochSink {
     Duration running = Duration.ofNanos(node.nanoTime() - startNanos);
     round.values().removeIf(standing -> !RecoveryRule.counts(standing, record, running));
     List<PublicKey> missing = missing().stream().map(this::key).toList();
-    String text =
-        missing.isEmpty()
-            ? finishRound(record)
-            : "waiting for %s to run with the same --recover-from and --recover-without"
-                .formatted(Reports.names(missing.stream(), missing.size()));
+    if (missing.isEmpty()) {
+      roundResult = finishRound(record);
+      roundTicks = 0;
+    } else if (++roundTicks > USUAL_TICKS) {
+      roundResult =
+          "waiting for %s to run with the same --recover-from and --recover-without"
+              .formatted(Reports.names(missing.stream(), missing.size()));
+    }
     var request = new RecoveryMessage(planHash(), nonce, Optional.empty());
     for (int member : missing()) {
       asked.set(member);
       send(key(member).toPeerId(), request, RecoveryMessage.UNSIGNED);
     }
-    return text;
+    return roundResult;
   }
 
   private String finishRound(SafetyRecord record) {
