@@ -54,6 +54,11 @@ public final class Json {
     this.value = value;
   }
 
+  /** Wraps maps, lists and scalars as if they had been parsed. */
+  public static Json of(String name, @Nullable Object plain) {
+    return new Json(name, plain, text -> text);
+  }
+
   /** Parses a document, which messages call by this name. */
   public static Json parse(String name, byte[] document) throws JsonException {
     return parse(name, document, key -> true);
