@@ -4,6 +4,7 @@ import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.storage.internal.Writing;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The writing thread of a storage in virtual time: a round takes as long as the disk says. */
@@ -12,6 +13,7 @@ public final class SimWriting implements Writing {
 
   private final Universe universe;
   private final LongSupplier latencyNanos;
+  private final Consumer<CompletableFuture<Void>> waiting;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private BooleanSupplier round = NOTHING;
   private boolean scheduled;
@@ -21,6 +23,13 @@ public final class SimWriting implements Writing {
 
   /** With what says how long a round takes. */
   public SimWriting(Universe universe, LongSupplier latencyNanos) {
+    this(universe, latencyNanos, universe.fibers::await);
+  }
+
+  /** The same for a storage that is not closed on a fiber. */
+  public SimWriting(
+      Universe universe, LongSupplier latencyNanos, Consumer<CompletableFuture<Void>> waiting) {
+    this.waiting = waiting;
     this.universe = universe;
     this.latencyNanos = latencyNanos;
   }
@@ -72,7 +81,7 @@ public final class SimWriting implements Writing {
   @Override
   public void awaitEnd() {
     if (!inRound) {
-      universe.fibers.await(ended);
+      waiting.accept(ended);
     }
   }
 

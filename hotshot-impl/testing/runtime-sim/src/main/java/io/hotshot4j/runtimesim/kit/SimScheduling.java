@@ -27,6 +27,7 @@ public final class SimScheduling implements Scheduling {
   private boolean dead;
   private long nonces;
   private long replicaPauseNanos;
+  private long pausedUntilNanos;
 
   /**
    * For one incarnation.
@@ -113,6 +114,11 @@ public final class SimScheduling implements Scheduling {
     replicaPauseNanos = pauseNanos;
   }
 
+  /** Runs no loop for a time. */
+  public void pause(long nanos) {
+    pausedUntilNanos = Math.max(pausedUntilNanos, universe.time.nowNanos() + nanos);
+  }
+
   /** The process is gone: nothing of it runs any more. */
   public void kill() {
     dead = true;
@@ -197,6 +203,10 @@ public final class SimScheduling implements Scheduling {
     }
 
     private void run() {
+      if (universe.time.nowNanos() < pausedUntilNanos) {
+        schedule(pausedUntilNanos - universe.time.nowNanos());
+        return;
+      }
       running = true;
       woken = false;
       inTurn = true;

@@ -35,11 +35,14 @@ public final class SimTransport implements Transport {
 
   /** Sees every frame before it leaves. */
   public interface Outgoing {
+    /** Lets every frame leave. */
+    Outgoing UNWATCHED = frame -> true;
+
     /** False if the process dies before the frame is out. */
     boolean leaves(ByteBuffer frame);
 
     /** The frame is out. */
-    void left();
+    default void left() {}
 
     /** The node has given the transport the end of an epoch. */
     default void onEpochEnd(ByteBuffer end) {}

@@ -24,7 +24,6 @@ import io.hotshot4j.runtimesim.net.SimTransport;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.storage.internal.DiskStorage;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -56,16 +55,6 @@ public final class SimProcess {
   private boolean forcesRejoin;
   private Duration blockSpacing = Duration.ZERO;
 
-  private static final class Unwatched implements SimTransport.Outgoing {
-    @Override
-    public boolean leaves(ByteBuffer frame) {
-      return true;
-    }
-
-    @Override
-    public void left() {}
-  }
-
   /** Creates a process on a machine; {@code powerLoss} runs if the power fails during a write. */
   public SimProcess(
       Universe universe,
@@ -79,7 +68,8 @@ public final class SimProcess {
     DiskFaults faults = new DiskFaults(universe, dice.split(), powerLoss);
     disk = new SimDisk(platter, faults);
     writing = new SimWriting(universe, faults::latencyNanos);
-    transport = new SimTransport(universe, dice.split(), net, index, new Unwatched());
+    transport =
+        new SimTransport(universe, dice.split(), net, index, SimTransport.Outgoing.UNWATCHED);
     scheduling = new SimScheduling(universe, dice.split(), clock, MOST_THREAD_DELAY);
   }
 

@@ -11,6 +11,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.host.FrontendThreads;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.node.SimProcess;
@@ -114,8 +115,18 @@ final class Server {
       HotShotNode node = own.start(cluster.genesis, crypto, application, options, version);
       if (own.equals(process)) {
         var scheduler =
-            new VirtualScheduler(
-                universe.time, dice.split(), own.scheduling, () -> own.equals(process));
+            new FrontendThreads(
+                universe.time,
+                dice.split(),
+                own.scheduling,
+                (delay, task) ->
+                    universe.time.after(
+                        delay.toNanos(),
+                        () -> {
+                          if (own.equals(process)) {
+                            task.run();
+                          }
+                        }));
         engine = node;
         running = state;
         frontend =

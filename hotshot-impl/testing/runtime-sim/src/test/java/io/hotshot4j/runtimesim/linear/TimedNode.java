@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.host.FrontendThreads;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.net.SimNet;
@@ -77,7 +78,12 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
             this, Backend.memory(), genesis, crypto, 1 << 20, () -> time.nowNanos() + spentNanos);
     Class<?>[] kinds = {StreamingSnapshotApplication.class};
     var application = (Application) Proxy.newProxyInstance(kinds[0].getClassLoader(), kinds, this);
-    var scheduler = new VirtualScheduler(time, dice.split(), process.scheduling, () -> true);
+    var scheduler =
+        new FrontendThreads(
+            time,
+            dice.split(),
+            process.scheduling,
+            (delay, task) -> time.after(delay.toNanos(), task));
     NodeOptions options = NodeOptions.defaults();
     process.scheduling.onHostThread(
         "start-" + index,
