@@ -1,0 +1,183 @@
+package io.hotshot4j.runtimesim.rollup;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.rollup.Rollup;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the nodes running as the guides say. It reacts only to their public signals, and stops a
+ * former member as soon as one of them allows that.
+ */
+final class Operator {
+  private static final Duration ROUND = Duration.ofMillis(500);
+  private static final Duration HASTE = Duration.ofMillis(5);
+
+  private final World world;
+
+  Operator(World world) {
+    this.world = world;
+  }
+
+  /** Starts a node, and looks after it until it is retired. */
+  void commission(Site site, StartMode mode) {
+    site.commission();
+    site.mode = mode;
+    site.checkpoint = checkpoint();
+    world.spawn(
+        () -> {
+          while (site.isInService()) {
+            boolean wasRemoved = isRemoved(site);
+            world.time.until(
+                () -> duty(site).isPresent() || isRemoved(site) != wasRemoved,
+                wasRemoved ? HASTE : ROUND,
+                wasRemoved ? ROUND.multipliedBy(4) : World.PATIENCE);
+            if (wasRemoved) {
+              world.within(World.PATIENCE, () -> duty(site).isPresent());
+            }
+            duty(site).orElse(() -> {}).run();
+          }
+        });
+  }
+
+  /** Returns the latest epoch that a running node shows, if the members have changed. */
+  Optional<Membership> checkpoint() {
+    return world.inService().stream()
+        .flatMap(it -> it.node().stream())
+        .map(Operator::membership)
+        .filter(it -> !it.epoch().equals(Epoch.FIRST))
+        .max(Comparator.comparingLong(it -> it.epoch().value()));
+  }
+
+  private static Membership membership(Rollup<?> node) {
+    return node.state().engine().epochStatus().membership();
+  }
+
+  /** Returns whether another node confirms the removal. */
+  private boolean isRemoved(Site site) {
+    return site.isLeaving && !site.isMember();
+  }
+
+  private Optional<World.Script> duty(Site site) {
+    if (!site.isInService()) {
+      return Optional.of(() -> {});
+    }
+    if (site.node().isEmpty()) {
+      return site.canStart() ? Optional.of(() -> start(site)) : Optional.empty();
+    }
+    Rollup<?> node = site.node().get();
+    if (site.liar.isPresent()) {
+      return Optional.empty();
+    }
+    if (isRemoved(site) && node.state().engine().epochStatus().mayLeave()) {
+      return Optional.of(() -> retire(site));
+    }
+    NodeReadiness readiness = node.state().readiness();
+    if (readiness.reason() == NodeReadiness.Reason.VERSION_UNKNOWN) {
+      return Optional.<World.Script>of(() -> upgrade(site)).filter(any -> !isRemoved(site));
+    }
+    if (node.state().ended().toCompletableFuture().isDone()) {
+      world.universe.found("failed node", site + " has stopped: " + readiness.detail(), null);
+    }
+    if (site.isForced && readiness.isReady()) {
+      return Optional.of(
+          () -> {
+            site.isForced = false;
+            site.mode = StartMode.EXISTING;
+            world.count("forced rejoins");
+          });
+    }
+    return Optional.empty();
+  }
+
+  private void start(Site site) throws InterruptedException {
+    try {
+      if (site.start() && !site.isForced) {
+        site.mode = StartMode.EXISTING;
+      }
+    } catch (HotShotException e) {
+      if (site.liar.isEmpty()) {
+        world.universe.found("failed node", site + " does not start: " + e.getMessage(), e);
+      }
+      site.keepDown(World.PATIENCE);
+    }
+  }
+
+  void upgrade(Site site) throws InterruptedException {
+    site.version = world.release;
+    site.stop();
+  }
+
+  /** Has a member's next starts force its rejoin, until it is ready. */
+  void force(Site site) {
+    site.mode = StartMode.REJOINING;
+    site.isForced = true;
+  }
+
+  /** Waits until a node without a safety record is ready, and forces its rejoin if it must. */
+  void rejoin(Site site) throws InterruptedException {
+    BooleanSupplier isOver = () -> site.isReady() || !site.isInService();
+    world.await(site + " to rejoin", () -> isOver.getAsBoolean() || needsForce(site));
+    if (needsForce(site)) {
+      force(site);
+      site.stop();
+    }
+    world.await(
+        site + " to be ready",
+        () -> isOver.getAsBoolean() && (!site.isForced || !site.isInService()));
+  }
+
+  private boolean needsForce(Site site) {
+    return !site.isForced
+        && site.shows(
+            it ->
+                site.isInEveryQuorum(membership(it).committee())
+                    && it.state().engine().status().rejoining().isPresent())
+        && world.members().stream()
+            .allMatch(it -> it.node().isPresent() && it.height() <= site.height());
+  }
+
+  void retire(Site site) throws InterruptedException {
+    world.log(site + " is gone for good");
+    site.retire();
+    List<Site> others = world.inService();
+    if (others.stream().noneMatch(it -> it.pays)) {
+      Site heir = world.dice.pick(others);
+      makePayer(heir);
+      heir.stop();
+    }
+  }
+
+  void makePayer(Site site) {
+    site.pays = true;
+    world.fund(site.toString());
+  }
+
+  /** Repeats a command on every running member, until a condition holds. */
+  void atMembers(String goal, Consumer<Rollup<?>> command, BooleanSupplier isDone)
+      throws InterruptedException {
+    Set<Rollup<?>> done = new HashSet<>();
+    world.await(
+        goal,
+        () -> {
+          for (Site site : world.members()) {
+            try {
+              site.node().filter(it -> !done.contains(it)).ifPresent(command.andThen(done::add));
+            } catch (IllegalStateException e) {
+              // The node is behind, and is asked again.
+            }
+          }
+          return isDone.getAsBoolean();
+        });
+  }
+}
