@@ -21,10 +21,16 @@ final class KnownSignatures implements Verifier {
   private record Signed(PublicKey key, Bytes message, Bytes signature) {}
 
   private final Verifier real = Ed25519.verifier();
+  private final Map<PublicKey, Signer> signers = new HashMap<>();
   private final Map<Signed, Boolean> verdicts = new HashMap<>();
 
+  /** Uses a faster signer for its key. */
+  void prefer(Signer signer) {
+    signers.put(signer.publicKey(), signer);
+  }
+
   CryptoSuite suite(KeyPair key) {
-    Signer signer = Ed25519.signer(key);
+    Signer signer = signers.getOrDefault(key.publicKey(), Ed25519.signer(key));
     Signer recording =
         new Signer() {
           @Override

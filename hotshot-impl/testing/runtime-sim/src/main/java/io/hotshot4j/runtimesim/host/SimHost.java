@@ -76,6 +76,7 @@ public final class SimHost {
     SimHosts.delete(directory);
     Files.createDirectory(directory);
     KeyFiles.write(home().keyFile(), key, Optional.empty());
+    hosts.signatures.prefer(InsecureSigner.read(key.publicKey(), home().keyFile()));
   }
 
   /** Returns the home, which is a real directory. */

@@ -32,7 +32,7 @@ public final class SimHosts {
     void run() throws IOException;
   }
 
-  /** Creates a machine for each key. A key may occur twice. */
+  /** Creates a machine for each key. A key may occur twice, and must not be a secret. */
   public SimHosts(Universe universe, SimScheduler time, Dice dice, List<KeyPair> keys) {
     this.universe = universe;
     this.time = time;

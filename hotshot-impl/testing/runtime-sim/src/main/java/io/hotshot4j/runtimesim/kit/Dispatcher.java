@@ -211,9 +211,9 @@ final class Dispatcher {
     ready.add(step);
   }
 
-  /** Returns the running job; null in a plain event. Throws if the caller is any other thread. */
+  /** Returns the running job; null in a plain event. Refuses other threads until the end. */
   @Nullable Job current() {
-    if (!Thread.currentThread().equals(running.thread)) {
+    if (!isOver && !Thread.currentThread().equals(running.thread)) {
       var misuse =
           new IllegalStateException(
               "the thread " + Thread.currentThread().getName() + " is not part of the simulation");
