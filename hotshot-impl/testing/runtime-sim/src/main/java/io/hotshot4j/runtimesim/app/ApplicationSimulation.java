@@ -15,7 +15,6 @@ import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +43,7 @@ public final class ApplicationSimulation<A extends Application> {
   int nodes = 4;
   int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   @Nullable Consumer<String> log;
-  private long firstSeed = 1;
-  private int seeds = 5;
+  private Seeds seeds = Seeds.DEFAULT;
 
   /**
    * The statistics of a run that found no violation.
@@ -190,12 +188,7 @@ public final class ApplicationSimulation<A extends Application> {
 
   /** Selects {@code count} consecutive seeds, starting at {@code first}. Each seed is one run. */
   public ApplicationSimulation<A> seeds(long first, int count) {
-    if (count < 1) {
-      throw new IllegalArgumentException(
-          "the number of seeds is " + count + "; it must be at least 1");
-    }
-    firstSeed = first;
-    seeds = count;
+    seeds = new Seeds(first, count);
     return this;
   }
 
@@ -216,17 +209,8 @@ public final class ApplicationSimulation<A extends Application> {
    * @throws AssertionError at the first violation; the message names the node, height and seed
    */
   public List<Result> run() {
-    return seedsToRun().mapToObj(seed -> new Run<>(this, seed).play()).toList();
+    return seeds.toRun().mapToObj(seed -> new Run<>(this, seed).play()).toList();
   }
 
-  private LongStream seedsToRun() {
-    String replayed = System.getProperty(SEED_PROPERTY);
-    try {
-      return replayed == null
-          ? LongStream.range(0, seeds).map(offset -> firstSeed + offset)
-          : LongStream.of(Long.parseLong(replayed));
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(SEED_PROPERTY + " is '" + replayed + "', not a number", e);
-    }
-  }
+  
 }

@@ -55,7 +55,7 @@ record Outages(World world) {
     List<ModelProvider> failing =
         world.some(world.providers.stream().filter(it -> it.requests() > 0).toList());
     ModelProvider.Fault fault = world.dice.pick(List.of(ModelProvider.Fault.values()));
-    world.log("%s for %s s: %s".formatted(fault, time.toSeconds(), failing));
+    world.log("%s providers are %s for %s s".formatted(failing.size(), fault, time.toSeconds()));
     failing.forEach(it -> it.fail(fault, time));
     long before = failing.stream().mapToLong(ModelProvider::requests).sum();
     world.time.sleep(time);

@@ -39,7 +39,7 @@ final class World {
   static final BigInteger FUNDS = BigInteger.TEN.pow(22);
 
   /** No wait of an operator or user takes this long, unless the rollup is stuck. */
-  static final Duration PATIENCE = Duration.ofMinutes(40);
+  static final Duration PATIENCE = Duration.ofMinutes(20);
 
   private static final int SPARES = 8;
   private static final Duration POLL = Duration.ofMillis(250);
