@@ -211,6 +211,4 @@ public final class ApplicationSimulation<A extends Application> {
   public List<Result> run() {
     return seeds.toRun().mapToObj(seed -> new Run<>(this, seed).play()).toList();
   }
-
-  
 }

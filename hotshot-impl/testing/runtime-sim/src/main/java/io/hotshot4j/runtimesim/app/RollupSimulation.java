@@ -72,7 +72,8 @@ public final class RollupSimulation {
   /** Sets the latest version (default: 1). Networks begin with 1, and some seeds upgrade them. */
   public RollupSimulation versions(int latest) {
     if (latest < 1) {
-      throw new IllegalArgumentException("the latest version is " + latest + "; it must be at least 1");
+      throw new IllegalArgumentException(
+          "the latest version is " + latest + "; it must be at least 1");
     }
     versions = latest;
     return this;
@@ -82,7 +83,8 @@ public final class RollupSimulation {
   public RollupSimulation wallets(String... names) {
     List<String> all = List.of(names);
     if (all.isEmpty() || all.stream().distinct().count() < all.size()) {
-      throw new IllegalArgumentException("the wallets are " + all + "; name at least one, and none twice");
+      throw new IllegalArgumentException(
+          "the wallets are " + all + "; name at least one, and none twice");
     }
     wallets = all;
     return this;
@@ -146,17 +148,28 @@ public final class RollupSimulation {
    */
   public List<Result> run() {
     if (withdrawals == null) {
-      throw new IllegalStateException("set withdrawals, so that the wallets can take their funds out");
+      throw new IllegalStateException(
+          "set withdrawals, so that the wallets can take their funds out");
     }
     for (int version = 1; version <= versions; version++) {
       int actual = machines.apply(version).machineVersion();
       if (actual != version) {
-        throw new IllegalStateException("the machine for version %s has machineVersion() %s; they must be equal".formatted(version, actual));
+        throw new IllegalStateException(
+            "the machine for version %s has machineVersion() %s; they must be equal"
+                .formatted(version, actual));
       }
     }
-    String replay = "Replay it with .seed(%1$sL) or -D%2$s=%1$s; .log(System.out::println) shows each step.";
-    return seeds.toRun()
-        .mapToObj(seed -> RollupRun.play(seed, new Settings(), log, replay.formatted(seed, ApplicationSimulation.SEED_PROPERTY)))
+    String replay =
+        "Replay it with .seed(%1$sL) or -D%2$s=%1$s; .log(System.out::println) shows each step.";
+    return seeds
+        .toRun()
+        .mapToObj(
+            seed ->
+                RollupRun.play(
+                    seed,
+                    new Settings(),
+                    log,
+                    replay.formatted(seed, ApplicationSimulation.SEED_PROPERTY)))
         .map(run -> new Result(run.seed(), run.counts(), run.trace()))
         .toList();
   }

@@ -21,7 +21,8 @@ record Seeds(long first, int count) {
           ? LongStream.range(0, count).map(offset -> first + offset)
           : LongStream.of(Long.parseLong(replayed));
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(ApplicationSimulation.SEED_PROPERTY + " is '" + replayed + "', not a number", e);
+      throw new IllegalArgumentException(
+          ApplicationSimulation.SEED_PROPERTY + " is '" + replayed + "', not a number", e);
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.hotshot4j.runtimesim.rollup;
 
 import io.hotshot4j.node.chain.ChainReport;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +60,14 @@ final class Disks {
     }
   }
 
+  /** Returns the restored height. The tools refuse another node's backup while the key is there. */
+  private long restoreOfAnyNode(Site site, Path backup) throws IOException {
+    Path aside = Files.move(site.host.home().keyFile(), world.hosts.file("key"));
+    long height = site.tools().restore(backup).chain().last();
+    Files.move(aside, site.host.home().keyFile());
+    return height;
+  }
+
   private void recover(Site site, Event event) throws InterruptedException {
     operator.rejoin(site);
     bounds.impaired.remove(site);
@@ -65,7 +75,7 @@ final class Disks {
   }
 
   /** The members must not change meanwhile, because the guide asks for a backup after that. */
-  void loseAll() throws InterruptedException {
+  void loseAll() throws IOException, InterruptedException {
     List<Site> members = world.members();
     world.await("the members to be ready", () -> members.stream().allMatch(Site::isReady));
     if (!members.stream().allMatch(it -> it.isInEveryQuorum(world.audit.committee()))) {
@@ -86,7 +96,7 @@ final class Disks {
       wipe(site);
     }
     for (Site site : members) {
-      world.audit.onDestroyedAbove(site.tools().restore(backup).chain().last());
+      world.audit.onDestroyedAbove(restoreOfAnyNode(site, backup));
       operator.force(site);
     }
     world.count(Event.ALL_DISKS_LOST);
