@@ -43,7 +43,7 @@ public final class L1Rules {
     long next = parent.map(L1Position::next).orElse(0L);
     if (batch.first() != next) {
       return Optional.of(
-          "the L1 batch starts at message %d, but %d is next (I2)".formatted(batch.first(), next));
+          "the L1 batch starts at message " + batch.first() + ", but " + next + " is next (I2)");
     }
     if (parent.isEmpty()) {
       return Optional.empty();
@@ -57,8 +57,9 @@ public final class L1Rules {
     boolean continues = batch.block().equals(position.block()) && !batch.messages().isEmpty();
     if (batch.block().number() <= position.block().number() && !continues) {
       return Optional.of(
-          "the L1 batch must be of a block above %d, or of that block and have messages (I3)"
-              .formatted(position.block().number()));
+          "the L1 batch must be of a block above "
+              + position.block().number()
+              + ", or of that block and have messages (I3)");
     }
     return Optional.empty();
   }

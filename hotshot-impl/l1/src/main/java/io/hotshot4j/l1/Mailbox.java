@@ -23,10 +23,12 @@ final class Mailbox {
   private final Map<PeerId, Map<BatchSignature, Long>> received = new HashMap<>();
   private long poll;
   private long dropped;
+  private boolean hasNews;
 
   /** Begins a poll: forgets old signatures, and those of former members. */
   synchronized void advance(Committee committee) {
     poll++;
+    hasNews = true;
     Set<PeerId> members = new HashSet<>();
     committee.members().forEach(member -> members.add(member.key().toPeerId()));
     received.keySet().retainAll(members);
@@ -51,12 +53,20 @@ final class Mailbox {
       }
       own.remove(signature);
       own.put(signature, poll);
+      hasNews = true;
       if (own.size() > POLLS * received.size()) {
         own.remove(own.keySet().iterator().next());
       }
     } catch (DecodeException e) {
       dropped++;
     }
+  }
+
+  /** Returns whether a poll has begun or a signature has arrived since the last call. */
+  synchronized boolean takeNews() {
+    boolean had = hasNews;
+    hasNews = false;
+    return had;
   }
 
   synchronized List<BatchSignature> from(PublicKey member) {

@@ -158,6 +158,9 @@ final class Signing {
 
   /** Verifies the signatures that have arrived for this member's batches. */
   void collect(Committee committee) {
+    if (!mailbox.takeNews()) {
+      return;
+    }
     for (Member member : committee.members()) {
       for (BatchSignature received : mailbox.from(member.key())) {
         if (signed.wants(received)) {

@@ -213,9 +213,13 @@ public final class Settlement implements NodeExtension {
   private Optional<EthereumCommittee> committee(Genesis genesis, Epoch epoch) {
     if (!committees.containsKey(epoch)) {
       Optional<Roster> roster =
-          epoch.equals(Epoch.FIRST)
-              ? Optional.of(Roster.of(genesis))
-              : members.flatMap(it -> it.roster(epoch));
+          members
+              .flatMap(it -> it.roster(epoch))
+              .or(
+                  () ->
+                      epoch.equals(Epoch.FIRST)
+                          ? Optional.of(Roster.of(genesis))
+                          : Optional.empty());
       roster.ifPresent(known -> committees.put(epoch, Committees.of(known)));
     }
     return Optional.ofNullable(committees.get(epoch));

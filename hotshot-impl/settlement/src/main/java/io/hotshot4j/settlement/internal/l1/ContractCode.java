@@ -8,18 +8,33 @@ import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The contracts whose code is in this jar. */
 public final class ContractCode {
+  /** Nodes compare addresses with this code again and again. */
+  private static final Map<String, Bytes> CODES =
+      Stream.of("Bridge", "Inbox", "LightClient", "StakeTable", "StateBridge")
+          .collect(Collectors.toUnmodifiableMap(name -> name, ContractCode::read));
+
   private ContractCode() {}
 
   /** Returns the creation code of a contract of this release, without arguments. */
   public static Bytes code(String contract) throws IOException {
+    return Objects.requireNonNull(CODES.get(contract), contract);
+  }
+
+  private static Bytes read(String contract) {
     String file = contract + ".json";
     try (InputStream in = ContractCode.class.getResourceAsStream(file)) {
       byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
       return Json.parseFields(file, json, "bytecode").field("bytecode").bytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

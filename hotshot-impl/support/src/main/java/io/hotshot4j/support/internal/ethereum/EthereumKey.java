@@ -9,6 +9,7 @@ import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
+import org.bouncycastle.math.ec.ECMultiplier;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
@@ -53,18 +54,31 @@ public final class EthereumKey {
 
   /** Signs a hash deterministically. */
   public EthereumSignature sign(Hash hash) {
-    ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
+    PointKeepingSigner signer = new PointKeepingSigner();
     signer.init(true, new ECPrivateKeyParameters(secret, DOMAIN));
     BigInteger[] signature = signer.generateSignature(hash.toByteArray());
     BigInteger r = signature[0];
     BigInteger s = signature[1].min(Secp256k1.ORDER.subtract(signature[1]));
-    for (int parity = 0; parity < 2; parity++) {
-      EthereumSignature candidate = new EthereumSignature(r, s, parity);
-      if (candidate.signer(hash).filter(address::equals).isPresent()) {
-        return candidate;
-      }
+    boolean isNegated = !s.equals(signature[1]);
+    return new EthereumSignature(r, s, signer.isOdd == isNegated ? 0 : 1);
+  }
+
+  /** Notes the parity of the nonce's point. Finding it by recovery costs more than signing. */
+  private static final class PointKeepingSigner extends ECDSASigner {
+    boolean isOdd;
+
+    PointKeepingSigner() {
+      super(new HMacDSAKCalculator(new SHA256Digest()));
     }
-    throw new IllegalStateException("the signature does not recover to the signing key");
+
+    @Override
+    protected ECMultiplier createBasePointMultiplier() {
+      return (generator, nonce) -> {
+        ECPoint point = multiply(nonce);
+        isOdd = point.getAffineYCoord().testBitZero();
+        return point;
+      };
+    }
   }
 
   /** The point that a number leads to. */

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * wrong type throws an exception that names the field.
  */
 public final class Json {
+  private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
   private static final int MAX_EXCERPT = 400;
   private static final Pattern QUANTITY = Pattern.compile("0x[0-9a-fA-F]{1,64}");
   private static final int MAX_VALUES = 1_000_000;
@@ -242,7 +243,7 @@ public final class Json {
   /** Returns a short form of a server's text without control characters, for a message. */
   public static String excerpt(String text) {
     String start = text.length() > MAX_EXCERPT ? text.substring(0, MAX_EXCERPT) + "..." : text;
-    return start.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ").strip();
+    return CONTROLS.matcher(start).replaceAll(" ").strip();
   }
 
   /** Returns the value as maps, lists and scalars, for a program that has a mapper. */
