@@ -51,7 +51,7 @@ public final class MirroredDisk implements Disk {
 
   @Override
   public List<String> list() throws IOException {
-    return simulated.list();
+    return (simulated.isClosed() ? real : simulated).list();
   }
 
   @Override
@@ -66,7 +66,7 @@ public final class MirroredDisk implements Disk {
 
   @Override
   public byte[] read(String name, long position, int length) throws IOException {
-    return simulated.read(name, position, length);
+    return (simulated.isClosed() ? real : simulated).read(name, position, length);
   }
 
   @Override
@@ -91,10 +91,11 @@ public final class MirroredDisk implements Disk {
     return simulated.describe(name);
   }
 
-  /** Also closes the files, and fails all later calls. */
+  /** Also closes the files, and fails later changes. Reads continue, as on a real disk. */
   @Override
   public void close() throws IOException {
     simulated.stop();
+    simulated.close();
     for (StorageFile file : files) {
       file.close();
     }
