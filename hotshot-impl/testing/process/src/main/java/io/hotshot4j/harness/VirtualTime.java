@@ -66,10 +66,8 @@ public final class VirtualTime implements Scheduler {
   @Override
   public <T> T await(Future<T> result, Duration limit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    for (long began = nanos; !result.isDone(); sleep(POLL)) {
-      if (nanos - began >= limit.toNanos()) {
-        throw new TimeoutException();
-      }
+    if (!until(result::isDone, POLL, limit)) {
+      throw new TimeoutException();
     }
     return result.get();
   }

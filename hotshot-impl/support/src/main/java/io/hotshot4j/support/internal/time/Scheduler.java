@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -38,6 +39,17 @@ public interface Scheduler {
 
   /** Pauses the calling task. */
   void sleep(Duration time) throws InterruptedException;
+
+  /** Polls a condition, which must not block, for a limited time. Returns whether it holds. */
+  default boolean until(BooleanSupplier condition, Duration poll, Duration limit)
+      throws InterruptedException {
+    for (long began = nanoTime(); !condition.getAsBoolean(); sleep(poll)) {
+      if (nanoTime() - began >= limit.toNanos()) {
+        return false;
+      }
+    }
+    return true;
+  }
 
   /** Like {@link Future#get}, with a time limit. */
   <T> T await(Future<T> result, Duration limit)

@@ -1,7 +1,6 @@
 package io.hotshot4j.runtimesim.host;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
-import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
@@ -36,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ final class HostProcess implements SimHost.Boot, NodeExtension, Platform, Schedu
   private final SimScheduling loops;
   private final List<Runnable> onKill = new ArrayList<>();
   private UnaryOperator<Transport> transports = UnaryOperator.identity();
-  private UnaryOperator<Signer> signers = UnaryOperator.identity();
+  private Function<CryptoSuite, CryptoSuite> suites = Function.identity();
   private @Nullable NodeHome home;
   private @Nullable MirroredDisk disk;
 
@@ -100,8 +100,8 @@ final class HostProcess implements SimHost.Boot, NodeExtension, Platform, Schedu
   }
 
   @Override
-  public SimHost.Boot signer(UnaryOperator<Signer> wrapper) {
-    signers = wrapper;
+  public SimHost.Boot crypto(UnaryOperator<CryptoSuite> wrapper) {
+    suites = suites.andThen(wrapper);
     return this;
   }
 
@@ -112,8 +112,7 @@ final class HostProcess implements SimHost.Boot, NodeExtension, Platform, Schedu
 
   @Override
   public CryptoSuite suite(KeyPair key) {
-    CryptoSuite suite = host.hosts.signatures.suite(key);
-    return new CryptoSuite(signers.apply(suite.signer()), suite.verifier(), suite.quorums());
+    return suites.apply(host.hosts.signatures.suite(key));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.host;
 
+import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.crypto.KeyFiles;
@@ -58,8 +59,13 @@ public final class SimHost {
     /** Wraps the node's transports, below all extensions. */
     Boot transport(UnaryOperator<Transport> wrapper);
 
+    /** Wraps the node's whole suite. */
+    Boot crypto(UnaryOperator<CryptoSuite> wrapper);
+
     /** Wraps the node's signer. */
-    Boot signer(UnaryOperator<Signer> wrapper);
+    default Boot signer(UnaryOperator<Signer> wrapper) {
+      return crypto(it -> new CryptoSuite(wrapper.apply(it.signer()), it.verifier(), it.quorums()));
+    }
   }
 
   SimHost(SimHosts hosts, int index, KeyPair key, Dice dice) {

@@ -341,10 +341,8 @@ public final class SimScheduler implements Scheduler {
     new Wait().until(deadline(time)).blockInterruptibly();
   }
 
-  /**
-   * Waits for a condition, and returns whether it holds. This is cheaper than a loop that sleeps,
-   * because plain events poll the condition. It must not block.
-   */
+  /** This is cheaper than a loop that sleeps, because plain events poll the condition. */
+  @Override
   public boolean until(BooleanSupplier condition, Duration poll, Duration limit)
       throws InterruptedException {
     if (condition.getAsBoolean()) {
