@@ -85,8 +85,8 @@ public interface ReplicatedState<R> extends AutoCloseable {
   /**
    * Consents, for this member, to the next version of the machine, without waiting for all members.
    * The network switches once members with more than two thirds of the stake consent, and nodes
-   * without the new code then stop. The consent lasts until a minute after this node stops. {@link
-   * #summary} shows the switch. Does nothing if the switch has been made.
+   * without the new code then execute no further block. The consent lasts until a minute after this
+   * node stops. {@link #summary} shows the switch. Does nothing if the switch has been made.
    *
    * @param machineVersion the version after the switch; 1 for the switch to {@linkplain StateRules
    *     state rules version 2}. It never consents to later rules

@@ -16,14 +16,18 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Switches on real nodes that are otherwise idle. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -118,6 +122,22 @@ class UpgradeTest {
     nodes.subList(1, 3).forEach(node -> node.approveUpgrade(2));
     await(2);
     assertEquals(3, nodes.get(0).summary().rules());
+  }
+
+  @Test
+  void aLaterMachineFoundsOnlyAChainWhoseVersionIsNamed(@TempDir Path home) {
+    Function<Genesis, ReplicatedState<Integer>> found =
+        genesis ->
+            ReplicatedState.builder(new Versioned(2), Backend.memory())
+                .home(home)
+                .genesis(genesis)
+                .options(options -> options.withStartMode(StartMode.FOUNDING))
+                .transport(node -> network.endpoint(node.id()))
+                .start();
+    Genesis unnamed = new GenesisRules(3, GenesisRules.UNNAMED).applyTo(Driver.GENESIS);
+    Driver.mentions(
+        assertThrows(HotShotException.class, () -> found.apply(unnamed)), "cannot begin");
+    found.apply(StateRules.third(unnamed, 1)).close();
   }
 
   @Test

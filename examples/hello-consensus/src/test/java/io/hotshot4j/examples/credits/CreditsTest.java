@@ -220,6 +220,26 @@ class CreditsTest {
     nodes.add(past.followL1(FakeL1.INBOX, l1.provider().url()).start());
   }
 
+  @Test
+  void underTheThirdRulesOnlyTheLimitOfAMessageCounts() {
+    StateMachine<Long> machine =
+        new StateMachine<>() {
+          @Override
+          public WorkLimits workLimits(int version) {
+            return WorkLimits.of(1_000_000, 1_000_000).withPerMessage(1_000);
+          }
+
+          @Override
+          public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
+            return Outcome.done(0L);
+          }
+        };
+    assertTrue(refusal(builder(0, GENESIS, machine)).contains("perCall"));
+    Genesis third = StateRules.third(FIRST_RULES, 1);
+    l1.deploy(third.hash().toString(), 1);
+    nodes.add(builder(0, third, machine).followL1(FakeL1.INBOX, l1.provider().url()).start());
+  }
+
   private record CostlySecondVersion() implements StateMachine<Long> {
     @Override
     public int machineVersion() {

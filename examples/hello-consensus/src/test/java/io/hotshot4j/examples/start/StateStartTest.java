@@ -69,7 +69,7 @@ class StateStartTest {
     List<PublicKey> keys = homes.stream().limit(4).map(StateStartTest::keyOf).toList();
     // snippet:genesis
     Genesis genesis = Genesis.of(Committee.ofEqualStake(keys)).withChainId(7);
-    GenesisFile.write(genesisFile, StateRules.second(genesis));
+    GenesisFile.write(genesisFile, StateRules.third(genesis, 1));
     // end:genesis
     Committee next =
         Committee.ofEqualStake(homes.stream().skip(1).map(StateStartTest::keyOf).toList());
@@ -100,7 +100,7 @@ class StateStartTest {
     String page = Files.readString(Path.of("../../doc/guide/node.md"));
     Genesis genesis = GenesisFile.parse(page.split("```json")[1].split("```")[0]);
     assertEquals(3, genesis.committee().totalStake());
-    assertEquals(StateRules.second(genesis), genesis);
+    assertEquals(StateRules.third(genesis, 1), genesis);
     genesis
         .committee()
         .members()
