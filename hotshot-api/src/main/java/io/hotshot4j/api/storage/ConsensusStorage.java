@@ -40,7 +40,8 @@ public interface ConsensusStorage extends AutoCloseable {
   /**
    * Appends a batch atomically. Stages complete in call order. A failure is permanent: all later
    * appends also fail, a failed sync is never retried, and the node stops. A decision at a height
-   * that is already decided is ignored.
+   * that is already decided is ignored, but may replace an unreadable proof if the batch supersedes
+   * its block.
    */
   CompletionStage<Void> append(WriteBatch batch, Durability durability);
 

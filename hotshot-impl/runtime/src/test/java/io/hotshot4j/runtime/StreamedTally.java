@@ -97,6 +97,7 @@ class StreamedTally extends Tally implements StreamingSnapshotApplication {
   @Override
   public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
     restores.incrementAndGet();
+    attachment = AttachedChunks.of(chunks);
     try {
       State restored = decode(chunks.next().orElseThrow());
       for (int index = 1; index <= lengths.size(); index++) {

@@ -73,6 +73,7 @@ class StreamedTransferTest {
 
   private long pieceNanos = TICK;
   private int sent;
+  private Bytes attachment = Bytes.EMPTY;
   private int highestRequest;
 
   StreamedTransferTest() throws IOException {}
@@ -86,7 +87,9 @@ class StreamedTransferTest {
     int burst;
 
     Member(int height) throws IOException {
-      server = new StreamingNode(time, new StreamedTally(CHUNKS)).snapshotUpTo(height);
+      StreamedTally tally = new StreamedTally(CHUNKS);
+      tally.attachment = attachment;
+      server = new StreamingNode(time, tally).snapshotUpTo(height);
       members.put(PeerId.of(new byte[] {(byte) members.size()}), this);
     }
 
@@ -187,6 +190,15 @@ class StreamedTransferTest {
     time.advance(0);
     assertTrue(restored.getNow(false), node.log::toString);
     assertEquals(record.block().header().stateCommitment(), node.tally.state.commitment());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3 * PIECE})
+  void transfersAnAttachment(int length) throws IOException {
+    attachment = Bytes.ofUtf8("abcdefg".repeat(length).substring(0, length));
+    members(1);
+    assertEquals(1, fetch(2));
+    assertEquals(attachment, node.tally.attachment);
   }
 
   @Test

@@ -24,10 +24,15 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.storage.internal.DiskStorage;
+import io.hotshot4j.storage.internal.LocalDisk;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -258,6 +263,51 @@ class UnreadableBlockTest {
     assertCatchesUp(0);
     assertEquals(
         history.block(height), node.decided(new BlockHeight(height)).orElseThrow().block());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1000000", "true, 1000000", "false, 1000", "true, 1000"})
+  @Tag("slow")
+  void aRunningNodeRepairsAnOldBlockDurably(
+      boolean inProof, long segmentBytes, @TempDir Path directory) throws IOException {
+    filled(DiskStorage.open(LocalDisk.open(directory), segmentBytes, () -> 7));
+    DiskStorage storage = DiskStorage.open(LocalDisk.open(directory), segmentBytes, () -> 7);
+    HotShotNode node = start(storage, STORED);
+    assertCatchesUp(0);
+    BlockHeight height = new BlockHeight(3);
+    StoredBlock stored = storage.decided(height).orElseThrow();
+    byte[] record = (inProof ? stored.proof() : stored.block()).toByteArray();
+    try (var logs = Files.newDirectoryStream(directory, "log-*[0-9]")) {
+      for (Path log : logs) {
+        int at =
+            Files.readString(log, StandardCharsets.ISO_8859_1)
+                .indexOf(new String(record, StandardCharsets.ISO_8859_1));
+        if (at >= 0) {
+          try (var file = new RandomAccessFile(log.toFile(), "rw")) {
+            file.seek(at);
+            file.write(~record[0]);
+          }
+        }
+      }
+    }
+
+    assertThrows(UncheckedIOException.class, () -> node.decided(height));
+    Await.until("it is repaired", () -> !new BlockLog(storage, history.block(1)).isDamaged(height));
+    node.close();
+    assertIntact(directory, height);
+    try (var indexes = Files.newDirectoryStream(directory, "*.index")) {
+      for (Path index : indexes) {
+        Files.delete(index);
+      }
+    }
+    assertIntact(directory, height);
+  }
+
+  private static void assertIntact(Path directory, BlockHeight height) throws IOException {
+    try (StorageView view = StorageView.open(directory)) {
+      view.checkLog(bytes -> {});
+      assertTrue(view.decided(height).isPresent());
+    }
   }
 
   @ParameterizedTest

@@ -128,7 +128,7 @@ public final class StorageView implements AutoCloseable {
    * @throws IOException if the log is damaged; the message gives the first file and offset affected
    */
   public void checkLog(LongConsumer done) throws IOException {
-    new ClosedLog(disk).check(done);
+    new ClosedLog(disk).check(storage, done);
     // This view has its own copies of the indexes that it has rebuilt.
     try (ViewDisk unchanged = new ViewDisk(directory)) {
       new ClosedLog(unchanged).checkIndexes();

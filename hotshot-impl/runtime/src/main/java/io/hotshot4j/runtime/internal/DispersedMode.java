@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.DaProposal;
@@ -97,13 +98,13 @@ record DispersedMode(
     loop.post(new LoopEvent.PayloadStored(block, payload));
   }
 
-  /** A block that cannot be read is left as it is, and its payload is applied all the same. */
+  /** A block that cannot be read counts as one without its payload, and so is stored again. */
   private Optional<BlockRecord> stored(Block block) {
     try {
       return log.block(block.commitment());
     } catch (UncheckedIOException e) {
       node.reports().trouble("cannot read a stored block: " + Problems.message(e));
-      return Optional.empty();
+      return Optional.of(new BlockRecord(block, Optional.empty(), Bytes.EMPTY));
     }
   }
 

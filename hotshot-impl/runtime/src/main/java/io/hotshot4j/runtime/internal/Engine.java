@@ -55,6 +55,7 @@ final class Engine implements ReplicaLoop.Handler {
     awaitReplay(replayed);
     base.decidedBefore.fetchUnreadable(base.repairRequests);
     applying.mode.start().run();
+    base.repairRequests.watch(base.log, node::nanoTime, applying.mode.inventory());
     if (!node.lifecycle().running()) {
       throw new HotShotException("The node stopped during startup");
     }

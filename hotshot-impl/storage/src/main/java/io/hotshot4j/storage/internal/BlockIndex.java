@@ -62,6 +62,19 @@ final class BlockIndex {
     return entry != null && !entry.block().isNone();
   }
 
+  /** Whether the record of a block or proof in a frame has been superseded or pruned. */
+  boolean isObsolete(Item.Head head, long segment, long frame) throws IOException {
+    if (head.type() == Item.PRUNED) {
+      return false;
+    }
+    BlockEntry entry = block(head.leaf());
+    if (entry == null) {
+      return true;
+    }
+    Location used = head.type() == Item.BLOCK ? entry.block() : entry.proof();
+    return used.segment() != segment || used.frame() != frame;
+  }
+
   long lastDecided() {
     return lastDecided;
   }
@@ -147,6 +160,10 @@ final class BlockIndex {
       use(entry.block()).addDecided(height);
       use(proof).addDecided(height);
       lowestDecided = Math.min(lowestDecided, height);
+      keepDecided(entry.decided(height, proof));
+    } else if (entry.height() == height) {
+      // A repaired proof. The first record stays needed, because recovery takes the height from it.
+      use(proof).addDecided(height);
       keepDecided(entry.decided(height, proof));
     }
     return true;

@@ -29,15 +29,15 @@ public final class ClosedLog {
   }
 
   /**
-   * Compares all checksums.
+   * Compares all checksums, except those of records that the storage no longer uses.
    *
    * @param done told how many bytes were read, again and again
    * @throws IOException naming file and offset of the first damage
    */
-  public void check(LongConsumer done) throws IOException {
+  public void check(DiskStorage storage, LongConsumer done) throws IOException {
     for (String name : names) {
       try {
-        check(name, done);
+        check(name, storage.index(), done);
       } catch (IOException e) {
         // A node that is running may have pruned it, and writes over the file.
         if (disk.list().contains(name)) {
@@ -64,7 +64,7 @@ public final class ClosedLog {
     }
   }
 
-  private void check(String name, LongConsumer done) throws IOException {
+  private void check(String name, BlockIndex index, LongConsumer done) throws IOException {
     try (StorageFile file = disk.open(name)) {
       SegmentReader reader = new SegmentReader(file);
       Segment segment = Segment.read(reader);
@@ -80,7 +80,7 @@ public final class ClosedLog {
             || frame.dataBytes() > reader.size() - position - frame.headBytes()) {
           throw RecordReader.damaged(disk, name, position, RecordReader.DAMAGED_BATCH);
         }
-        long end = check(name, reader, frame, position + frame.headBytes());
+        long end = check(name, index, reader, frame, position);
         done.accept(end - position);
         position = end;
         sequence++;
@@ -88,10 +88,12 @@ public final class ClosedLog {
     }
   }
 
-  private long check(String name, SegmentReader reader, Frame frame, long from) throws IOException {
-    long position = from;
+  private long check(String name, BlockIndex index, SegmentReader reader, Frame frame, long from)
+      throws IOException {
+    long position = from + frame.headBytes();
     for (Item.Head head : frame.heads()) {
-      if (reader.checksum(position, head.length()) != head.crc()) {
+      if (reader.checksum(position, head.length()) != head.crc()
+          && !index.isObsolete(head, Segment.number(name), from)) {
         throw RecordReader.wrongChecksum(disk, name, position, head.length());
       }
       position += head.length();

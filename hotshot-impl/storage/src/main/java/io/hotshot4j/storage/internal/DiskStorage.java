@@ -191,6 +191,10 @@ public final class DiskStorage implements ConsensusStorage {
     }
   }
 
+  BlockIndex index() {
+    return index;
+  }
+
   /** The lowest decided height that is kept. */
   public Optional<BlockHeight> lowestDecided() {
     long lowest = index.lowestDecided();

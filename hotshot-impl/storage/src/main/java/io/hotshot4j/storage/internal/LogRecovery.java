@@ -37,7 +37,11 @@ final class LogRecovery {
   /** Records in the segment read last. */
   private int records;
 
-  private boolean hasDamage;
+  /** The damaged blocks and proofs of the last segment. */
+  private final List<Damage> damage = new ArrayList<>();
+
+  private record Damage(Item.Head head, long frame, long position) {}
+
   private long sequence;
   private long durableSequence;
 
@@ -58,7 +62,7 @@ final class LogRecovery {
     void check(long safetySequence) throws IOException;
   }
 
-  /** A {@code strict} recovery also refuses damaged blocks and proofs. */
+  /** A {@code strict} recovery also refuses damaged blocks and proofs that are still in use. */
   LogRecovery(Disk disk, BlockIndex index, List<String> notes, boolean strict) {
     this.strict = strict;
     this.disk = disk;
@@ -95,6 +99,7 @@ final class LogRecovery {
       }
       check(durable, names);
       index.forgetWithoutBlock();
+      reportDamage();
       beforeRepair.check(safetySequence);
       repair.run();
       removeOldIndexes(Set.copyOf(names.subList(0, Math.max(0, active))));
@@ -290,29 +295,41 @@ final class LogRecovery {
   private boolean isUsable(String name, SegmentReader reader, Frame frame, long position)
       throws IOException {
     long data = position + frame.headBytes();
-    long firstDamaged = -1;
+    List<Damage> found = new ArrayList<>();
     for (Item.Head head : frame.heads()) {
       if (reader.checksum(data, head.length()) != head.crc()) {
-        if (strict || head.type() == Item.PRUNED) {
+        if (head.type() == Item.PRUNED) {
           return false;
         }
-        firstDamaged = firstDamaged < 0 ? data : firstDamaged;
+        found.add(new Damage(head, position, data));
       }
       data += head.length();
     }
-    if (firstDamaged < 0) {
+    if (found.isEmpty()) {
       return true;
     }
     // Unless the frame is known to have been durable, it is a torn write.
     boolean wasDurable =
         frame.sequence() <= durableSequence || holdsFrameAfterDurable(reader, data);
-    if (wasDurable && !hasDamage) {
-      hasDamage = true;
-      notes.add(
-          "a stored block in %s is damaged at offset %d and cannot be read"
-              .formatted(disk.describe(name), firstDamaged));
+    if (wasDurable) {
+      damage.addAll(found);
     }
     return wasDurable;
+  }
+
+  /** Reports the first damage that has not been repaired. */
+  private void reportDamage() throws IOException {
+    for (Damage each : damage) {
+      if (!index.isObsolete(each.head(), segment.number(), each.frame())) {
+        if (strict) {
+          throw damaged(segment.name(), each.frame(), RecordReader.DAMAGED_BATCH);
+        }
+        notes.add(
+            "a stored block in %s is damaged at offset %d and cannot be read"
+                .formatted(disk.describe(segment.name()), each.position()));
+        return;
+      }
+    }
   }
 
   /** A crash leaves a torn batch only where nothing was durable yet, and only at the end. */

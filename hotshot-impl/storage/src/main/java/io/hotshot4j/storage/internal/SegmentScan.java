@@ -71,7 +71,10 @@ final class SegmentScan {
         BlockEntry block =
             before == null ? BlockEntry.undecided(head.leaf(), 0, Location.NONE) : before;
         entries.put(
-            head.leaf(), block.isDecided() ? block : block.decided(head.number(), location));
+            head.leaf(),
+            block.isDecided() && block.height() != head.number()
+                ? block
+                : block.decided(head.number(), location));
       }
     }
   }

@@ -251,11 +251,30 @@ final class StorageWriter {
       }
     }
     for (WriteBatch.DecidedRecord decided : batch.decided()) {
-      if (decided.height().value() > index.lastDecided()) {
+      if (decided.height().value() > index.lastDecided() || repairsProof(batch, decided)) {
         items.add(Item.of(decided));
       }
     }
     return items;
+  }
+
+  /** Whether a repeated decision comes with its block again, and the stored proof is unreadable. */
+  private boolean repairsProof(WriteBatch batch, WriteBatch.DecidedRecord decided)
+      throws IOException {
+    if (batch.blocks().stream()
+        .noneMatch(it -> it.supersedes() && it.leaf().equals(decided.leaf()))) {
+      return false;
+    }
+    BlockEntry entry = index.block(decided.leaf());
+    if (entry == null || entry.height() != decided.height().value()) {
+      return false;
+    }
+    try {
+      new RecordReader(disk).read(entry.proof());
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   private void remember(Item item, Location location) throws IOException {

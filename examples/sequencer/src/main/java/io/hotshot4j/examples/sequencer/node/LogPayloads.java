@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.RecoveredState;
@@ -33,6 +34,7 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
   private final Path directory;
   private volatile @Nullable ConsensusStorage running;
   private volatile long anchor;
+  private volatile Optional<HotShotNode> engine = Optional.empty();
 
   // Guarded by this.
   private @Nullable StorageView view;
@@ -66,6 +68,7 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
         if (storage.equals(running)) {
           dropView(true);
           running = null;
+          engine = Optional.empty();
         }
         super.close();
       }
@@ -112,8 +115,22 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
       StoredRecords.Kept kept = StoredRecords.block(stored.get().block());
       return kept.block().commitment().equals(leaf) ? kept.payload() : Optional.empty();
     } catch (UncheckedIOException | DecodeException e) {
+      requestRepair(height);
       throw new QueryException(
           "cannot read block " + height + " from the consensus log: " + e.getMessage(), e);
+    }
+  }
+
+  /** Sets the engine that repairs damaged blocks, until it closes its storage. */
+  void repairWith(HotShotNode node) {
+    engine = Optional.of(node);
+  }
+
+  private void requestRepair(long height) {
+    try {
+      engine.ifPresent(node -> node.decided(new BlockHeight(height)));
+    } catch (UncheckedIOException e) {
+      // The engine has seen the damage now, and fetches the block.
     }
   }
 

@@ -239,6 +239,7 @@ final class Participation implements NodeExtension {
   @Override
   public void attach(NodeRun run, HotShotNode node) {
     hasStarted = true;
+    payloads.ifPresent(log -> log.repairWith(node));
     ArchiveWriter writer = requireNonNull(archive);
 
     // Added again, so that it stops reading the log before the engine closes that.

@@ -123,15 +123,26 @@ public final class Decisions {
   }
 
   private void append(BlockRecord record, boolean supersedes, Runnable then) {
+    append(record, supersedes, List.of(), then);
+  }
+
+  private void append(
+      BlockRecord record,
+      boolean supersedes,
+      List<WriteBatch.DecidedRecord> proofs,
+      Runnable then) {
     Block block = record.block();
     List<Bytes> parts = record.parts();
     WriteBatch batch =
-        WriteBatch.ofBlock(
-            new WriteBatch.BlockRecord(block.commitment(), block.view(), parts, supersedes));
+        new WriteBatch(
+            Optional.empty(),
+            List.of(
+                new WriteBatch.BlockRecord(block.commitment(), block.view(), parts, supersedes)),
+            proofs);
     long length = parts.stream().mapToLong(Bytes::length).sum();
     backlog.begin(length);
     Stages.then(
-        storage.append(batch, Durability.BUFFERED),
+        storage.append(batch, proofs.isEmpty() ? Durability.BUFFERED : Durability.SYNCED),
         replicaThread,
         (done, failure) -> {
           if (failure != null) {
@@ -315,7 +326,20 @@ public final class Decisions {
   /** Stores a block that a member has supplied in place of a record that cannot be read. */
   void rewrite(FinalBlock supplied) {
     Block block = supplied.block();
-    if (supplied.isWhole() && !log.hasPayload(block)) {
+    if (!block.height().isAfter(log.lastDecided()) && log.isDamaged(block.height())) {
+      // Its own record may have a share, which no member can supply.
+      Optional<Bytes> payload =
+          block.header().payloadLength() == 0
+              ? Optional.of(Bytes.EMPTY)
+              : supplied.payload().map(Payload::encoded);
+      var proof =
+          new WriteBatch.DecidedRecord(
+              block.height(), block.commitment(), ProofRecord.encode(supplied.proof()));
+      payload
+          .map(it -> new BlockRecord(block, Optional.empty(), it))
+          .or(() -> ifReadable(() -> log.block(block.commitment())))
+          .ifPresent(record -> append(record, true, List.of(proof), () -> {}));
+    } else if (supplied.isWhole() && !log.hasPayload(block)) {
       Bytes payload = supplied.payload().orElseThrow().encoded();
       supplement(new BlockRecord(block, Optional.empty(), payload), () -> {});
     }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.disperse;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -84,6 +85,16 @@ public final class Inventory {
       completeUntil = until;
     }
     return new Found(keptFrom, until, bytes);
+  }
+
+  /** Retrieves the payload of a decided block whose record is damaged, and stores both again. */
+  public void repair(Block block) {
+    retrieval.tell(
+        () -> {
+          if (log.isDamaged(block.height())) {
+            retrieval.repair(block);
+          }
+        });
   }
 
   /** Skips the blocks of which this node has neither the payload nor a share. */

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.disperse;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
@@ -94,6 +95,9 @@ public final class Retrieval implements Wanted {
 
   /** The heights under way that only the log needs, and not the application. */
   private final Set<BlockHeight> logOnly = new HashSet<>();
+
+  /** Copies from members of the waiting blocks whose records are damaged. */
+  private final Map<BlockHeight, Block> copies = new HashMap<>();
 
   /** Former members that still offer their payloads. */
   private final Set<PeerId> formerMembers = new LinkedHashSet<>();
@@ -190,6 +194,13 @@ public final class Retrieval implements Wanted {
         && !unreadable.contains(height)
         && waiting.add(height)
         && logOnly.add(height);
+  }
+
+  /** Retrieves the payload of a block that the log cannot read. On the loop. */
+  void repair(Block block) {
+    if (hasRoom() && (takeOver(block.height()) || unreadable.contains(block.height()))) {
+      copies.put(block.height(), block);
+    }
   }
 
   /** Asks this former member too, for the payloads of any past epoch. On the loop. */
@@ -387,9 +398,13 @@ public final class Retrieval implements Wanted {
 
   /** A block that cannot be read is tried again later, since the error may be transient. */
   private Optional<BlockRecord> read(BlockHeight height) {
+    Block copy = copies.remove(height);
     try {
       return log.decided(height).map(BlockLog.Decided::record);
     } catch (UncheckedIOException e) {
+      if (copy != null) {
+        return Optional.of(new BlockRecord(copy, Optional.empty(), Bytes.EMPTY));
+      }
       LOG.warn("Cannot retrieve the payload at height {}: {}", height, Problems.message(e));
       if (unreadable.isEmpty()) {
         rereadAtNanos = scheduling.nanoTime() + rereads.next();

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Payload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads blocks back from the storage. Any thread. */
@@ -20,6 +21,7 @@ public final class BlockLog {
   private final ConsensusStorage storage;
   private final @Nullable Decided substitute;
   private volatile Block last;
+  private volatile BiConsumer<BlockHeight, UncheckedIOException> onUnreadable = (height, why) -> {};
 
   /**
    * A decided block as stored.
@@ -70,7 +72,23 @@ public final class BlockLog {
       if (substitute != null && substitute.record().block().height().equals(height)) {
         return Optional.of(substitute);
       }
+      onUnreadable.accept(height, e);
       throw e;
+    }
+  }
+
+  /** Sets who is told of each failed read of a decided block. It must not block. */
+  public void onUnreadable(BiConsumer<BlockHeight, UncheckedIOException> listener) {
+    onUnreadable = listener;
+  }
+
+  /** Whether the decided block at a height is kept, but it or its proof cannot be read. */
+  public boolean isDamaged(BlockHeight height) {
+    try {
+      stored(height);
+      return false;
+    } catch (UncheckedIOException e) {
+      return true;
     }
   }
 
