@@ -3,6 +3,7 @@ package io.hotshot4j.api.app;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -26,6 +27,16 @@ public interface SnapshotApplication extends Application {
    */
   default boolean canSnapshot(Block at) {
     return true;
+  }
+
+  /**
+   * Checks a peer's snapshot before the node stores or restores it. Use it for data that the state
+   * commitment does not cover. If the stage fails, the node tries another peer's snapshot. It may
+   * be called before {@link #onStart}, must not change the state, and must complete in limited
+   * time.
+   */
+  default CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
+    return CompletableFuture.allOf();
   }
 
   /**

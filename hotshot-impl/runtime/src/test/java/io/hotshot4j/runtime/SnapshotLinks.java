@@ -154,7 +154,10 @@ final class SnapshotLinks {
                         Thresholds.of(NETWORK.genesis.committee()),
                         Ed25519.quorumScheme()))
                 ::isValid,
-            Downloads.whole(CODEC.limits().chunkBytes(), NodeOptions.defaults().maxSnapshotBytes()),
+            Downloads.whole(
+                CODEC.limits().chunkBytes(),
+                NodeOptions.defaults().maxSnapshotBytes(),
+                record -> CompletableFuture.completedFuture(true)),
             time,
             log::add);
     fetch[0].start();

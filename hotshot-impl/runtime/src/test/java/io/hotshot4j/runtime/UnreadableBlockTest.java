@@ -11,6 +11,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -38,11 +39,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +70,7 @@ class UnreadableBlockTest {
   private final List<Tally.State> states = new ArrayList<>();
   private final History history = history(network, LENGTH, states);
   private final List<ScriptedPeer<Message>> others = new ArrayList<>();
-  private final Tally tally = new Tally();
+  private Tally tally = new Tally();
 
   // What the other members have.
   private volatile int keptFrom = 1;
@@ -318,6 +324,29 @@ class UnreadableBlockTest {
     snapshotAt = snapshot;
     start(unreadable(filled(MemoryStorage.create()), h -> h == height), 0);
     assertCatchesUp(snapshot);
+  }
+
+  @Test
+  @Tag("slow")
+  void aSnapshotThatFailsTheCheckIsNeitherStoredNorRestored() throws IOException {
+    MemoryStorage storage = filled(MemoryStorage.create());
+    List<Optional<Bytes>> stored = new CopyOnWriteArrayList<>();
+    tally =
+        new Tally() {
+          @Override
+          public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
+            stored.add(Assertions.assertDoesNotThrow(storage::snapshot));
+            return stored.size() < 3
+                ? CompletableFuture.failedStage(new IOException("forged"))
+                : CompletableFuture.allOf();
+          }
+        };
+    keptFrom = 11;
+    snapshotAt = 11;
+    start(unreadable(storage, h -> h == STORED), 0);
+    assertCatchesUp(11);
+    assertEquals(Collections.nCopies(3, Optional.empty()), stored);
+    assertEquals(1, tally.restores.get());
   }
 
   @Test

@@ -8,9 +8,11 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Bridge;
@@ -28,6 +30,7 @@ import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.signing.KeyCheck;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
+import io.hotshot4j.settlement.internal.signing.RootCheck;
 import io.hotshot4j.settlement.internal.signing.SharedTransport;
 import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.settlement.internal.signing.SignatureFile;
@@ -38,6 +41,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,6 +75,7 @@ public final class Settlement implements NodeExtension {
   private final Function<Block, Optional<Hash>> roots;
   private final Map<Epoch, EthereumCommittee> committees = new ConcurrentHashMap<>();
   private volatile @Nullable Function<OwnChain, SignatureExchange> prepared;
+  private volatile @Nullable RootCheck rootCheck;
 
   /** That of the latest run, which may have ended. */
   private volatile Optional<SignatureExchange> exchange = Optional.empty();
@@ -165,6 +170,7 @@ public final class Settlement implements NodeExtension {
     keys = Optional.of(check).filter(any -> !run.genesis().availability().isDispersed());
     signsEnds = keys.isPresent() && members.isPresent();
     prepared = chain -> new SignatureExchange(time, chain, own, file, shared, check, this::maySign);
+    rootCheck = RootCheck.on(shared, time, own.address());
     return shared.transport();
   }
 
@@ -235,6 +241,33 @@ public final class Settlement implements NodeExtension {
    */
   public boolean confirm(Block block, Hash root) throws IOException, InterruptedException {
     return exchange().requireRunning().confirm(block, root);
+  }
+
+  /**
+   * Waits up to 5 s until the present members have signed the root in a peer's snapshot, for {@link
+   * io.hotshot4j.api.app.SnapshotApplication#checkSnapshot}. It works while the node starts. It
+   * checks nothing if their addresses are unknown or not a quorum, so still {@link #confirm} the
+   * root before this node signs it.
+   *
+   * @throws IOException if too few have signed that root
+   */
+  public void checkRoot(EpochHistory epochs, Block block, Hash root)
+      throws IOException, InterruptedException {
+    Membership present = epochs.latest();
+    Genesis genesis = present.genesis();
+    Optional<EthereumCommittee> signers =
+        committee(genesis, present.epoch())
+            .or(() -> members.flatMap(it -> it.roster(present)).map(Committees::of));
+    if (signers.isPresent() && signers.get().canSign()) {
+      Block end = block.header().end().isPresent() ? block : epochs.at(block.height()).root();
+      Hash next =
+          EthereumCommittee.nextHash(end.header())
+              .orElseGet(() -> committee(genesis, Epoch.FIRST).orElseThrow().hash());
+      List<PeerId> peers =
+          present.committee().members().stream().map(it -> it.key().toPeerId()).toList();
+      Objects.requireNonNull(rootCheck, "start the node with this Settlement first")
+          .require(genesis.hash(), FinalizedState.at(block, root, next), peers, signers.get());
+    }
   }
 
   /**

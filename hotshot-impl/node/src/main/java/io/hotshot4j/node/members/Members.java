@@ -12,7 +12,6 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
@@ -40,7 +39,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -267,6 +265,11 @@ public final class Members implements NodeExtension {
     return found;
   }
 
+  /** Like {@link #roster(Epoch)}, but also before the start for an epoch of up to 180 members. */
+  public Optional<Roster> roster(Membership of) {
+    return roster(of.epoch()).or(() -> StoredMembers.roster(format, of, List.of()));
+  }
+
   private Optional<Roster> rosterOf(Membership membership, Applied now) {
     if (membership.equals(now.state().membership())) {
       return Optional.of(now.state().roster());
@@ -274,14 +277,7 @@ public final class Members implements NodeExtension {
     if (membership.epoch().equals(Epoch.FIRST)) {
       return Optional.of(now.state().base().first().get());
     }
-    try {
-      HeaderPart.Ending ending = HeaderPart.Ending.of(format, membership.root().header());
-      return Stream.concat(ending.roster().stream(), now.state().base().unlisted().stream())
-          .filter(roster -> roster.hash().equals(ending.hash()))
-          .findFirst();
-    } catch (DecodeException | ChangeException e) {
-      return Optional.empty(); // The epoch belongs to a later protocol version.
-    }
+    return StoredMembers.roster(format, membership, now.state().base().unlisted());
   }
 
   /**

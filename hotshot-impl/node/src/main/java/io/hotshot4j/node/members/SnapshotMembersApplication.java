@@ -45,6 +45,15 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   }
 
   @Override
+  public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
+    try {
+      return inner.checkSnapshot(at, MembersSnapshot.split(format, at, snapshot, epochs()).own());
+    } catch (DecodeException e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+
+  @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     try {
       MembersSnapshot.Parts parts = MembersSnapshot.split(format, at, snapshot, epochs());

@@ -7,15 +7,19 @@ import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Derives the members' state from what a node stores anyway: headers, the ends of epochs and its
@@ -40,6 +44,23 @@ final class StoredMembers {
 
   /** The state after the block at a height. */
   record At(long height, MembersState state) {}
+
+  /**
+   * Returns an epoch's roster, if the genesis or the previous end lists it, or it is among these.
+   */
+  static Optional<Roster> roster(ChainFormat format, Membership membership, List<Roster> unlisted) {
+    if (membership.epoch().equals(Epoch.FIRST)) {
+      return Optional.of(Roster.of(membership.genesis()));
+    }
+    try {
+      HeaderPart.Ending ending = HeaderPart.Ending.of(format, membership.root().header());
+      return Stream.concat(ending.roster().stream(), unlisted.stream())
+          .filter(roster -> roster.hash().equals(ending.hash()))
+          .findFirst();
+    } catch (DecodeException | ChangeException e) {
+      return Optional.empty();
+    }
+  }
 
   /** Returns the state after a block that is not a fallback block. */
   MembersState stateAt(Block at, EpochHistory epochs) throws DecodeException {

@@ -19,6 +19,8 @@ import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
@@ -42,6 +44,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assertions;
 import picocli.CommandLine;
 
 /** An EVM chain in this process: nodes that are started from their options, on scripted clients. */
@@ -116,6 +119,13 @@ public final class LocalChain implements AutoCloseable {
   public void close() {
     nodes.parallelStream().forEach(Node::stop);
     nodes.forEach(node -> node.client.close());
+    for (Node node : nodes) {
+      NodeHome home = NodeHome.of(node.storage());
+      if (home.hasRun()) {
+        Assertions.assertEquals(
+            List.of(), ChainTools.of(home).unknownFiles(), "add them to HomeTable");
+      }
+    }
   }
 
   /** Gives block 0 the root of the empty state, by which members count the coins for a bridge. */

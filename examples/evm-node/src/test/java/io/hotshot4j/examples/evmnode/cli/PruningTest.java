@@ -7,10 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.node.BlockTreeFile;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.FileStorage;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
@@ -105,7 +112,7 @@ class PruningTest {
       observer.client.syncFrom(member.client);
       assertFollows(chain, observer);
 
-      // As after the restore of a backup: nobody is left to confirm the only member's tree.
+      // As after the restore of an old backup: nobody is left to confirm the only member's tree.
       member.stop();
       Files.delete(member.storage().resolve("tree-confirmed"));
       member.startRetaining(RETAINED, OPTIONS);
@@ -117,6 +124,35 @@ class PruningTest {
                   .ask("/v0/state-signature/block/" + latestHeight(member))
                   .toString()
                   .contains("not confirmed its block tree"));
+    }
+  }
+
+  @Test
+  void aNewNodeRejectsAForgedTreeAndGetsTheTrueOne(@TempDir Path directory) throws Exception {
+    try (LocalChain chain = new LocalChain(directory, 1)) {
+      Node member = chain.node(0);
+      member.start(FOUNDING);
+      awaitInSteps(chain, member, () -> latestHeight(member) > 5);
+      member.stop();
+      try (FileStorage storage = FileStorage.open(member.storage().resolve("consensus"))) {
+        storage.recover();
+        for (long height = 5; storage.snapshot().isEmpty(); height--) {
+          StoredBlock at = storage.decided(new BlockHeight(height)).orElseThrow();
+          if (StoredRecords.block(at.block()).block().header().payloadLength() > 0) {
+            BlockTree forged =
+                BlockTree.ofPeaks(height, Collections.nCopies(Long.bitCount(height), Hash.ZERO));
+            storage.keepSnapshot(StoredRecords.encodeSnapshot(at, forged.encoded()));
+          }
+        }
+      }
+      member.start(OPTIONS[1], "--block-period=500ms");
+
+      Node joining = chain.add();
+      joining.client.syncFrom(member.client);
+      joining.startRetaining(1_000, OPTIONS);
+      assertEquals(member.get("/v0/block-state/6/1"), joining.get("/v0/block-state/6/1"));
+      assertTrue(Files.exists(joining.storage().resolve("tree-confirmed")));
+      assertFalse(Files.exists(joining.storage().resolve("consensus/snapshot")));
     }
   }
 

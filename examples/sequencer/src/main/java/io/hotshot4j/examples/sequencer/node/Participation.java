@@ -66,6 +66,7 @@ final class Participation implements NodeExtension {
   private @Nullable Retainer retainer;
   private @Nullable ArchiveWriter archive;
   private volatile Optional<TreeCheck> treeCheck = Optional.empty();
+  private volatile Optional<SnapshotTrees> snapshotTrees = Optional.empty();
   private Duration spacing = Duration.ZERO;
 
   Participation(
@@ -222,7 +223,9 @@ final class Participation implements NodeExtension {
         && application instanceof SnapshotApplication able) {
       TreeCheck check = new TreeCheck(run.file(TreeCheck.FILE), run.storage(), database.chain());
       treeCheck = Optional.of(check);
-      return new PruningExecution(able, decideLog(), check);
+      SnapshotTrees trees = new SnapshotTrees(run.storage(), database.chain());
+      snapshotTrees = Optional.of(trees);
+      return new PruningExecution(able, decideLog(), check, trees, settlement);
     }
     return new ExecutingApplication(application, new SequencerApplication(decideLog()));
   }
@@ -273,6 +276,13 @@ final class Participation implements NodeExtension {
     if (execution.isEmpty() && block.header().end().isPresent()) {
       return Optional.of(block.header().stateCommitment());
     }
+    // Checked last, because a snapshot withdraws the confirmation before it replaces the tree.
+    return archivedRoot(block)
+        .or(() -> snapshotTrees.flatMap(it -> it.rootBelow(block.height().value())))
+        .filter(any -> trustsTree());
+  }
+
+  private Optional<Hash> archivedRoot(Block block) {
     long height = block.height().value();
     try {
       Optional<Hash> root =
@@ -282,8 +292,7 @@ final class Participation implements NodeExtension {
           && height >= database.chain().provableFrom()) {
         root = Optional.of(database.chain().treeBelow(height).root());
       }
-      // Checked last, because a snapshot withdraws the confirmation before it replaces the tree.
-      return root.filter(any -> trustsTree());
+      return root;
     } catch (QueryException e) {
       return Optional.empty(); // It is pruned, or the database reports its trouble itself.
     }

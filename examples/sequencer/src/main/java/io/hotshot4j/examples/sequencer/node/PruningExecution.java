@@ -6,34 +6,58 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.members.ExecutingApplication;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.BlockArchive;
 import io.hotshot4j.query.store.SequencerApplication;
+import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The application of a node that executes blocks and prunes them. The executor's snapshot is empty,
- * so a snapshot is the archive's block tree. No header commits to that: see {@link TreeCheck}.
+ * so a snapshot is the archive's block tree. No header commits to that, so the members must sign
+ * its root before the node takes it from a peer. See also {@link TreeCheck}.
  */
 final class PruningExecution extends ExecutingApplication implements SnapshotApplication {
   private final SnapshotApplication executor;
   private final BlockArchive archive;
   private final TreeCheck check;
+  private final SnapshotTrees trees;
+  private final Settlement settlement;
+  private volatile @Nullable EpochHistory epochs;
 
-  PruningExecution(SnapshotApplication executor, BlockArchive archive, TreeCheck check) {
+  PruningExecution(
+      SnapshotApplication executor,
+      BlockArchive archive,
+      TreeCheck check,
+      SnapshotTrees trees,
+      Settlement settlement) {
     super(executor, new SequencerApplication(archive));
     this.executor = executor;
     this.archive = archive;
     this.check = check;
+    this.trees = trees;
+    this.settlement = settlement;
+  }
+
+  @Override
+  public void setEpochHistory(EpochHistory history) {
+    epochs = history;
+    super.setEpochHistory(history);
   }
 
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
     check.onStart(lastDecided);
+    trees.addStored(Objects.requireNonNull(epochs));
     return super.onStart(lastDecided);
   }
 
@@ -44,20 +68,41 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
 
   @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
-    return CompletableFuture.completedStage(archive.treeBelow(at.height().value()).encoded());
+    BlockTree tree = archive.treeBelow(at.height().value());
+    trees.add(tree);
+    return CompletableFuture.completedStage(tree.encoded());
+  }
+
+  @Override
+  public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
+    return CompletableFuture.runAsync(
+        () -> {
+          try {
+            settlement.checkRoot(Objects.requireNonNull(epochs), at, tree(at, snapshot).root());
+          } catch (DecodeException | IOException | InterruptedException e) {
+            throw new CompletionException(e);
+          }
+        },
+        task -> DaemonThreads.named("sequencer-root-check").newThread(task).start());
+  }
+
+  private BlockTree tree(Block at, Bytes snapshot) throws DecodeException {
+    BlockTree tree = BlockTree.decode(snapshot);
+    if (tree.size() != at.height().value()) {
+      throw new DecodeException("its block tree has %d blocks".formatted(tree.size()));
+    }
+    if (!executor.canSnapshot(at)) {
+      throw new DecodeException("no node takes a snapshot at block " + at.height());
+    }
+    return tree;
   }
 
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     try {
-      BlockTree tree = BlockTree.decode(snapshot);
-      if (tree.size() != at.height().value()) {
-        throw new DecodeException("its block tree has %d blocks".formatted(tree.size()));
-      }
-      if (!executor.canSnapshot(at)) {
-        throw new DecodeException("no node takes a snapshot at block " + at.height());
-      }
+      BlockTree tree = tree(at, snapshot);
       check.beforeRestore(at);
+      trees.beginWith(tree);
       return archive.begin(at, tree).thenCompose(begun -> executor.restore(at, Bytes.EMPTY));
     } catch (DecodeException | IOException e) {
       return CompletableFuture.failedStage(e);

@@ -14,6 +14,8 @@ import io.hotshot4j.examples.common.cli.LogLevel;
 import io.hotshot4j.examples.sequencer.members.SampleMembers;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.tiers.Matrix;
 import java.io.ByteArrayOutputStream;
@@ -36,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,6 +95,8 @@ class DamagedFilesTest {
     List<String> failures = new ArrayList<>();
     try (RichDirectory rich = new RichDirectory(temporary.resolve("rich"))) {
       rich.fill();
+      Assertions.assertEquals(
+          List.of(), ChainTools.of(NodeHome.of(rich.path)).unknownFiles(), "add them to HomeTable");
       List<Path> files = files(rich.path);
       System.out.println("files: " + files);
       learnAnswers(rich);

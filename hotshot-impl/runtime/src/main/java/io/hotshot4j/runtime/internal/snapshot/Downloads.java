@@ -3,9 +3,12 @@ package io.hotshot4j.runtime.internal.snapshot;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -14,9 +17,15 @@ import java.util.function.ToLongFunction;
 public abstract class Downloads {
   Downloads() {}
 
-  /** Returns downloads into memory, of at most this length each. */
-  public static Downloads whole(int chunkBytes, long maxBytes) {
+  /** Returns downloads into memory, of at most this length each, which must pass a check. */
+  public static Downloads whole(
+      int chunkBytes, long maxBytes, Function<SnapshotRecord, CompletableFuture<Boolean>> check) {
     return new Downloads() {
+      @Override
+      CompletableFuture<Boolean> accepts(SnapshotRecord record) {
+        return check.apply(record);
+      }
+
       @Override
       Optional<String> objectionTo(SnapshotResponse.Offer offer) {
         if (offer.hash().equals(StreamOffers.id(offer.block()))) {
@@ -39,6 +48,11 @@ public abstract class Downloads {
 
   /** Starts a download on a link on which replies are expected to queue for so long. */
   abstract Download begin(Candidate candidate, long queueNanos, long now);
+
+  /** Whether a complete download may be stored. The result never fails. */
+  CompletableFuture<Boolean> accepts(SnapshotRecord record) {
+    return CompletableFuture.completedFuture(true);
+  }
 
   /** Whether one member can continue what another has sent. */
   boolean areResumable() {

@@ -69,6 +69,9 @@ public final class SnapshotFetch {
 
   private volatile @Nullable CompletableFuture<Optional<SnapshotRecord>> wanted;
 
+  /** Whether the search waits for the check of a download. */
+  private volatile boolean checking;
+
   private final Set<PeerId> answered = new HashSet<>();
   private final Set<PeerId> without = new HashSet<>();
   private long askNanos;
@@ -175,6 +178,9 @@ public final class SnapshotFetch {
   }
 
   private long search() throws IOException {
+    if (checking) {
+      return Turn.IDLE;
+    }
     CompletableFuture<Optional<SnapshotRecord>> waiting = wanted;
     if (waiting == null || waiting.isDone()) {
       return Turn.IDLE;
@@ -208,7 +214,19 @@ public final class SnapshotFetch {
       return TICK_NANOS;
     }
     lastTurnNanos = -1;
-    waiting.complete(record);
+    checking = true;
+    var unused =
+        record
+            .map(kind::accepts)
+            .orElse(CompletableFuture.completedFuture(true))
+            .thenAccept(
+                isResult -> {
+                  if (isResult) {
+                    waiting.complete(record);
+                  }
+                  checking = false;
+                  loop.wake();
+                });
     return Turn.IDLE;
   }
 

@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
@@ -17,8 +18,10 @@ import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -102,7 +105,31 @@ public final class WholeSnapshots extends Snapshots {
 
   @Override
   public Downloads downloads(BlockHeight above, PayloadCheck payloads, int maxBlockBytes) {
-    return Downloads.whole(chunkBytes, SnapshotRecord.maxContentBytes(maxBlockBytes, maxBytes));
+    return Downloads.whole(
+        chunkBytes, SnapshotRecord.maxContentBytes(maxBlockBytes, maxBytes), this::check);
+  }
+
+  private CompletableFuture<Boolean> check(SnapshotRecord record) {
+    return CompletableFuture.supplyAsync(
+            () -> {
+              try {
+                return Objects.requireNonNull(application)
+                    .checkSnapshot(record.block(), record.state());
+              } catch (DecodeException e) {
+                throw new CompletionException(e);
+              }
+            },
+            applicationLane::execute)
+        .thenCompose(stage -> stage)
+        .handle(
+            (done, failure) -> {
+              if (failure != null) {
+                trouble.accept(
+                    "Rejected the snapshot at height %s: %s"
+                        .formatted(record.block().height(), Problems.describe(failure.getCause())));
+              }
+              return failure == null;
+            });
   }
 
   @Override

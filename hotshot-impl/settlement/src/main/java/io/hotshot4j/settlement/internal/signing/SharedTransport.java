@@ -4,6 +4,8 @@ import io.hotshot4j.support.internal.transport.SideChannels;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
+import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
 
 /** Carries {@link Message}s over the engine's transport, and hides them from the engine. */
 public final class SharedTransport implements Peers {
@@ -12,10 +14,21 @@ public final class SharedTransport implements Peers {
 
   private final Inbox inbox = new Inbox();
   private final SideChannels router;
+  private volatile BiConsumer<PeerId, ByteBuffer> listener = (from, frame) -> {};
 
   /** Wraps a transport. */
   public SharedTransport(Transport transport) {
-    router = SideChannels.register(transport, TOPIC, Message.MARK, inbox::offer);
+    router = SideChannels.register(transport, TOPIC, Message.MARK, this::onFrame);
+  }
+
+  private void onFrame(PeerId from, ByteBuffer frame) {
+    listener.accept(from, frame.duplicate());
+    inbox.offer(from, frame);
+  }
+
+  /** Shows each frame to a receiver that does not wait for the engine's start. */
+  void copyTo(BiConsumer<PeerId, ByteBuffer> receiver) {
+    listener = receiver;
   }
 
   /** Returns the transport for the engine. */
