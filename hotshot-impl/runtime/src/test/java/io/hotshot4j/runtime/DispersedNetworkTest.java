@@ -18,12 +18,18 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.vid.VidCommon;
 import io.hotshot4j.vid.VidScheme;
 import io.hotshot4j.vid.VidShare;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,9 +37,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Ten members of which four keep payloads, in one JVM. */
 @Tag("slow")
@@ -130,6 +139,33 @@ class DispersedNetworkTest {
       awaitAll(network, texts);
       assertSameChain(network);
       assertTrue(network.dispersed(0).missing.isEmpty());
+    }
+  }
+
+  @Test
+  void aDamagedPayloadIsRetrievedAgain(@TempDir Path directory) throws IOException {
+    try (TestNetwork network = TestNetwork.of(4, Availability.committee(3))) {
+      FileStorage storage = FileStorage.open(directory);
+      HotShotNode node = network.startDispersed(0, storage);
+      IntStream.range(1, 4).forEach(network::start);
+      submit(network, 0, Set.of("fragile"));
+      awaitAll(network, Set.of("fragile"));
+      BlockHeight height =
+          new BlockHeight(
+              network.dispersed(0).payloads.entrySet().stream()
+                  .filter(entry -> !entry.getValue().encoded().isEmpty())
+                  .findFirst()
+                  .orElseThrow()
+                  .getKey());
+      Path log = directory.resolve("log-0000000000000001");
+      try (var file = new RandomAccessFile(log.toFile(), "rw")) {
+        file.seek(Files.readString(log, StandardCharsets.ISO_8859_1).lastIndexOf("fragile"));
+        file.write(0);
+      }
+      Assertions.assertThrows(UncheckedIOException.class, () -> node.decided(height));
+      BlockLog blocks = new BlockLog(storage, network.genesis.block());
+      Await.until("it is repaired", () -> !blocks.isDamaged(height));
+      assertTrue(node.decided(height).isPresent());
     }
   }
 

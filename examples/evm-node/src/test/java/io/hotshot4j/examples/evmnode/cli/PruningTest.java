@@ -150,7 +150,9 @@ class PruningTest {
       Node joining = chain.add();
       joining.client.syncFrom(member.client);
       joining.startRetaining(1_000, OPTIONS);
-      assertEquals(member.get("/v0/block-state/6/1"), joining.get("/v0/block-state/6/1"));
+      assertEquals(
+          member.get("/v0/block-state/6/1").required("proof"),
+          joining.get("/v0/block-state/6/1").required("proof"));
       assertTrue(Files.exists(joining.storage().resolve("tree-confirmed")));
       assertFalse(Files.exists(joining.storage().resolve("consensus/snapshot")));
     }

@@ -88,7 +88,9 @@ public final class RootCheck {
     long stake = 0;
     question = open;
     try {
-      for (int round = 0; round < ROUNDS && stake <= total / 3 && stake < others; round++) {
+      for (int round = 0;
+          round < ROUNDS && !silent.isEmpty() && stake <= total / 3 && stake < others;
+          round++) {
         peers.broadcast(new Message.Sign(new Epoch(state.epoch()), state.height()));
         time.sleep(ROUND);
         for (PeerId member : List.copyOf(silent)) {
