@@ -7,9 +7,9 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.internal.l1.Deposits;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Payment;
@@ -91,10 +91,14 @@ public final class L1Wallet implements AutoCloseable {
     return wei.divide(GWEI).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
   }
 
-  /** Returns whether the bridge accepts deposits now: it has opened, and no message is overdue. */
+  /**
+   * Returns whether {@link #deposit} is possible now: the bridge has opened, no message is overdue,
+   * and the chain's newest state on L1 is no older than the bridge's window, by L1's clock. Claims
+   * do not depend on this.
+   */
   public boolean isOpen() throws IOException {
     bridge.terms();
-    return bridge.isOpen() && !bridge.isOverdue();
+    return bridge.isOpen() && !bridge.isOverdue() && Deposits.whyStale(bridge).isEmpty();
   }
 
   /**
@@ -144,11 +148,12 @@ public final class L1Wallet implements AutoCloseable {
    * @return the index of the message. It is provisional until L1 has finalized the deposit: a
    *     reorganization may change it or remove the deposit, whose nonce this account's next
    *     transaction then takes
-   * @throws IOException if the bridge refuses, or its address does not prove its code. If the
-   *     message names a transaction hash that may be mined, call this method again on this object
-   *     with the same arguments: that resumes the deposit, and never makes a second. The same holds
-   *     after an interrupt. A new wallet does not know of it, and an unchanged balance proves
-   *     nothing: there, repeat it only after a transaction with another hash has used its nonce
+   * @throws IOException if the bridge refuses or is not {@linkplain #isOpen open}, or its address
+   *     does not prove its code. If the message names a transaction hash that may be mined, call
+   *     this method again on this object with the same arguments: that resumes the deposit, and
+   *     never makes a second. The same holds after an interrupt. A new wallet does not know of it,
+   *     and an unchanged balance proves nothing: there, repeat it only after a transaction with
+   *     another hash has used its nonce
    */
   public synchronized long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
     if (gwei < 1) {
@@ -160,7 +165,9 @@ public final class L1Wallet implements AutoCloseable {
     }
     BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
     return sender.pay(
-        payment -> bridge.indexIn(send(payment, StateBridgeContract.deposit(data), wei)));
+        payment ->
+            bridge.indexIn(
+                Deposits.send(payment, checkedBridge(), StateBridgeContract.deposit(data), wei)));
   }
 
   /** Returns whether the bridge has paid the withdrawal with the claim's index. */
@@ -184,7 +191,7 @@ public final class L1Wallet implements AutoCloseable {
       return false;
     }
     try {
-      send(payment, StateBridgeContract.claim(claim), BigInteger.ZERO);
+      payment.send(checkedBridge().address(), StateBridgeContract.claim(claim));
       return true;
     } catch (IOException e) {
       if (isPaid(claim)) {
@@ -194,11 +201,10 @@ public final class L1Wallet implements AutoCloseable {
     }
   }
 
-  private Json send(Payment payment, Bytes call, BigInteger wei)
-      throws IOException, InterruptedException {
+  private StateBridgeContract checkedBridge() throws IOException {
     bridge.terms();
     bridge.requireCode(); // A reorganization may have removed it, and the ether would be lost.
-    return payment.send(bridge.address(), call, wei);
+    return bridge;
   }
 
   /** Closes the connections. A transaction that has been sent may still be mined. */

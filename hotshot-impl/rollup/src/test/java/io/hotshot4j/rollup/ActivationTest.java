@@ -30,7 +30,10 @@ import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.SharedClient;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -191,6 +194,22 @@ class ActivationTest {
           OneMember.rollup(home, genesis, bridge).trustedEpoch(Epoch.FIRST).start()) {
         OneMember.awaitDelivered(rollup, 1);
       }
+    }
+  }
+
+  @Test
+  void anIntervalAboveTheWindowGivesAWarning() throws Exception {
+    PrintStream before = System.err;
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
+        Rollup<Long> rollup =
+            OneMember.rollup(home, genesis, bridge).interval(Duration.ofDays(1)).start()) {
+      String warning = "86400 s, exceeds the bridge's window of 43200 s";
+      Eventually.until(warning, () -> log.toString(StandardCharsets.UTF_8).contains(warning));
+      assertEquals(Optional.empty(), rollup.problem());
+    } finally {
+      System.setErr(before);
     }
   }
 

@@ -3,6 +3,7 @@ package io.hotshot4j.rollup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.harness.Eventually;
@@ -75,7 +76,7 @@ class EthereumTest {
         Node.builder(NodeHome.of(home))
             .genesis(genesis)
             .transport(run -> MemoryNetwork.create().endpoint(run.id()))
-            .application(run -> new ModelNode.Accepting());
+            .application(run -> fail("the node must not start"));
     assertFails(bad, "could not pay out", plain.with(ethereum.build())::start);
   }
 

@@ -15,6 +15,7 @@ import io.hotshot4j.settlement.internal.l1.BridgeDeployment;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.BridgeOpening;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
+import io.hotshot4j.settlement.internal.l1.Deposits;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
@@ -209,11 +210,12 @@ public final class L1Contracts implements AutoCloseable {
   /** Sends a message of 1 to 4,096 bytes to an inbox, and returns the transaction's hash. */
   public Hash send(String inbox, long namespace, Bytes data)
       throws IOException, InterruptedException {
-    return transact(inbox, InboxContract.send(namespace, data), BigInteger.ZERO);
+    return transact(inbox, InboxContract.send(namespace, data));
   }
 
   /**
-   * Returns whether the bridge that a chain follows has opened.
+   * Returns whether the bridge that a chain follows has opened, which withdrawals need. Deposits
+   * also depend on {@link #whyClosed}.
    *
    * @param position the chain's position, from a node that you trust
    * @param finalized whether the opening must be final, as it should be before a withdrawal
@@ -233,18 +235,40 @@ public final class L1Contracts implements AutoCloseable {
   }
 
   /**
-   * Deposits ether into a bridge that {@linkplain #isOpen is open}, and returns the transaction's
-   * hash.
+   * Returns why {@link #deposit} is not possible now: the bridge has not opened, a message is
+   * overdue, or the chain's newest state on L1 is older than the bridge's window, by L1's clock.
+   */
+  public Optional<String> whyClosed(String bridge) throws IOException {
+    InboxContract queue = requireBridge(bridge);
+    if (queue.next() == 0) {
+      return Optional.of("the bridge has not opened: its first message is not confirmed yet");
+    }
+    return queue.isOverdue()
+        ? Optional.of(
+            "the bridge is closed: a message is overdue, so the chain has stopped or nobody confirms")
+        : Deposits.whyStale(queue);
+  }
+
+  /**
+   * Deposits ether into a bridge that {@linkplain #isOpen has opened}, and returns the
+   * transaction's hash.
    *
    * @param to the recipient on the EVM chain
    * @param wei a whole number of gwei
+   * @throws IOException also if the bridge is {@linkplain #whyClosed closed}
    */
   public Hash deposit(String bridge, String to, BigInteger wei)
       throws IOException, InterruptedException {
     if (wei.signum() <= 0) {
       throw new IllegalArgumentException("a deposit must be at least 1 gwei, not " + wei + " wei");
     }
-    return transact(bridge, InboxContract.deposit(EthereumAddress.parse(to)), wei);
+    Bytes call = InboxContract.deposit(EthereumAddress.parse(to));
+    return sender()
+        .pay(
+            payment ->
+                Deposits.send(payment, requireBridge(bridge), call, wei)
+                    .field("transactionHash")
+                    .hash());
   }
 
   /**
@@ -367,7 +391,7 @@ public final class L1Contracts implements AutoCloseable {
 
   /** Has a bridge pay a transfer to its signer, and returns the L1 transaction's hash. */
   public Hash withdraw(String bridge, Bytes claim) throws IOException, InterruptedException {
-    return transact(bridge, claim, BigInteger.ZERO);
+    return transact(bridge, claim);
   }
 
   /** Returns whether a bridge has paid the transfer with this Ethereum hash. */
@@ -405,13 +429,20 @@ public final class L1Contracts implements AutoCloseable {
         .orElse(error);
   }
 
-  private Hash transact(String inbox, Bytes call, BigInteger wei)
-      throws IOException, InterruptedException {
+  private Hash transact(String inbox, Bytes call) throws IOException, InterruptedException {
     Sender paying = sender();
     InboxContract queue = queue(inbox);
-    queue.exit(); // An address without this contract would accept the call, and keep the ether.
+    queue.exit(); // An address without this contract would accept the call.
     return paying.pay(
-        payment -> payment.send(queue.address(), call, wei).field("transactionHash").hash());
+        payment -> payment.send(queue.address(), call).field("transactionHash").hash());
+  }
+
+  private InboxContract requireBridge(String address) throws IOException {
+    InboxContract queue = queue(address);
+    if (queue.exit().isEmpty()) {
+      throw new IOException(queue.address() + " is an inbox, not a bridge; check the address");
+    }
+    return queue;
   }
 
   private InboxContract queue(String address) {

@@ -61,6 +61,10 @@ public final class DepositProgram extends BridgeCommand {
     String recipient = Objects.toString(to, payer);
     progress.await(
         "the bridge to open", "Nothing has been sent", () -> requireOpen(contracts, false));
+    Optional<String> closed = contracts.whyClosed(bridge());
+    if (closed.isPresent()) {
+      throw new IOException(closed.get() + ". Nothing has been sent");
+    }
     tell("Depositing %s from %s for %s.".formatted(Ether.format(what.wei()), payer, recipient));
     Hash hash = contracts.deposit(bridge(), recipient, what.wei());
     say("deposit " + hash);

@@ -35,12 +35,15 @@ public final class BatchWriter implements AutoCloseable {
 
   private static final int INTERVALS_PER_BALANCE = 5;
 
+  /** Enough for a writer that stands by to notice a missed state, wait, and post in time. */
+  private static final int INTERVALS_PER_WINDOW = 4;
+
   /** About a day of heartbeats. */
   private static final long MIN_DAILY_GAS = 2_500_000;
 
   private final L1Client l1;
   private final Contract contract;
-  private final Duration interval;
+  private final Duration configured;
   private final Sender sender;
   private final Destination destination;
   private final Standby standby;
@@ -51,6 +54,7 @@ public final class BatchWriter implements AutoCloseable {
   private final Alarm posting = new Alarm();
   private final Alarm confirming = new Alarm();
   private volatile Optional<ConfirmCalls> confirms = Optional.empty();
+  private Duration interval;
   private boolean simulationFailed;
   private boolean hasLoggedAccount;
   private Duration retry = FIRST_RETRY;
@@ -78,10 +82,11 @@ public final class BatchWriter implements AutoCloseable {
       Destination destination) {
     this.l1 = l1;
     this.contract = new Contract(l1, contract);
+    this.configured = interval;
     this.interval = interval;
     this.sender = sender;
     this.destination = destination;
-    standby = new Standby(l1, interval);
+    standby = new Standby(l1, () -> this.interval);
     worker = new Worker(l1.scheduler(), "hotshot-l1-writer", this::round, this::failed);
   }
 
@@ -340,6 +345,7 @@ public final class BatchWriter implements AutoCloseable {
     }
     EthereumAddress inbox = confirms.get().inbox();
     try {
+      interval = intervalFor(new MessageQueue(l1, inbox));
       Optional<Bytes> call = confirms.get().next(l1);
       if (call.isPresent()) {
         quietRounds = -WATCHED_ROUNDS;
@@ -358,6 +364,17 @@ public final class BatchWriter implements AutoCloseable {
     } catch (IOException | IllegalArgumentException e) {
       confirming.raise(
           kindOf(e, Kind.CONFIRM), "cannot confirm the inbox " + inbox + ": " + Problems.text(e));
+    }
+  }
+
+  /** Wallets take a bridge for closed once its newest state is older than its window. */
+  private Duration intervalFor(MessageQueue inbox) throws IOException {
+    try {
+      Duration limit =
+          Duration.ofSeconds(Math.max(1, inbox.window().toSeconds() / INTERVALS_PER_WINDOW));
+      return limit.compareTo(configured) < 0 && inbox.exit().isPresent() ? limit : configured;
+    } catch (Contract.Refused e) {
+      return interval; // The confirms report a wrong address.
     }
   }
 

@@ -56,6 +56,17 @@ public final class Payment {
     return send(new Call(Optional.of(to), data, wei));
   }
 
+  /** Returns whether {@code send} would resume a transaction that is pending or mined. */
+  public boolean hasReachedL1(EthereumAddress to, Bytes data, BigInteger wei) throws IOException {
+    Call call = new Call(Optional.of(to), data, wei);
+    for (Attempt attempt : sender.unresolved()) {
+      if (attempt.call.equals(call)) {
+        return attempt.isKnown();
+      }
+    }
+    return false;
+  }
+
   private Json send(Call call) throws IOException, InterruptedException {
     Json receipt = sender.sendOnce(call);
     Hash hash = receipt.field("transactionHash").hash();

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 
 /**
  * Keeps the writers of one contract from racing, without any message between them. The writer that
@@ -36,7 +37,7 @@ final class Standby {
   private record Wait(long height, long sinceNanos, long nanos) {}
 
   private final L1Client l1;
-  private final Duration interval;
+  private final Supplier<Duration> interval;
   private final Map<Key, Wait> waits = new HashMap<>();
 
   /** If the contract is above this height, another writer has written last. */
@@ -48,7 +49,7 @@ final class Standby {
   /** Whether the last wait has run out, until no confirm is due. */
   private boolean hasTakenOver;
 
-  Standby(L1Client l1, Duration interval) {
+  Standby(L1Client l1, Supplier<Duration> interval) {
     this.l1 = l1;
     this.interval = interval;
   }
@@ -109,7 +110,7 @@ final class Standby {
    * Returns the delay before the next round. During a wait, each provider is read each interval.
    */
   Duration delay() {
-    Duration delay = waits.isEmpty() ? interval : interval.dividedBy(l1.providers().size());
+    Duration delay = interval.get().dividedBy(waits.isEmpty() ? 1 : l1.providers().size());
     return waits.values().stream()
         .map(this::left)
         .filter(nanos -> nanos > 0)
@@ -127,6 +128,7 @@ final class Standby {
         head.timeSeconds() - L1Header.read(l1, Math.max(0, head.number() - 1)).timeSeconds();
     long block = 1000 * Math.max(1, Math.min(seconds, MAX_BLOCK_SECONDS));
     return interval
+        .get()
         .plus(MARGIN)
         .plusMillis(l1.scheduler().random().nextLong(MIN_BLOCKS * block, MAX_BLOCKS * block));
   }

@@ -1,4 +1,4 @@
-package io.hotshot4j.rollup;
+package io.hotshot4j.runtimesim.l1;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
@@ -15,29 +15,35 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.BridgeState;
 import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.settlement.internal.l1.BridgeCreation;
+import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.settlement.internal.l1.BridgeWriter;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
+import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.Certificates.Signers;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.Destination;
@@ -52,14 +58,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** A chain with a bridge on a {@link ModelL1}, and its real writers, in virtual time. */
-final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
+/** The blocks that a test makes up for one member, and real writers that settle them on L1. */
+final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
   static final Duration MINUTE = Duration.ofMinutes(1);
-  static final Genesis GENESIS = Rollup.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(0))));
+  static final Genesis GENESIS = Settlement.genesis(List.of(Seat.of(Ed25519.insecureKeyPair(0))));
+
+  /** The only withdrawal that can be claimed, because the root never changes. */
+  static final Withdrawal WITHDRAWAL =
+      new Withdrawal(0, Bytes.ofHex("b0".repeat(20)), 1, OptionalLong.empty());
+
+  private static final Hash ROOT =
+      new CanonicalWriter(33).u8(0).hash(WITHDRAWAL.commitment()).sha256();
+  private static final EthereumKey KEY =
+      EthereumKey.ofMember(Ed25519.insecureKeyPair(0)::deriveSecret);
+  private static final EthereumCommittee COMMITTEE = Committees.of(Roster.of(GENESIS));
 
   enum Kind {
     STATE_MACHINE,
@@ -67,7 +84,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
   }
 
   final VirtualTime time;
-  final ModelL1 l1;
+  final DeployedBridge l1;
 
   /** How many heights a state machine can prove, and how many blocks a node keeps. */
   long history = 1_000;
@@ -84,12 +101,11 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
   private final Worker idleBlocks;
   private Membership epoch = Membership.of(GENESIS);
 
-  ModelChain(Kind kind, long seed, Duration window) throws IOException {
+  ScriptedChain(Kind kind, long seed, Duration window) throws IOException {
     this.kind = kind;
     time = new VirtualTime(seed);
-    BridgeCreation contracts = BridgeKind.state(FakeBridge.CHAIN_ID).startingWith(epoch, 1, window);
-    l1 = new ModelL1(time, contracts, height -> states.get((int) height));
-    var committee = Optional.of(Committees.of(Roster.of(GENESIS)));
+    BridgeKind code = kind == Kind.EVM ? BridgeKind.EVM : BridgeKind.state(ModelL1.CHAIN_ID);
+    l1 = new DeployedBridge(time, code.startingWith(epoch, 1, window));
     Object epochs =
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
@@ -100,13 +116,13 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
             (EpochHistory) epochs,
             this::height,
             at -> Optional.of(block(at)).filter(any -> height() - at <= retained),
-            any -> committee,
-            block -> Optional.of(Hash.ZERO),
+            any -> Optional.of(COMMITTEE),
+            block -> Optional.of(block.header().stateCommitment()),
             at -> Optional.of(payloads.get((int) at)));
     states.add(
         new BridgeAccess.Account(epoch.root(), Optional.empty(), 0, Bytes.EMPTY, Bytes.EMPTY));
     payloads.add(Payload.of(List.of()));
-    deposit();
+    deliver();
     idleBlocks =
         new Worker(
             time,
@@ -136,10 +152,11 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
     return decide(List.of(Transaction.of(new CanonicalWriter(16).i64(2).u8(1).toBytes())), false);
   }
 
-  long deposit() {
-    Bytes sender = l1.bridge.bytes();
-    Transaction entry = entry(List.of(new L1Message(l1.messages.size(), sender, 0, 1, sender)));
-    l1.messages.add(time.currentTimeMillis());
+  /** Sends a message on L1, and delivers it at once. */
+  long deliver() {
+    l1.apply(l1.bridge, InboxContract.send(0, Bytes.ofUtf8("message"))).orElseThrow();
+    Transaction entry =
+        entry(List.of(l1.model.latest().messages(l1.bridge).get(l1.messages() - 1)));
     return decide(List.of(entry), false);
   }
 
@@ -150,7 +167,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
 
   private L1Batch batch(List<L1Message> messages) {
     return new L1Batch(
-        l1.bridge.bytes(), new L1Block(1, Hash.ZERO, 1), l1.messages.size(), messages);
+        l1.bridge.bytes(), new L1Block(1, Hash.ZERO, 1), l1.messages() - messages.size(), messages);
   }
 
   private Transaction entry(List<L1Message> messages) {
@@ -164,6 +181,8 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
       entries.add(0, Transaction.of(new CanonicalWriter(16).i64(1).u8(1).toBytes()));
     }
     var position = batch(List.of()).position();
+    var state =
+        new BridgeState(Bytes.EMPTY, position.encoded(), BridgeState.account(withdrawals, ROOT));
     BlockHeader header =
         new BlockHeader(
             Hash.ZERO,
@@ -171,7 +190,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
             0,
             Hash.ZERO,
             time.currentTimeMillis(),
-            Hash.ZERO,
+            state.commitment(),
             position.headerPrefix());
     Block parent = block(height());
     Block block =
@@ -182,7 +201,11 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
             ends ? header.ending(NextEpoch.of(2, epoch.committee())) : header);
     states.add(
         new BridgeAccess.Account(
-            block, Optional.of(position), withdrawals, Bytes.EMPTY, Bytes.EMPTY));
+            block,
+            Optional.of(position),
+            withdrawals,
+            state.positionProof(),
+            state.accountProof()));
     payloads.add(Payload.of(entries));
     return height();
   }
@@ -192,14 +215,11 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
     withdrawals++;
     long height = transact();
     return secondsUntil(
-        () ->
-            kind == Kind.EVM
-                ? l1.latest().height() >= height
-                : l1.latest().withdrawals() == withdrawals);
+        () -> kind == Kind.EVM ? l1.height() >= height : l1.withdrawals() == withdrawals);
   }
 
   long secondsUntilSettled(long height) throws InterruptedException {
-    return secondsUntil(() -> l1.latest().height() >= height);
+    return secondsUntil(() -> l1.height() >= height);
   }
 
   /** Gives up after 1,000 s. */
@@ -230,7 +250,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
     Sender sender =
         Sender.writer(
             client,
-            Payer.of("%064x".formatted(account)),
+            Payer.of(DeployedBridge.secret(account)),
             WriterSettings.PATIENCE,
             WriterSettings.MAX_GAS_PRICE,
             WriterSettings.GAS_PER_DAY);
@@ -247,24 +267,36 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
 
   /** Posts a state as somebody who never confirms. */
   void postAsThirdParty(long height) {
-    l1.execute(l1.latest(), certificate(height).call("update" + LightClientContract.ARGUMENTS))
-        .ifPresent(l1::replace);
+    if (height > l1.height()) {
+      postAsThirdParty(stateAt(height));
+    }
   }
 
-  private AbiWriter certificate(long height) {
+  void postAsThirdParty(FinalizedState state) {
+    l1.apply(l1.lightClient, certificate(state).call("update" + LightClientContract.ARGUMENTS))
+        .orElseThrow();
+  }
+
+  FinalizedState stateAt(long height) {
+    return chain.stateAt(block(height)).orElseThrow();
+  }
+
+  private static AbiWriter certificate(FinalizedState state) {
     AbiWriter arguments = new AbiWriter();
-    chain.stateAt(block(height)).orElseThrow().words().forEach(arguments::word);
-    return arguments;
+    state.words().forEach(arguments::word);
+    return arguments
+        .bytes(COMMITTEE.encoded())
+        .bytes(KEY.sign(state.signingHash(GENESIS.hash())).encoded());
   }
 
   @Override
   public AbiWriter at(Signers signers, long height) {
-    return certificate(height);
+    return certificate(stateAt(height));
   }
 
   @Override
   public AbiWriter atEnd(Signers signers) {
-    return certificate(epoch.root().height().value());
+    return certificate(stateAt(epoch.root().height().value()));
   }
 
   @Override
@@ -309,7 +341,7 @@ final class ModelChain implements BridgeAccess, Certificates, AutoCloseable {
   private final class Blocks implements Confirmations.Chain {
     @Override
     public Block block(long height) {
-      return ModelChain.this.block(height);
+      return ScriptedChain.this.block(height);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.hotshot4j.rollup;
+package io.hotshot4j.runtimesim.l1;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeStatus;
@@ -8,12 +8,9 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.harness.Eventually;
@@ -28,13 +25,9 @@ import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.Settlement;
-import io.hotshot4j.settlement.internal.l1.BridgeCreation;
-import io.hotshot4j.settlement.internal.l1.BridgeKind;
-import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.Keccak;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
@@ -48,7 +41,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,18 +53,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs all parts of an {@link Ethereum} in virtual time, for the only member of a {@link
- * ModelChain}. A real node hosts them, but they see the model's blocks. L1 finalizes by epochs, as
- * Ethereum does.
+ * ScriptedChain}. A real node hosts them, but they see the scripted blocks.
  */
-final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
-  private static final int EPOCH = 32;
-  private static final String READ = "0x" + AbiWriter.selector("read(uint64,uint64)").toHex();
-
+final class ScriptedNode implements NodeExtension, Rpc, AutoCloseable {
   private static final String TERMS = "0x" + AbiWriter.selector("terms()").toHex();
-  private static final String SEAL = "0x" + AbiWriter.selector("sealAt(uint64)").toHex();
 
   enum Trait {
-    /** It follows the bridge of an EVM chain, with the default window. */
+    /** It follows the bridge of an EVM chain. */
     EVM,
     /** It follows a stake table, which has no seal. */
     STAKED,
@@ -86,7 +73,7 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
   long requests;
   BooleanSupplier losesRequest = () -> false;
 
-  private final ModelChain model;
+  private final ScriptedChain model;
   private final Node.Builder assembly = Node.builder();
   private final List<NodeExtension> parts;
   private final L1Follower follower;
@@ -94,19 +81,17 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
   private final EthereumAddress bridge;
   private final Accepting application = new Accepting();
 
-  ModelNode(ModelChain model, UnaryOperator<Ethereum.Builder> settings, Set<Trait> traits)
+  ScriptedNode(ScriptedChain model, UnaryOperator<Ethereum.Builder> settings, Set<Trait> traits)
       throws IOException {
     this.model = model;
+    bridge = model.l1.bridge;
     Scheduler time = traits.contains(Trait.EXACT) ? model.time : withCoarseTicks(model.time);
     Ethereum.Builder builder =
         Ethereum.builder(new SharedClient(new L1Client(List.of(this), time)));
     Members members = Members.create();
     assembly.with(members);
     if (traits.contains(Trait.EVM)) {
-      bridge =
-          BridgeKind.EVM
-              .startingWith(Membership.of(ModelChain.GENESIS), 1, FakeBridge.WINDOW)
-              .bridge();
+
       builder.inbox(bridge.toString()).allowBridge(any -> Optional.empty());
       assembly.with(
           Settlement.builder()
@@ -115,11 +100,11 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
               .paths((height, until) -> Optional.empty())
               .build());
     } else {
-      bridge = model.l1.bridge;
+
       builder.bridge(bridge.toString());
     }
     if (traits.contains(Trait.STAKED)) {
-      builder.stakeTable(table());
+      builder.stakeTable(model.l1.table.toString());
     }
     ethereum = settings.apply(builder).build();
     assembly
@@ -135,14 +120,13 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
     parts = assembly.findAll(NodeExtension.class).stream().skip(1).toList();
     follower = ethereum.find(L1Follower.class).orElseThrow();
     // A node that starts after the bridge has opened has a position.
-    L1Block first = new L1Block(0, Hash.ZERO, 0);
+    L1Block first = new L1Block(0, model.l1.model.hashOf(0), model.l1.model.timeOf(0));
     follower.onDecided(
-        Optional.of(
-                new L1Batch(bridge.bytes(), first, model.l1.messages.size(), List.of()).position())
-            .filter(any -> model.l1.latest().isOpen()));
+        Optional.of(new L1Batch(bridge.bytes(), first, model.l1.messages(), List.of()).position())
+            .filter(any -> model.l1.isOpen()));
     host =
         Node.builder()
-            .genesis(ModelChain.GENESIS)
+            .genesis(ScriptedChain.GENESIS)
             .key(Ed25519.insecureKeyPair(0))
             .storage(MemoryStorage::create)
             .transport(run -> MemoryNetwork.create().endpoint(run.id()))
@@ -150,22 +134,6 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
             .with(members)
             .with(this)
             .start();
-  }
-
-  /** Returns the address that proves the {@link #tableTerms}. */
-  private String table() throws IOException {
-    Duration second = Duration.ofSeconds(1);
-    Bytes code = StakeTableContract.creation(model.l1.lightClient, second, 1, 1, bridge, second);
-    CanonicalWriter preimage = new CanonicalWriter(128).u8(0xff).raw(BridgeCreation.PROXY.bytes());
-    return "0x"
-        + Keccak.hash(preimage.hash(Hash.ZERO).hash(Keccak.hash(code)).toBytes())
-            .toString()
-            .substring(26);
-  }
-
-  private AbiWriter tableTerms() {
-    AbiWriter terms = new AbiWriter().word(ModelChain.GENESIS.hash()).address(model.l1.lightClient);
-    return terms.number(1).number(1).number(1).address(bridge).number(1);
   }
 
   /** Has the host decide a block after which the application names a committee. */
@@ -182,21 +150,24 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
     return proxy(
         Scheduler.class,
         (self, method, given) -> {
-          if (!method.getName().equals("sleep")) {
+          if (!method.getName().equals("repeat")) {
             return method.invoke(time, given);
           }
           Duration least =
-              switch (Thread.currentThread().getName()) {
+              switch ((String) given[0]) {
                 case "hotshot-l1-follower" -> Duration.ofSeconds(4);
                 case "hotshot-settlement-signer" -> Duration.ofHours(1);
                 case "hotshot-stake-rounds" -> Duration.ofMinutes(1);
                 default -> Duration.ZERO;
               };
-          boolean isTick =
-              !least.isZero()
-                  && Set.of(100L, 250L, 1000L).contains(((Duration) given[0]).toMillis());
-          time.sleep(isTick ? least : (Duration) given[0]);
-          return null;
+          return time.repeat(
+              (String) given[0],
+              () -> {
+                Duration delay = ((Scheduler.Round) given[1]).run();
+                boolean isTick =
+                    !least.isZero() && Set.of(100L, 250L, 1000L).contains(delay.toMillis());
+                return isTick ? least : delay;
+              });
         });
   }
 
@@ -225,7 +196,7 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
   @Override
   public void attach(NodeRun run, HotShotNode real) {
     // Settlement reads no commit proof, so any will do.
-    real.submitForReceipt(OneMember.OTHER).toCompletableFuture().join();
+    real.submitForReceipt(Transaction.ofUtf8("any")).toCompletableFuture().join();
     CommitProof proof = Eventually.value("a block", () -> real.decided(new BlockHeight(1))).proof();
     NodeStatus status = real.status();
     HotShotNode engine =
@@ -276,7 +247,9 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
 
   private boolean deliver() {
     L1Entry entry =
-        follower.entry(follower.status().position(), ModelChain.GENESIS.committee()).orElseThrow();
+        follower
+            .entry(follower.status().position(), ScriptedChain.GENESIS.committee())
+            .orElseThrow();
     follower.onDecided(Optional.of(entry.batch().position()));
     return true;
   }
@@ -287,38 +260,13 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
     if (losesRequest.getAsBoolean()) {
       throw new RpcException("no answer", RpcException.Kind.LOST);
     }
-    if (method.equals("eth_call")
+    if (!hasTable
+        && method.equals("eth_call")
         && parameters[0] instanceof Map<?, ?> call
-        && call.get("data") instanceof String data) {
-      if (data.startsWith(READ)) {
-        return messagesFrom(Bytes.ofHex(data).slice(28, 8).toLong());
-      } else if (data.startsWith(TERMS)) {
-        return result(hasTable ? tableTerms().toBytes() : Bytes.EMPTY);
-      } else if (data.startsWith(SEAL)) {
-        return result(Bytes.wrap(new byte[5 * 32]));
-      }
+        && TERMS.equals(call.get("data"))) {
+      return Json.of(method, "0x");
     }
-    long head = model.time.nanoTime() / ModelL1.SLOT.toNanos();
-    String finalized = Json.quantity(Math.max(0, head / EPOCH - 2) * EPOCH);
-    return model.l1.call(
-        method,
-        Arrays.stream(parameters).map(it -> "finalized".equals(it) ? finalized : it).toArray());
-  }
-
-  private Json messagesFrom(long first) {
-    CanonicalWriter out = new CanonicalWriter(256).u8(model.l1.messages.size() - (int) first);
-    for (long i = first; i < model.l1.messages.size(); i++) {
-      out.raw(model.l1.bridge.bytes()).i64(0).i64(1).i32(20).raw(model.l1.bridge.bytes());
-    }
-    return result(new AbiWriter().bytes(out.toBytes()).toBytes());
-  }
-
-  private static Json result(Bytes words) {
-    try {
-      return Json.parse("eth_call", Json.write("0x" + words.toHex()));
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
+    return model.l1.call(method, parameters);
   }
 
   @Override
@@ -331,7 +279,7 @@ final class ModelNode implements NodeExtension, Rpc, AutoCloseable {
     host.close();
   }
 
-  static final class Accepting implements Application {
+  private static final class Accepting implements Application {
     private volatile Optional<Committee> named = Optional.empty();
 
     @Override

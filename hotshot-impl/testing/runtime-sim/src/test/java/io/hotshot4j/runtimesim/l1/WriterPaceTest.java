@@ -1,15 +1,16 @@
-package io.hotshot4j.rollup;
+package io.hotshot4j.runtimesim.l1;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.rollup.ModelChain.Kind;
+import io.hotshot4j.runtimesim.l1.ScriptedChain.Kind;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.BatchWriter;
 import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.tiers.Matrix;
 import java.io.IOException;
 import java.net.URI;
@@ -31,42 +32,42 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** When writers post, with Ethereum's timing, in virtual time. */
 class WriterPaceTest {
   private static final Optional<Duration> ON_DEMAND = Optional.empty();
-  private static final Optional<Duration> EACH_MINUTE = Optional.of(ModelChain.MINUTE);
+  private static final Optional<Duration> EACH_MINUTE = Optional.of(ScriptedChain.MINUTE);
 
   /** An interval, and a block and a poll for each of two transactions, in seconds. */
   private static final long ROUND = 60 + 2 * 16;
 
-  private final List<ModelChain> chains = new ArrayList<>();
+  private final List<ScriptedChain> chains = new ArrayList<>();
 
   @AfterEach
   void close() {
-    chains.forEach(ModelChain::close);
+    chains.forEach(ScriptedChain::close);
   }
 
-  private ModelChain chain(Kind kind, long seed, Duration window) throws IOException {
-    ModelChain chain = new ModelChain(kind, seed, window);
+  private ScriptedChain chain(Kind kind, long seed, Duration window) throws IOException {
+    ScriptedChain chain = new ScriptedChain(kind, seed, window);
     chains.add(chain);
     return chain;
   }
 
-  private ModelChain chain(Kind kind) throws IOException {
-    return chain(kind, 1, FakeBridge.WINDOW);
+  private ScriptedChain chain(Kind kind) throws IOException {
+    return chain(kind, 1, MessageQueue.WINDOW);
   }
 
   /** Starts a payer, and waits until it has opened the bridge and has nothing more to do. */
-  private static BatchWriter open(ModelChain chain, Optional<Duration> interval)
+  private static BatchWriter open(ScriptedChain chain, Optional<Duration> interval)
       throws InterruptedException {
     BatchWriter payer = chain.payer(1, interval);
     minutes(chain, 5);
-    assertTrue(chain.l1.latest().isOpen(), payer::problem);
+    assertTrue(chain.l1.isOpen(), payer::problem);
     return payer;
   }
 
   /** Returns how many states are posted in so many minutes. */
-  private static long minutes(ModelChain chain, long minutes) throws InterruptedException {
-    long before = chain.l1.latest().states().size();
+  private static long minutes(ScriptedChain chain, long minutes) throws InterruptedException {
+    long before = chain.l1.states().size();
     chain.time.sleep(Duration.ofMinutes(minutes));
-    return chain.l1.latest().states().size() - before;
+    return chain.l1.states().size() - before;
   }
 
   private static void assertAtMost(long limit, long actual) {
@@ -81,18 +82,18 @@ class WriterPaceTest {
   @EnumSource
   @Tag("slow")
   void anIdleDayCostsLessThanATenth(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     BatchWriter payer = chain.payer(1, ON_DEMAND);
     assertEquals(24, minutes(chain, 24 * 60));
     assertEquals("", payer.problem());
-    ModelChain steady = chain(kind);
+    ScriptedChain steady = chain(kind);
     open(steady, EACH_MINUTE);
-    steady.l1.gas = 0;
+    steady.l1.resetCounts();
     minutes(steady, 60);
     System.out.printf(
         "%s, idle day: %d gas and %d requests; %d gas with a state each minute%n",
-        kind, chain.l1.gas, chain.l1.requests, 24 * steady.l1.gas);
-    assertAtMost(Math.min(11_500_000, 24 * steady.l1.gas / 10), chain.l1.gas);
+        kind, chain.l1.gas(), chain.l1.requests, 24 * steady.l1.gas());
+    assertAtMost(Math.min(11_500_000, 24 * steady.l1.gas() / 10), chain.l1.gas());
     assertAtMost(5_000, chain.l1.requests);
   }
 
@@ -109,7 +110,7 @@ class WriterPaceTest {
 
   /** Withdraws at each phase of the rounds, which repeat after 60 or 72 s. */
   private LongSummaryStatistics delays(Kind kind, Optional<Duration> interval) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     open(chain, interval);
     LongSummaryStatistics seconds = new LongSummaryStatistics();
     for (int phase = 0; phase < 360; phase += 12) {
@@ -122,10 +123,10 @@ class WriterPaceTest {
   @ParameterizedTest
   @EnumSource
   void eachKindOfActivityGetsOneStateAlsoAcrossARestart(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     BatchWriter payer = open(chain, ON_DEMAND);
     for (Callable<Long> activity :
-        List.<Callable<Long>>of(chain::transact, chain::deposit, chain::endEpoch)) {
+        List.<Callable<Long>>of(chain::transact, chain::deliver, chain::endEpoch)) {
       assertAtMost(ROUND, chain.secondsUntilSettled(activity.call()));
       assertEquals(0, minutes(chain, 10));
     }
@@ -138,28 +139,28 @@ class WriterPaceTest {
 
   @Test
   void aWithdrawalWithoutARequestIsConfirmed() throws Exception {
-    ModelChain chain = chain(Kind.STATE_MACHINE);
+    ScriptedChain chain = chain(Kind.STATE_MACHINE);
     open(chain, ON_DEMAND);
     chain.withdrawals++;
-    assertAtMost(30 + ROUND, chain.secondsUntil(() -> chain.l1.latest().withdrawals() == 1));
+    assertAtMost(30 + ROUND, chain.secondsUntil(() -> chain.l1.withdrawals() == 1));
   }
 
   @ParameterizedTest
   @EnumSource
   void heartbeatsAndConfirmsKeepWithinAShortWindow(Kind kind) throws Exception {
-    ModelChain chain = chain(kind, 1, Duration.ofHours(1));
+    ScriptedChain chain = chain(kind, 1, Duration.ofHours(1));
     chain.history = 0;
     open(chain, ON_DEMAND);
     assertEquals(2, minutes(chain, 30));
-    chain.deposit();
+    chain.deliver();
     minutes(chain, 36);
-    assertEquals(2, chain.l1.latest().next());
+    assertEquals(2, chain.l1.next());
   }
 
   @ParameterizedTest
   @EnumSource
   void aStateThatTheNodeCanNoLongerProveIsReplaced(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     chain.history = 20;
     chain.retained = kind == Kind.EVM ? 20 : Long.MAX_VALUE;
     open(chain, ON_DEMAND);
@@ -168,7 +169,7 @@ class WriterPaceTest {
 
   @Test
   void anInboxThatIsNoBridgeKeepsAStateEachMinute() throws Exception {
-    ModelChain chain = chain(Kind.EVM);
+    ScriptedChain chain = chain(Kind.EVM);
     chain.l1.isBridge = false;
     open(chain, ON_DEMAND);
     assertEquals(5, minutes(chain, 6));
@@ -177,20 +178,21 @@ class WriterPaceTest {
   @ParameterizedTest
   @EnumSource
   void aStateThatL1ReorganizesAwayIsPostedAgain(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     open(chain, ON_DEMAND);
-    ModelL1.Storage before = chain.l1.latest();
+    long before = chain.l1.model.head();
     chain.withdraw();
-    long height = chain.l1.latest().height();
+    long height = chain.l1.height();
     minutes(chain, 2);
-    chain.l1.replace(before);
+    chain.l1.model.reorganize((int) (chain.l1.model.head() - before), chain.time.random(), true);
+    assertTrue(chain.l1.height() < height);
     assertAtMost(ROUND, chain.secondsUntilSettled(height));
   }
 
   @ParameterizedTest
   @EnumSource
   void lateReadsNeitherRepeatNorDelayAnything(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     chain.history = 0;
     chain.l1.lateShare = 0.3;
     open(chain, ON_DEMAND);
@@ -198,27 +200,27 @@ class WriterPaceTest {
       assertAtMost(ROUND + 12, chain.withdraw());
     }
     minutes(chain, 3);
-    assertEquals(9, chain.l1.latest().states().size());
-    assertEquals(0, chain.l1.reverts + chain.l1.repeats);
+    assertEquals(9, chain.l1.states().size());
+    assertEquals(0, chain.l1.reverts() + chain.l1.repeats());
   }
 
   @ParameterizedTest
   @EnumSource
   void longRunsOfLateReadsCostNoRound(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     open(chain, ON_DEMAND);
     chain.l1.lateShare = 0.9;
     for (int i = 0; i < 8; i++) {
       // For each of two transactions, the reads before it and its receipt may wait for a block.
       assertAtMost(ROUND + 4 * 12, chain.withdraw());
     }
-    assertEquals(0, chain.l1.reverts + chain.l1.repeats);
+    assertEquals(0, chain.l1.reverts() + chain.l1.repeats());
   }
 
   @ParameterizedTest
   @EnumSource
   void aLonePayerDoesNotStandByAfterAStaleFirstRead(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     BatchWriter payer = open(chain, ON_DEMAND);
     // It matters only if the chain has not grown since the last state.
     for (int restart = 0; restart < 4; restart++) {
@@ -236,7 +238,7 @@ class WriterPaceTest {
   @ParameterizedTest
   @EnumSource
   void aRestartedPayerDoesNotStandByForItsOwnTransaction(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     BatchWriter payer = open(chain, ON_DEMAND);
     chain.transact();
     chain.secondsUntil(() -> !chain.l1.pending().isEmpty());
@@ -247,19 +249,15 @@ class WriterPaceTest {
 
   @Test
   void aThirdPartyWhoCopiesEachStateCannotHoldBackItsConfirm() throws Exception {
-    ModelChain chain = chain(Kind.STATE_MACHINE);
+    ScriptedChain chain = chain(Kind.STATE_MACHINE);
     assertConfirmedDespite(
         chain,
-        () ->
-            chain.l1.pending().stream()
-                .flatMap(call -> chain.l1.execute(chain.l1.latest(), call).stream())
-                .filter(it -> it.withdrawals() == 0)
-                .forEach(chain.l1::replace));
+        () -> chain.l1.pending().forEach(call -> chain.l1.apply(chain.l1.lightClient, call)));
   }
 
   @Test
   void aThirdPartyWhoIsUpToDateInEveryOtherRoundCannotHoldBackAConfirm() throws Exception {
-    ModelChain chain = chain(Kind.STATE_MACHINE);
+    ScriptedChain chain = chain(Kind.STATE_MACHINE);
     assertConfirmedDespite(
         chain,
         () -> {
@@ -269,7 +267,7 @@ class WriterPaceTest {
   }
 
   /** On a busy chain, the height of another writer's state soon leaves the history. */
-  private static void assertConfirmedDespite(ModelChain chain, Runnable thirdParty)
+  private static void assertConfirmedDespite(ScriptedChain chain, Runnable thirdParty)
       throws Exception {
     chain.history = 0;
     open(chain, ON_DEMAND);
@@ -280,17 +278,17 @@ class WriterPaceTest {
       thirdParty.run();
       chain.time.sleep(Duration.ofSeconds(1));
     }
-    assertEquals(1, chain.l1.latest().withdrawals());
+    assertEquals(1, chain.l1.withdrawals());
   }
 
   @Test
   void aProviderThatCallsEverythingSettledCostsARound() throws Exception {
-    ModelChain chain = chain(Kind.EVM);
+    ScriptedChain chain = chain(Kind.EVM);
     Rpc liar =
         new Rpc() {
           @Override
           public Json call(String method, @Nullable Object... parameters) throws RpcException {
-            ModelL1.Storage truth = chain.l1.latest();
+            Ledger truth = chain.l1.model.latest();
             chain.postAsThirdParty(chain.height());
             try {
               return chain.l1.call(method, parameters);
@@ -313,17 +311,17 @@ class WriterPaceTest {
 
   @Test
   void anAlarmLastsAsLongAsItsCause() throws Exception {
-    ModelChain chain = chain(Kind.EVM);
+    ScriptedChain chain = chain(Kind.EVM);
     BatchWriter payer = open(chain, ON_DEMAND);
-    chain.l1.balance = 1;
+    chain.l1.fund(1, 1);
     minutes(chain, 6);
     assertTrue(payer.isLow(), "also while it is idle");
     chain.transact();
     minutes(chain, 2);
     assertFailure(L1Fault.Kind.NO_FUNDS, payer);
-    chain.l1.balance = Long.MAX_VALUE;
+    chain.l1.fund(1, Long.MAX_VALUE);
     chain.l1.revertsAll = true;
-    chain.secondsUntil(() -> chain.l1.reverts == 2);
+    chain.secondsUntil(() -> chain.l1.reverts() == 2);
     assertFailure(L1Fault.Kind.REVERTED, payer);
     chain.l1.revertsAll = false;
     assertEquals(1, minutes(chain, 2));
@@ -335,7 +333,7 @@ class WriterPaceTest {
   @ParameterizedTest
   @EnumSource
   void aThirdPartyCannotHoldBackAWithdrawal(Kind kind) throws Exception {
-    ModelChain chain = chain(kind);
+    ScriptedChain chain = chain(kind);
     chain.history = 0;
     open(chain, ON_DEMAND);
     minutes(chain, 30);
@@ -346,10 +344,7 @@ class WriterPaceTest {
       chain.transact();
       chain.time.sleep(Duration.ofSeconds(47));
     }
-    assertTrue(
-        kind == Kind.EVM
-            ? chain.l1.latest().height() >= height
-            : chain.l1.latest().withdrawals() == 1);
+    assertTrue(kind == Kind.EVM ? chain.l1.height() >= height : chain.l1.withdrawals() == 1);
   }
 
   @ParameterizedTest
@@ -371,7 +366,7 @@ class WriterPaceTest {
 
   /** Only a start or a takeover may cost a transaction: nobody knows yet who is active. */
   private void severalPayers(Kind kind, int count, int seed) throws Exception {
-    ModelChain chain = chain(kind, seed, FakeBridge.WINDOW);
+    ScriptedChain chain = chain(kind, seed, MessageQueue.WINDOW);
     Optional<Duration> interval =
         List.of(ON_DEMAND, EACH_MINUTE, Optional.of(Duration.ofSeconds(5))).get(seed / 4 % 3);
     chain.l1.hasPendingBlock = seed / 12 % 2 == 0;
@@ -385,15 +380,14 @@ class WriterPaceTest {
     while (!payers.isEmpty()) {
       assertAtMost(360, chain.withdraw());
       minutes(chain, 3);
-      assertAtMost(payers.size() - 1, Math.max(chain.l1.reverts, chain.l1.repeats));
-      chain.l1.reverts = 0;
-      chain.l1.repeats = 0;
+      assertAtMost(payers.size() - 1, Math.max(chain.l1.reverts(), chain.l1.repeats()));
+      chain.l1.resetCounts();
       List<Long> posted = payers.stream().map(BatchWriter::stateUpdates).toList();
       for (int i = 0; i < 4; i++) {
         chain.time.sleep(Duration.ofSeconds(chain.time.random().nextInt(90)));
         assertAtMost(ROUND + 36, chain.withdraw());
       }
-      assertEquals(0, chain.l1.reverts + chain.l1.repeats);
+      assertEquals(0, chain.l1.reverts() + chain.l1.repeats());
       payers.forEach(it -> assertEquals("", it.problem()));
       List<BatchWriter> active =
           payers.stream().filter(it -> it.stateUpdates() > posted.get(payers.indexOf(it))).toList();

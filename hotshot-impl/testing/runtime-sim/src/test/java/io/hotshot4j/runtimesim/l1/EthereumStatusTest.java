@@ -1,23 +1,22 @@
-package io.hotshot4j.rollup;
+package io.hotshot4j.runtimesim.l1;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.harness.Eventually;
-import io.hotshot4j.rollup.ModelNode.Trait;
+import io.hotshot4j.runtimesim.l1.ScriptedNode.Trait;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.internal.l1.StateKind;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.l1.BatchWriter;
-import java.io.ByteArrayOutputStream;
+import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -44,26 +43,27 @@ class EthereumStatusTest {
     }
   }
 
-  private ModelChain chain(Duration window) throws IOException {
-    return chain(ModelChain.Kind.STATE_MACHINE, window);
+  private ScriptedChain chain(Duration window) throws IOException {
+    return chain(ScriptedChain.Kind.STATE_MACHINE, window);
   }
 
-  private ModelChain chain(ModelChain.Kind kind, Duration window) throws IOException {
+  private ScriptedChain chain(ScriptedChain.Kind kind, Duration window) throws IOException {
     System.out.println("seed " + SEED);
-    ModelChain chain = new ModelChain(kind, SEED, window);
+    ScriptedChain chain = new ScriptedChain(kind, SEED, window);
     open.push(chain);
     return chain;
   }
 
-  private ModelNode node(
-      ModelChain chain, UnaryOperator<Ethereum.Builder> settings, Trait... traits)
+  private ScriptedNode node(
+      ScriptedChain chain, UnaryOperator<Ethereum.Builder> settings, Trait... traits)
       throws IOException {
-    ModelNode node = new ModelNode(chain, settings, Set.of(traits));
+    ScriptedNode node = new ScriptedNode(chain, settings, Set.of(traits));
     open.push(node);
     return node;
   }
 
-  private static void assertAfter(ModelChain chain, long minutes, ModelNode node, Cause... causes)
+  private static void assertAfter(
+      ScriptedChain chain, long minutes, ScriptedNode node, Cause... causes)
       throws InterruptedException {
     chain.time.sleep(Duration.ofMinutes(minutes));
     assertEquals(Set.of(causes), node.causes(), () -> node.ethereum.status().toString());
@@ -72,15 +72,15 @@ class EthereumStatusTest {
   @Test
   @Tag("slow")
   void anIdleDayIsCheap() throws Exception {
-    ModelChain chain = chain(FakeBridge.WINDOW);
+    ScriptedChain chain = chain(MessageQueue.WINDOW);
     // The payer does all that the other members do.
-    ModelNode payer = node(chain, it -> it.payer(PAYER), Trait.STAKED);
+    ScriptedNode payer = node(chain, it -> it.payer(PAYER), Trait.STAKED);
     for (int minute = 0; minute < 24 * 60; minute++) {
       assertAfter(chain, 1, payer);
     }
-    System.out.printf("an idle day: %d requests, %d gas%n", payer.requests, chain.l1.gas);
+    System.out.printf("an idle day: %d requests, %d gas%n", payer.requests, chain.l1.gas());
     assertTrue(payer.requests <= 22_400);
-    assertTrue(chain.l1.gas <= 11_500_000);
+    assertTrue(chain.l1.gas() <= 11_500_000);
     EthereumStatus status = payer.ethereum.status();
     assertTrue(status.settledHeight().orElseThrow() > chain.height() * 9 / 10);
     assertTrue(status.follower().orElseThrow().position().orElseThrow().block().number() > 7_000);
@@ -93,9 +93,9 @@ class EthereumStatusTest {
   @Test
   @Tag("slow")
   void skippedTicksHideNoRequests() throws Exception {
-    ModelChain chain = chain(FakeBridge.WINDOW);
-    ModelNode coarse = node(chain, it -> it, Trait.STAKED);
-    ModelNode exact = node(chain, it -> it, Trait.STAKED, Trait.EXACT);
+    ScriptedChain chain = chain(MessageQueue.WINDOW);
+    ScriptedNode coarse = node(chain, it -> it, Trait.STAKED);
+    ScriptedNode exact = node(chain, it -> it, Trait.STAKED, Trait.EXACT);
     chain.time.sleep(Duration.ofMinutes(1));
     chain.payer(1, Optional.empty());
     assertAfter(chain, 40, exact);
@@ -105,8 +105,8 @@ class EthereumStatusTest {
 
   @Test
   void aStakeTableIsReportedWhileItCannotBeRead() throws Exception {
-    ModelChain chain = chain(FakeBridge.WINDOW);
-    ModelNode payer = node(chain, it -> it.payer(PAYER), Trait.STAKED);
+    ScriptedChain chain = chain(MessageQueue.WINDOW);
+    ScriptedNode payer = node(chain, it -> it.payer(PAYER), Trait.STAKED);
     assertAfter(chain, 3, payer);
     payer.hasTable = false;
     assertAfter(chain, 12, payer, Cause.STAKES_FAILING);
@@ -116,20 +116,20 @@ class EthereumStatusTest {
 
   @Test
   void aCommitteeIsReportedWhileTheApplicationNamesIt() throws Exception {
-    ModelNode member = node(chain(FakeBridge.WINDOW), it -> it);
+    ScriptedNode member = node(chain(MessageQueue.WINDOW), it -> it);
     member.name(Committee.ofEqualStake(List.of(Ed25519.insecureKeyPair(1).publicKey())));
     Eventually.until(
         "the alarm", () -> member.causes().contains(Cause.COMMITTEE_IGNORED), member::causes);
-    member.name(ModelChain.GENESIS.committee());
+    member.name(ScriptedChain.GENESIS.committee());
     Eventually.until("its end", () -> member.causes().isEmpty(), member::causes);
   }
 
   @Test
   void anEvmChainReportsOnlyTransactionsThatAreNotSettled() throws Exception {
-    ModelChain chain = chain(ModelChain.Kind.EVM, FakeBridge.WINDOW);
+    ScriptedChain chain = chain(ScriptedChain.Kind.EVM, MessageQueue.WINDOW);
     BatchWriter payer = chain.payer(1, Optional.empty());
     chain.time.sleep(Duration.ofMinutes(3));
-    ModelNode member = node(chain, it -> it, Trait.EVM);
+    ScriptedNode member = node(chain, it -> it, Trait.EVM);
     assertAfter(chain, 2, member);
     member.lowestBlock = chain.height() + 4; // As after a snapshot.
     assertAfter(chain, 25, member);
@@ -144,15 +144,15 @@ class EthereumStatusTest {
 
   @Test
   void aNodeWithoutAPayerReportsThatNobodyPays() throws Exception {
-    ModelChain chain = chain(Duration.ofHours(1));
-    ModelNode member = node(chain, it -> it);
+    ScriptedChain chain = chain(Duration.ofHours(1));
+    ScriptedNode member = node(chain, it -> it);
     assertAfter(chain, 5, member, Cause.BRIDGE_CLOSED, Cause.LIGHT_CLIENT_STALE);
-    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    ScriptedNode payer = node(chain, it -> it.payer(PAYER));
     assertAfter(chain, 2, member);
 
     payer.close();
     chain.withdrawals++;
-    chain.deposit();
+    chain.deliver();
     assertAfter(chain, 9, member);
     assertAfter(chain, 9, member, Cause.WITHDRAWALS_UNCONFIRMED);
     assertAfter(chain, 20, member, Cause.WITHDRAWALS_UNCONFIRMED, Cause.LIGHT_CLIENT_STALE);
@@ -169,22 +169,22 @@ class EthereumStatusTest {
 
   @Test
   void anEmptyAccountIsReportedUntilItIsFunded() throws Exception {
-    ModelChain chain = chain(FakeBridge.WINDOW);
-    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    ScriptedChain chain = chain(MessageQueue.WINDOW);
+    ScriptedNode payer = node(chain, it -> it.payer(PAYER));
     assertAfter(chain, 2, payer);
-    chain.l1.balance = 1;
+    chain.l1.fund(1, 1);
     assertAfter(chain, 10, payer, Cause.PAYER_LOW);
     assertEquals(Optional.of(BigInteger.ONE), payer.ethereum.status().payerBalance());
     chain.transact();
     assertAfter(chain, 3, payer, Cause.PAYER_LOW, Cause.WRITER_FAILING);
-    chain.l1.balance = Long.MAX_VALUE;
+    chain.l1.fund(1, Long.MAX_VALUE);
     assertAfter(chain, 3, payer);
   }
 
   @Test
   void lostAndLateAnswersAreNoProblemButAnOutageIs() throws Exception {
-    ModelChain chain = chain(FakeBridge.WINDOW);
-    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    ScriptedChain chain = chain(MessageQueue.WINDOW);
+    ScriptedNode payer = node(chain, it -> it.payer(PAYER));
     chain.l1.lateShare = 0.3;
     payer.losesRequest = () -> payer.requests % 10 == 0;
     for (int i = 0; i < 300; i++) {
@@ -202,37 +202,20 @@ class EthereumStatusTest {
 
   @Test
   void anotherChainOnL1IsReported() throws Exception {
-    ModelChain chain = chain(FakeBridge.WINDOW);
-    ModelNode payer = node(chain, it -> it.payer(PAYER));
+    ScriptedChain chain = chain(MessageQueue.WINDOW);
+    ScriptedNode payer = node(chain, it -> it.payer(PAYER));
     assertAfter(chain, 2, payer);
-    ModelL1.Storage was = chain.l1.latest();
-    byte[] state = was.newest().toByteArray();
-    state[96] ^= 1; // The root.
-    chain.l1.replace(
-        new ModelL1.Storage(List.of(Bytes.wrap(state)), was.senders(), true, 0, was.next()));
+    FinalizedState own = chain.stateAt(chain.transact());
+    chain.postAsThirdParty(
+        new FinalizedState(
+            1, own.height(), own.leaf(), Hash.ZERO, own.timestampMillis(), 1, own.nextCommittee()));
     assertAfter(chain, 25, payer, Cause.OTHER_CHAIN);
   }
 
   @Test
-  void anIntervalAboveTheWindowGivesAWarning() throws Exception {
-    ModelChain chain = chain(Duration.ofHours(1));
-    PrintStream before = System.err;
-    ByteArrayOutputStream log = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-    try {
-      assertAfter(chain, 1, node(chain, it -> it.interval(Duration.ofHours(2))));
-    } finally {
-      System.setErr(before);
-    }
-    assertTrue(
-        log.toString(StandardCharsets.UTF_8)
-            .contains("7200 s, exceeds the bridge's window of 3600 s"));
-  }
-
-  @Test
   void anExplicitIntervalPostsOnAnIdleChain() throws Exception {
-    ModelChain chain = chain(FakeBridge.WINDOW);
+    ScriptedChain chain = chain(MessageQueue.WINDOW);
     assertAfter(chain, 10, node(chain, it -> it.payer(PAYER).interval(Duration.ofMinutes(1))));
-    assertTrue(chain.l1.latest().states().size() >= 7);
+    assertTrue(chain.l1.states().size() >= 7);
   }
 }
