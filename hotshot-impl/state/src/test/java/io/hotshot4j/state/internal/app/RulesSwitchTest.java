@@ -72,10 +72,11 @@ class RulesSwitchTest {
     node.application.switches().approve(3);
     node.next(node.declarations(THIRD, 0, 1, 2));
     assertEquals(SwitchForm.encode(3), node.build(node.tip).payload());
-    for (int i = 0; i < 17; i++) {
+    for (int i = 0; i < 16; i++) {
       node.next(node.request("add a 1"));
     }
     assertEquals(16, node.get("a"));
+    node.next();
     assertEquals(3, node.application.regime().rules());
   }
 
