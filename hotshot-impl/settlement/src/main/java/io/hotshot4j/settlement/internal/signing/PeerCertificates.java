@@ -131,11 +131,9 @@ final class PeerCertificates implements Certificates {
 
   private void await(StateCertificate certificate, BooleanSupplier suffices, long nanos)
       throws IOException, InterruptedException {
-    long began = time.nanoTime();
+
     try {
-      while (!holds(suffices) && time.nanoTime() - began < nanos) {
-        time.sleep(POLL);
-      }
+      time.until(() -> holds(suffices), POLL, Duration.ofNanos(nanos));
     } finally {
       synchronized (this) {
         pending = null;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects a committee's signatures on a finalized state until contracts accept them. Not
@@ -25,6 +26,9 @@ public final class StateCertificate {
   private final EthereumCommittee committee;
   private final Hash signed;
   private final Map<EthereumAddress, EthereumSignature> signatures = new TreeMap<>();
+
+  /** Cached, because each address in it costs a hash. */
+  private @Nullable String progress;
 
   /**
    * Creates a certificate without signatures.
@@ -47,6 +51,7 @@ public final class StateCertificate {
     Optional<EthereumAddress> member =
         signature.signer(signed).filter(signer -> committee.stakeOf(signer) > 0);
     member.ifPresent(signer -> signatures.put(signer, signature));
+    progress = null;
     return member.isPresent();
   }
 
@@ -57,7 +62,10 @@ public final class StateCertificate {
 
   /** Describes the stake that has signed, the stake that is needed and who is missing. */
   public String progress() {
-    return committee.progress(signatures.keySet());
+    if (progress == null) {
+      progress = committee.progress(signatures.keySet());
+    }
+    return progress;
   }
 
   boolean isSignedBy(EthereumAddress member) {
