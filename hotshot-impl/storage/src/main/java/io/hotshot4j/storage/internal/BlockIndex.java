@@ -75,6 +75,14 @@ final class BlockIndex {
     return used.segment() != segment || used.frame() != frame;
   }
 
+  /** Returns the end of a message about a damaged record, if it belongs to a decided block. */
+  String describe(Item.Head head) throws IOException {
+    BlockEntry entry = block(head.leaf());
+    return entry == null || !entry.isDecided()
+        ? ""
+        : "; a running node fetches block %d again when it is read".formatted(entry.height());
+  }
+
   long lastDecided() {
     return lastDecided;
   }

@@ -94,7 +94,8 @@ public final class ClosedLog {
     for (Item.Head head : frame.heads()) {
       if (reader.checksum(position, head.length()) != head.crc()
           && !index.isObsolete(head, Segment.number(name), from)) {
-        throw RecordReader.wrongChecksum(disk, name, position, head.length());
+        IOException damage = RecordReader.wrongChecksum(disk, name, position, head.length());
+        throw new IOException(damage.getMessage() + index.describe(head));
       }
       position += head.length();
     }

@@ -322,7 +322,10 @@ final class LogRecovery {
     for (Damage each : damage) {
       if (!index.isObsolete(each.head(), segment.number(), each.frame())) {
         if (strict) {
-          throw damaged(segment.name(), each.frame(), RecordReader.DAMAGED_BATCH);
+          throw damaged(
+              segment.name(),
+              each.frame(),
+              RecordReader.DAMAGED_BATCH + index.describe(each.head()));
         }
         notes.add(
             "a stored block in %s is damaged at offset %d and cannot be read"

@@ -156,7 +156,7 @@ class StateProgramsTest {
     byte[] bytes = Files.readAllBytes(log);
     bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("payload 10")] ^= 1;
     Files.write(log, bytes);
-    fails("consensus ends with batch 9, but batch 20 was durable", "check", state);
+    fails("is corrupt; a running node fetches block 10 again", "check", state);
     fails("directory not found", "check", temporary.resolve("missing"));
     fails("consensus/ is missing", "check", temporary);
   }
@@ -217,10 +217,10 @@ class StateProgramsTest {
     Path key = state.resolve("key.pem");
     KeyFiles.write(key, Ed25519.insecureKeyPair(2), Optional.empty());
     Path without = temporary.resolve("without");
-    Files.createDirectory(Path.of(state.toString(), "exits"));
+    Files.createDirectory(Path.of(state.toString(), "notes"));
     String notes = good("backup", state, without);
     assertTrue(notes.contains("the backup does not include the key"), notes);
-    assertTrue(notes.contains("does not include the proofs of withdrawals"), notes);
+    assertTrue(notes.contains("omits files that the node has not written: notes"), notes);
     assertTrue(
         Bytes.wrap(Files.readAllBytes(without)).toHex().indexOf(Bytes.ofUtf8("PRIVATE").toHex())
             < 0);

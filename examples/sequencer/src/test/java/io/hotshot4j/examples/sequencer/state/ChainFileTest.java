@@ -262,8 +262,8 @@ class ChainFileTest {
     claim[file.length + 1] = 0;
     claim[file.length + 2] = 0x7f;
     assertTrue(refusal(claim).contains("truncated at block 1"), refusal(claim));
-    head.record(10, Bytes.EMPTY);
-    assertTrue(refusal(head.bytes()).contains("type 10 is unknown"), refusal(head.bytes()));
+    head.record(12, Bytes.EMPTY);
+    assertTrue(refusal(head.bytes()).contains("type 12 is unknown"), refusal(head.bytes()));
   }
 
   @Test
