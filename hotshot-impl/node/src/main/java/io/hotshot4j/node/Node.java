@@ -17,6 +17,7 @@ import io.hotshot4j.support.internal.thread.Mutex;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -445,7 +446,15 @@ public final class Node implements AutoCloseable {
             "--first-start is set, but this node has run before: remove the option once the node"
                 + " votes, or it may sign conflicting messages after a loss of its disk (it is the start mode FOUNDING)");
       }
+      boolean hadKey = locked.filter(it -> Files.notExists(it.keyFile())).isEmpty();
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
+      if (!hadKey && !own.equals(key) && options.startMode() == StartMode.EXISTING) {
+        LOG.warn(
+            "created the new key {} in {}, although the node joins an existing network; if it is a"
+                + " member, stop it and restore its key",
+            own.orElseThrow().publicKey(),
+            locked.orElseThrow().keyFile());
+      }
       Platform platform = findAll(Platform.class).stream().findFirst().orElse(Platform.SYSTEM);
       Run.Plan plan =
           new Run.Plan(

@@ -172,7 +172,7 @@ final class Run implements NodeRun, AutoCloseable {
       application = extension.wrapApplication(this, application);
     }
     NodeOptions options = options(managed); // First: an extension may configure the engine by them.
-    NodeBuilder builder = HotShot.node(network);
+    NodeBuilder builder = HotShot.node(network).hold(new UnsettledHold(this));
     plan.engine().accept(builder);
     if (isRestart) {
       // A declared first start and a rejoin apply to one start only.

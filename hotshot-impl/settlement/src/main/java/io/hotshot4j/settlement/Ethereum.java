@@ -43,7 +43,8 @@ import java.util.stream.Stream;
  * L1Follower}. The order of the node's extensions does not matter.
  *
  * <p>Trouble with L1 is retried and shown in {@link #status}. It affects neither consensus nor
- * readiness. Messages contain neither the payer's secret nor more of a URL than its host and port.
+ * readiness, unless the node is {@linkplain EthereumStatus.Cause#SIGNING_HELD held}. Messages
+ * contain neither the payer's secret nor more of a URL than its host and port.
  */
 public final class Ethereum implements NodeExtension {
   private final L1Client l1;

@@ -56,7 +56,18 @@ public record EthereumStatus(
     /** The application names a committee, which the extension {@code Members} overrides. */
     COMMITTEE_IGNORED("stakes"),
     /** The payer's balance does not cover a day at the current gas price. */
-    PAYER_LOW("payer");
+    PAYER_LOW("payer"),
+    /**
+     * The node signs nothing, because its chain may lack settled blocks. It hides all other
+     * problems.
+     */
+    SIGNING_HELD("settlement"),
+    /** The Ethereum key of this node or another member does not match its seat. */
+    WRONG_KEY("settlement"),
+    /**
+     * A change of members waits, because too few members could sign the end of the epoch for L1.
+     */
+    CHANGE_HELD_BACK("stakes");
 
     private final String area;
 

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.settlement.internal.l1.ChainGuard;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.ContractCode;
@@ -23,6 +24,7 @@ import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -38,10 +40,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the network's light client contract on L1 and, with a payer, posts finalized states to
- * it. Failures are logged, shown in {@link #problem} or the {@link #writer}'s status, and retried;
- * none reaches the node. Messages contain neither the payer's secret nor more of a URL than its
- * host and port. {@link Ethereum} runs one itself, and also reports what other payers fail to do.
- * Thread-safe.
+ * it. Failures are logged, shown in {@link #problem} or the {@link #writer}'s status, and retried.
+ * Messages contain neither the payer's secret nor more of a URL than its host and port. {@link
+ * Ethereum} runs one itself, and also reports what other payers fail to do. Thread-safe.
  */
 public final class LightClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LightClient.class);
@@ -50,6 +51,7 @@ public final class LightClient implements AutoCloseable {
   private final Optional<HttpCertificates> sequencers;
   final Optional<BatchWriter> writer;
   private final Runnable onClose;
+  private final ChainGuard guard;
 
   /**
    * The progress of the writer.
@@ -83,10 +85,12 @@ public final class LightClient implements AutoCloseable {
       Optional<ChainKind> kind,
       Runnable onClose) {
     this.onClose = onClose;
+    guard = node.guard;
     L1Client l1 = settings.l1();
     Genesis genesis = node.exchange().chain().epochs().latest().genesis();
-    SettledHeights.Source chain = () -> node.exchange().requireRunning().chain();
-    SettledHeights heights = new SettledHeights(address, chain, settings.onSettled());
+
+    SettledHeights heights =
+        new SettledHeights(address, new GuardedChain(node, settings, false), settings.onSettled());
     follower = new FinalityPoller(l1, settings.interval(), heights);
     sequencers = settings.sequencers().map(urls -> new HttpCertificates(genesis, urls));
     Optional<EthereumAddress> onDemand =
@@ -96,7 +100,9 @@ public final class LightClient implements AutoCloseable {
           Certificates peers = node.exchange().certificates();
           return sequencers.map(http -> http.after(peers)).orElse(peers);
         };
-    StateUpdates updates = new StateUpdates(l1.scheduler(), chain, certificates, onDemand);
+    StateUpdates updates =
+        new StateUpdates(
+            l1.scheduler(), new GuardedChain(node, settings, true), certificates, onDemand);
     Function<Destination, BatchWriter> create =
         to -> new BatchWriter(l1, address, settings.round(), settings.payer().orElseThrow(), to);
     writer =
@@ -163,7 +169,7 @@ public final class LightClient implements AutoCloseable {
 
   /** Returns why the contract cannot be read or does not match this node's chain, if that is so. */
   public Optional<String> problem() {
-    return follower.fault().map(L1Fault::getMessage);
+    return guard.reason().or(() -> follower.fault().map(L1Fault::getMessage));
   }
 
   /** Returns the progress of the writer, or empty without a payer. */
@@ -231,7 +237,8 @@ public final class LightClient implements AutoCloseable {
      * Sets how often to post a state, also on an idle chain, and to read L1's finality. By default,
      * a state is posted every minute; with a bridge as the {@link #inbox}, only in a minute in
      * which something needs one, and otherwise every hour or quarter of the bridge's window,
-     * whichever is shorter.
+     * whichever is shorter. With a bridge, a longer interval than a quarter of its window is cut to
+     * that.
      */
     public Builder interval(Duration period) {
       require(period.toMillis() > 0, "the interval must be at least 1 ms, not " + period);
@@ -281,16 +288,29 @@ public final class LightClient implements AutoCloseable {
 
     /**
      * Starts the threads, without waiting for L1. They pause while the node is off the network.
-     * Close the result before the node.
+     * Close the result before the node. Do not wait for the node to be ready first: after a forced
+     * rejoin, it is held until this has found the latest state in its chain.
      *
      * @throws IllegalStateException if the node has not started, or its network has a DA committee
      */
     public LightClient start(Settlement node) {
       node.exchange(); // It throws before anything is open.
+      node.guard.connect();
       Settings settings = connect();
       L1Client l1 = settings.l1();
       Optional<ChainKind> kind = inbox.map(at -> new BlockTreeKind(node, l1, at));
-      return new LightClient(settings, address.orElseThrow(), node, kind, l1::close);
+      Duration poll = L1Client.FASTEST_PACE;
+      Worker guard = new GuardedChain(node, settings, false).guard(kind, poll, poll);
+      guard.start();
+      return new LightClient(
+          settings,
+          address.orElseThrow(),
+          node,
+          kind,
+          () -> {
+            guard.close();
+            l1.close();
+          });
     }
 
     Settings connect() {

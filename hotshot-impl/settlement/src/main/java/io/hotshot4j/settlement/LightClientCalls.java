@@ -5,9 +5,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.settlement.internal.l1.Comparison;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.EpochEnds;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
+import io.hotshot4j.settlement.internal.l1.KnownLightClients;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Batches;
@@ -34,6 +36,8 @@ public final class LightClientCalls implements AutoCloseable {
   private final HttpCertificates certificates;
   private final EpochEnds ends;
   private final Confirmations.Chain chain;
+  private final Supplier<EpochHistory> epochs;
+  private final KnownLightClients known = new KnownLightClients();
 
   /** Each may have an unfinished search. */
   private final Map<EthereumAddress, Confirmations> inboxes = new HashMap<>();
@@ -56,6 +60,7 @@ public final class LightClientCalls implements AutoCloseable {
       Supplier<List<URI>> sequencers,
       List<URI> providers) {
     this.genesis = genesis.hash();
+    this.epochs = epochs;
     l1 = SharedClient.open(providers);
     certificates = new HttpCertificates(genesis, sequencers);
     ends = new EpochEnds(epochs, certificates);
@@ -79,12 +84,34 @@ public final class LightClientCalls implements AutoCloseable {
    * whatever the height.
    *
    * @param height a decided height, or 0 for the ends of epochs alone
-   * @throws IOException if L1 cannot be read, or too few members sign
+   * @throws IOException if L1 cannot be read, too few members sign, or the light client's state is
+   *     not in the sequencers' chain
    */
   public Optional<Bytes> update(String lightClient, long height)
       throws IOException, InterruptedException {
     LightClientContract contract = new LightClientContract(l1, EthereumAddress.parse(lightClient));
-    return ends.next(contract, newest -> height).map(Batches.Batch::call);
+    Optional<Batches.Batch> call = ends.next(contract, newest -> height);
+    long decided = call.isPresent() ? Math.max(height, call.get().stateHeight()) : height;
+    if (decided > 0) {
+      LightClientContract.Newest state = contract.requireNewest("latest");
+      if (state.height() > decided && block(state.height()).isPresent()) {
+        decided = state.height();
+      }
+      long now = l1.scheduler().currentTimeMillis();
+      new Comparison(genesis, decided, this::block, any -> Optional.empty(), known, now)
+          .requireBeforePosting(contract, state);
+    }
+    return call.map(Batches.Batch::call);
+  }
+
+  private Optional<Block> block(long height) {
+    try {
+      return Optional.of(chain.block(height));
+    } catch (IOException | RuntimeException e) {
+      // Failure policy: the block counts as pruned only if the sequencers answer at all.
+      var unused = epochs.get();
+      return Optional.empty();
+    }
   }
 
   /**

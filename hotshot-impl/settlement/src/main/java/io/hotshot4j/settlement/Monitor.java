@@ -14,6 +14,7 @@ import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,8 +85,8 @@ final class Monitor {
     if (terms.isBridge()
         && settings.interval().filter(it -> it.compareTo(terms.window()) > 0).isPresent()) {
       LOG.warn(
-          "the interval between states, {} s, exceeds the bridge's window of {} s, so the bridge will"
-              + " refuse deposits at times; shorten the interval, or leave it unset",
+          "the interval between states, {} s, exceeds the bridge's window of {} s, so a payer uses"
+              + " a quarter of the window instead; shorten the interval, or leave it unset",
           settings.round().toSeconds(),
           terms.window().toSeconds());
     }
@@ -108,6 +109,10 @@ final class Monitor {
         Cause.COMMITTEE_IGNORED,
         part(Members.class).flatMap(Members::ignoredCommittee),
         Duration.ZERO);
+    Optional<Settlement> settlement = part(Settlement.class);
+    alarms.observe(Cause.WRONG_KEY, settlement.flatMap(Settlement::keyProblem), Duration.ZERO);
+    alarms.observe(
+        Cause.CHANGE_HELD_BACK, settlement.flatMap(Settlement::heldBack), Duration.ofSeconds(5));
     observeFinality(retry);
     observeWriter(retry);
     Optional<BigInteger> balance = settings.payer().flatMap(Sender::balance);
@@ -124,7 +129,10 @@ final class Monitor {
     long height =
         settled.accumulateAndGet(client.map(LightClient::settledHeight).orElse(0L), Math::max);
     return new EthereumStatus(
-        alarms.raised(),
+        settlement
+            .flatMap(it -> it.guard.reason())
+            .map(why -> Map.of(Cause.SIGNING_HELD, why))
+            .orElseGet(alarms::raised),
         following,
         stakes,
         client.isPresent() || settings.address().isPresent()

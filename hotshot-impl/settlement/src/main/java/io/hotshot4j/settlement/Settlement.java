@@ -26,6 +26,7 @@ import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.l1.BridgeCheck;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
+import io.hotshot4j.settlement.internal.l1.ChainGuard;
 import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.signing.KeyCheck;
@@ -51,7 +52,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +87,8 @@ public final class Settlement implements NodeExtension {
   private volatile boolean signsEnds;
 
   private volatile Optional<Epoch> uncertified = Optional.empty();
-  private volatile BooleanSupplier withholds = () -> false;
+
+  final ChainGuard guard = new ChainGuard();
 
   private Settlement(Builder builder) {
     members = builder.members;
@@ -121,7 +122,8 @@ public final class Settlement implements NodeExtension {
 
   @Override
   public void prepare(Node.Builder node) {
-    node.engine(engine -> engine.stayWhile(this::obstacle).discountInChanges(this::unable));
+    node.engine(
+        engine -> engine.stayWhile(this::obstacle).discountInChanges(this::unable).hold(guard));
   }
 
   private Optional<String> obstacle() {
@@ -164,6 +166,7 @@ public final class Settlement implements NodeExtension {
     // The key and the file are read now, so that a failure comes before the engine starts.
     EthereumKey own = EthereumKey.ofMember(key(run)::deriveSecret);
     SignatureFile file = read(run.file("end-signatures"));
+    guard.open(run);
     SharedTransport shared = new SharedTransport(inner);
     Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
     KeyCheck check = new KeyCheck(run.crypto().signer().publicKey(), own.address(), rosters(run));
@@ -193,6 +196,7 @@ public final class Settlement implements NodeExtension {
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
     latestEngine = Optional.of(engine);
+    guard.attach(engine);
     if (run.genesis().availability().isDispersed()) {
       return;
     }
@@ -348,12 +352,7 @@ public final class Settlement implements NodeExtension {
 
   /** Returns false while this node must sign nothing for contracts, as after a forced rejoin. */
   public boolean maySign() {
-    return !withholds.getAsBoolean();
-  }
-
-  /** Withholds all of this node's signatures while a condition holds. */
-  void withholdWhile(BooleanSupplier condition) {
-    withholds = condition;
+    return guard.reason().isEmpty();
   }
 
   Optional<Members> members() {

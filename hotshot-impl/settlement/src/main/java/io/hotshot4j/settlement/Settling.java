@@ -62,6 +62,10 @@ final class Settling implements NodeExtension {
     }
     hasStarted = true;
     monitor.watch(run);
+    run.own(
+            new GuardedChain(rounds.settlement, settings, false)
+                .guard(rounds.kind, round, Duration.ofDays(1)))
+        .start();
     settings.address().ifPresent(rounds::start);
     run.own(new Worker(settings.l1().scheduler(), "hotshot-l1-contracts", rounds, rounds::failed))
         .start();

@@ -174,6 +174,8 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
             .orElseThrow(() -> new IOException("this node does not know the members' addresses"));
     OptionalLong slot = accepted.get().slotOf(state, atNewest.isPresent() ? 0 : SEARCHED_SLOTS);
     if (slot.isPresent()) {
+      updates.requireInChain(
+          new LightClientContract(accepted.get().contract()), accepted.get().newest());
       return Optional.of(StateBridgeContract.confirm(state, slot.getAsLong(), proofs.get()));
     }
     offered = Optional.empty(); // A later state came first, so this one will never be accepted.

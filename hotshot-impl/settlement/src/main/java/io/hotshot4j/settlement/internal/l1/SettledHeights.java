@@ -1,8 +1,6 @@
 package io.hotshot4j.settlement.internal.l1;
 
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -31,6 +29,11 @@ public final class SettledHeights implements FinalityPoller.Reader {
   public interface Source {
     /** Throws if the node is not running. */
     OwnChain chain() throws IOException;
+
+    /** Returns a comparison with that chain as it is now. By default it remembers no conflict. */
+    default Comparison comparison() throws IOException {
+      return Comparison.of(chain(), new KnownLightClients(), 0);
+    }
   }
 
   /** Creates a reader for the light client at an address. */
@@ -47,7 +50,17 @@ public final class SettledHeights implements FinalityPoller.Reader {
     Optional<LightClientContract.Newest> newer =
         finalized.read(provider, lightClient::newest).filter(newest -> newest.height() > known);
     if (newer.isPresent()) {
-      check(newer.get(), chain());
+      source
+          .comparison()
+          .require(
+              address,
+              newer.get(),
+              block -> {
+                throw new L1Fault(
+                    L1Fault.Kind.NODE_BEHIND,
+                    "this node cannot check the state at height %d yet: it lacks the root"
+                        .formatted(newer.get().height()));
+              });
       onSettled.accept(new BlockHeight(newer.get().height()));
       found.accept(newer.get().height());
     }
@@ -58,39 +71,6 @@ public final class SettledHeights implements FinalityPoller.Reader {
       return source.chain();
     } catch (IOException e) {
       throw new L1Fault(L1Fault.Kind.NODE_BEHIND, Problems.text(e));
-    }
-  }
-
-  private void check(LightClientContract.Newest state, OwnChain chain) throws IOException {
-    if (state.height() > chain.decidedHeight().getAsLong()) {
-      throw new L1Fault(
-          L1Fault.Kind.NODE_BEHIND,
-          "the light client is at height %d, which this node has not reached; this ends when the node has caught up"
-              .formatted(state.height()));
-    }
-    Optional<Block> own = chain.blocks().apply(state.height());
-    if (own.isEmpty()) {
-      return; // The block is decided and pruned, so there is nothing to compare.
-    }
-    long time = own.get().header().timestampMillis();
-    Hash root =
-        chain
-            .roots()
-            .apply(own.get())
-            .orElseThrow(
-                () ->
-                    new L1Fault(
-                        L1Fault.Kind.NODE_BEHIND,
-                        "this node cannot check the state at height %d yet: it lacks the root"
-                            .formatted(state.height())));
-    if (time != state.timestampMillis() || !root.equals(state.blocks())) {
-      throw new L1Fault(
-          L1Fault.Kind.OTHER_HISTORY,
-          ("the light client %s has another chain than this node: at height %d it has root %s and"
-                  + " time %d, but this node has root %s and time %d. Check the light client's"
-                  + " address and compare with another provider")
-              .formatted(
-                  address, state.height(), state.blocks(), state.timestampMillis(), root, time));
     }
   }
 }

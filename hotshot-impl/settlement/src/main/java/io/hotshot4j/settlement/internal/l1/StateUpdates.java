@@ -111,17 +111,29 @@ public final class StateUpdates implements Destination {
     OwnChain chain = chain();
     readMillis = scheduler.currentTimeMillis();
     heartbeat = onDemand.isPresent() ? readHeartbeat(contract, onDemand.get()) : Optional.empty();
-    return new EpochEnds(chain::epochs, certificates.get())
-        .next(
-            new LightClientContract(contract),
-            newest -> {
-              settled = newest;
-              boolean isDue = heartbeat.map(it -> demand.isDue(chain, newest, it)).orElse(true);
-              long height =
-                  isDue || isWanted.test(newest) ? chosen.orElseGet(chain.decidedHeight()) : 0;
-              scheduler.sleep(height > newest ? HEAD_START : Duration.ZERO);
-              return height;
-            });
+    LightClientContract lightClient = new LightClientContract(contract);
+    Optional<Batch> call =
+        new EpochEnds(chain::epochs, certificates.get())
+            .next(
+                lightClient,
+                newest -> {
+                  settled = newest;
+                  boolean isDue = heartbeat.map(it -> demand.isDue(chain, newest, it)).orElse(true);
+                  long height =
+                      isDue || isWanted.test(newest) ? chosen.orElseGet(chain.decidedHeight()) : 0;
+                  scheduler.sleep(height > newest ? HEAD_START : Duration.ZERO);
+                  return height;
+                });
+    if (call.isPresent()) { // Last, because collecting the signatures takes time.
+      requireInChain(lightClient, lightClient.requireNewest("latest"));
+    }
+    return call;
+  }
+
+  /** Throws unless the light client's latest state is in the node's chain. */
+  void requireInChain(LightClientContract lightClient, LightClientContract.Newest state)
+      throws IOException {
+    node.comparison().requireBeforePosting(lightClient, state);
   }
 
   /** Escape hatches may rely on the pace of a light client that no bridge uses. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Answers requests to sign the state at a height. Each height has one correct state, so signatures
@@ -55,10 +56,11 @@ final class StateSigner {
   }
 
   private void answer(PeerId to, Sign request) {
-    chain
-        .committees()
-        .apply(request.epoch())
+    // The present members also vouch for a root of an earlier epoch, to a node that joins there.
+    Stream.of(request.epoch(), chain.epochs().latest().epoch())
+        .flatMap(epoch -> chain.committees().apply(epoch).stream())
         .filter(committee -> committee.stakeOf(key.address()) > 0)
+        .findFirst()
         .flatMap(committee -> block(request.height()))
         .filter(block -> block.leaf().epoch().equals(request.epoch()))
         .flatMap(chain::stateAt)

@@ -1,0 +1,29 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.SigningHold;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds a forced member that has settled on L1 before, and now runs without the extension that
+ * could check its chain. That extension replaces this hold with its own.
+ */
+record UnsettledHold(NodeRun run) implements SigningHold {
+  @Override
+  public Optional<String> atStart(boolean isForced, BlockHeight decided) {
+    return run.file("light-clients")
+        .filter(file -> isForced && Files.exists(file))
+        .flatMap(file -> reason(List.of()));
+  }
+
+  @Override
+  public Optional<String> reason(List<Block> locked) {
+    return Optional.of(
+        "this node was forced to rejoin and has settled before, so it signs nothing until L1's latest"
+            + " state is shown to be in its chain; start it with its L1 options (Rollup, or Settlement"
+            + " with Ethereum or LightClient)");
+  }
+}

@@ -1,0 +1,61 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.settlement.internal.l1.ChainKind;
+import io.hotshot4j.settlement.internal.l1.Comparison;
+import io.hotshot4j.settlement.internal.l1.GuardRounds;
+import io.hotshot4j.settlement.internal.l1.SettledHeights;
+import io.hotshot4j.settlement.internal.l1.StateKind;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
+import io.hotshot4j.support.internal.thread.Worker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The chain of a node's latest run, as the readers and writers of a light client see it.
+ *
+ * @param isForWriter whether the chain is unavailable while the node is held
+ */
+record GuardedChain(Settlement node, LightClient.Settings settings, boolean isForWriter)
+    implements SettledHeights.Source {
+  private static final Logger LOG = LoggerFactory.getLogger(GuardedChain.class);
+
+  @Override
+  public OwnChain chain() throws IOException {
+    if (isForWriter && !node.maySign()) {
+      throw new IOException(node.guard.reason().orElse("the node was held"));
+    }
+    return node.exchange().requireRunning().chain();
+  }
+
+  @Override
+  public Comparison comparison() throws IOException {
+    return Comparison.of(
+        chain(), node.guard.known(), settings.l1().scheduler().currentTimeMillis());
+  }
+
+  /**
+   * Returns a worker, not yet started, that reads L1 for the node's guard.
+   *
+   * @param idle the pause while it has nothing to read
+   */
+  Worker guard(Optional<ChainKind> kind, Duration poll, Duration idle) {
+    var contracts =
+        new GuardRounds.Contracts(
+            settings.address(),
+            settings.inbox(),
+            settings.payer(),
+            kind.orElse(null) instanceof StateKind);
+    GuardRounds rounds = new GuardRounds(node.guard, settings.l1(), contracts, this);
+    return new Worker(
+        settings.l1().scheduler(),
+        "hotshot-l1-guard",
+        () -> rounds.run() ? poll : idle,
+        defect -> {
+          LOG.error("comparing the chain with the light client failed", defect);
+          return Duration.ofSeconds(10);
+        });
+  }
+}

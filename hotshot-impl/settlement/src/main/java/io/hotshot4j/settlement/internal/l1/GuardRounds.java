@@ -1,0 +1,252 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.l1.MessageQueue;
+import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads L1 for a {@link ChainGuard}, while there is something to find out. Not thread-safe. */
+public final class GuardRounds {
+  private static final String MISSING =
+      ". Start a member that has the missing blocks. If none has them, restore a newer backup, such as"
+          + " a fresh one of an observer, and force the rejoin again";
+  private static final String SECOND_CHAIN =
+      ". If they are right, this is a second chain: keep the key, restore a backup of a node that has"
+          + " the settled blocks, and rejoin";
+
+  /**
+   * The contracts that a node is configured with.
+   *
+   * @param payer the account from which it posts
+   * @param isStateBridge whether the inbox is a state machine's bridge
+   */
+  public record Contracts(
+      Optional<EthereumAddress> lightClient,
+      Optional<EthereumAddress> inbox,
+      Optional<Sender> payer,
+      boolean isStateBridge) {}
+
+  private final ChainGuard guard;
+  private final L1Client l1;
+  private final Contracts contracts;
+  private final SettledHeights.Source node;
+
+  private final long startMillis;
+
+  /** A state stays valid if L1 drops it, or if the provider that has shown it fails. */
+  private final Map<EthereumAddress, Newest> highest = new LinkedHashMap<>();
+
+  private boolean hasMatched;
+
+  /** Creates the rounds for one set of providers. */
+  public GuardRounds(
+      ChainGuard guard, L1Client l1, Contracts contracts, SettledHeights.Source node) {
+    this.guard = guard;
+    this.l1 = l1;
+    this.contracts = contracts;
+    this.node = node;
+
+    startMillis = l1.scheduler().currentTimeMillis();
+  }
+
+  /** Runs a round, and returns whether this run of the node needs another. */
+  public boolean run() {
+    try {
+      if (guard.reason().isPresent()) {
+        tryToRelease();
+      } else if (!hasMatched) {
+        lookForSecondChain();
+      }
+    } catch (IOException e) {
+      guard.update(explain(e));
+    }
+    return guard.reason().isPresent() || !hasMatched;
+  }
+
+  /** One current provider must show that nothing is missing, and none the opposite. */
+  private void tryToRelease() throws IOException {
+    List<String> failures = new ArrayList<>();
+    for (Rpc provider : l1.providers()) {
+      try {
+        requireNothingMissing(provider);
+      } catch (IOException e) {
+        switch (L1Fault.of(e).kind()) {
+          case NODE_BEHIND, OTHER_HISTORY, PENDING -> throw e;
+          default -> failures.add(Problems.text(e));
+        }
+      }
+    }
+    requireHighest();
+    if (failures.size() == l1.providers().size()) {
+      throw new IOException(String.join("; ", failures));
+    }
+    for (EthereumAddress address : highest.keySet()) {
+      guard.known().addMatch(address);
+    }
+    hasMatched = true;
+    guard.release();
+  }
+
+  /** Reads in the order in which a state moves: the pool, the pending block, the latest one. */
+  private void requireNothingMissing(Rpc provider) throws IOException {
+    Set<EthereumAddress> addresses = configured(provider);
+    for (EthereumAddress earlier : guard.known().matched()) {
+      // Without code, it was on another L1.
+      if (!addresses.contains(earlier)
+          && new LightClientContract(provider, earlier).newest("latest").isPresent()) {
+        addresses.add(earlier);
+      }
+    }
+    List<LightClientContract> all = new ArrayList<>();
+    for (EthereumAddress address : addresses) {
+      all.add(open(provider, address));
+    }
+    if (all.isEmpty()) {
+      return;
+    }
+    long sent = nonce(provider, "pending");
+    for (LightClientContract contract : all) {
+      try {
+        note(contract, "pending");
+      } catch (IOException e) {
+        note(contract, "latest"); // Not every provider has a pending block.
+      }
+    }
+    String block = Comparison.blockSince(provider, startMillis, "this node started");
+    for (LightClientContract contract : all) {
+      Newest state = note(contract, block);
+      comparisonFor(state).require(contract, state);
+    }
+    if (sent > nonce(provider, block)) {
+      throw new L1Fault(
+          L1Fault.Kind.PENDING,
+          ("a transaction of the payer %s, which may carry a later state, is in the pool of %s;"
+                  + " wait until it is mined")
+              .formatted(contracts.payer().orElseThrow().address(), provider.server()));
+    }
+  }
+
+  private long nonce(Rpc provider, String block) throws IOException {
+    return contracts.payer().isEmpty()
+        ? 0
+        : provider
+            .call("eth_getTransactionCount", contracts.payer().get().address().toString(), block)
+            .counter();
+  }
+
+  private Newest note(LightClientContract contract, String block) throws IOException {
+    Newest state = contract.requireNewest(block);
+    highest.merge(contract.address(), state, (old, now) -> now.height() < old.height() ? old : now);
+    return state;
+  }
+
+  private void requireHighest() throws IOException {
+    for (Map.Entry<EthereumAddress, Newest> each : highest.entrySet()) {
+      Newest state = each.getValue();
+      Comparison chain = comparisonFor(state);
+      chain.require(each.getKey(), state, block -> true);
+      Epoch own = node.chain().epochs().at(new BlockHeight(chain.height() + 1)).epoch();
+      if (state.height() == 0 && state.epoch() > own.value()) {
+        throw new L1Fault(
+            L1Fault.Kind.NODE_BEHIND,
+            "the light client begins in epoch %d, but this node is in epoch %s"
+                .formatted(state.epoch(), own));
+      }
+    }
+  }
+
+  /** A held member cannot decide the blocks that it is locked on, but would extend no others. */
+  private Comparison comparisonFor(Newest state) throws IOException {
+    Comparison decided = node.comparison();
+    return guard.locked().stream()
+        .filter(
+            block -> block.height().value() == state.height() && state.height() > decided.height())
+        .filter(block -> block.header().timestampMillis() == state.timestampMillis())
+        .findFirst()
+        .map(decided::upTo)
+        .orElse(decided);
+  }
+
+  /** The node signs meanwhile. It is held only on evidence that no provider disputes. */
+  private void lookForSecondChain() throws IOException {
+    Optional<IOException> evidence = Optional.empty();
+    for (Rpc provider : l1.providers()) {
+      try {
+        for (EthereumAddress address : configured(provider)) {
+          if (!guard.known().matched().contains(address)) {
+            if (!isUnopened(provider, address)) {
+              match(open(provider, address));
+            }
+            guard.known().addMatch(address);
+          }
+        }
+        hasMatched = true;
+        return;
+      } catch (IOException e) {
+        evidence = L1Fault.of(e).kind() == L1Fault.Kind.OTHER_HISTORY ? Optional.of(e) : evidence;
+      }
+    }
+    if (evidence.isPresent()) {
+      guard.hold(explain(evidence.get()));
+    }
+  }
+
+  /** Such a bridge has no funds, and no quorum has checked that its light client is genuine. */
+  private boolean isUnopened(Rpc provider, EthereumAddress lightClient) throws IOException {
+    return contracts.isStateBridge()
+        && !contracts.lightClient().equals(Optional.of(lightClient))
+        && new Contract(provider, contracts.inbox().orElseThrow()).number("isOpen()") == 0;
+  }
+
+  private void match(LightClientContract contract) throws IOException {
+    Newest state = contract.requireNewest("latest");
+    if (state.height() > guard.mostDecided()) {
+      throw new L1Fault(
+          L1Fault.Kind.OTHER_HISTORY,
+          ("the light client %s is at height %d, which this chain cannot have reached without this"
+                  + " member. Check the light client's address and compare with another provider")
+              .formatted(contract.address(), state.height()));
+    }
+    node.comparison().require(contract, state);
+  }
+
+  /** The inbox is asked directly, because a backup may be older than the chain's first batch. */
+  private Set<EthereumAddress> configured(Rpc provider) throws IOException {
+    Set<EthereumAddress> all = new LinkedHashSet<>();
+    if (contracts.inbox().isPresent()) {
+      new MessageQueue(provider, contracts.inbox().get()).lightClient().ifPresent(all::add);
+    }
+    contracts.lightClient().ifPresent(all::add);
+    return all;
+  }
+
+  private LightClientContract open(Rpc provider, EthereumAddress address) throws IOException {
+    LightClientContract contract = new LightClientContract(provider, address);
+    contract.requireGenesis(node.chain().genesis());
+    return contract;
+  }
+
+  private static String explain(IOException failure) {
+    return Problems.text(failure)
+        + switch (L1Fault.of(failure).kind()) {
+          case NODE_BEHIND -> MISSING;
+          case OTHER_HISTORY -> SECOND_CHAIN;
+          default -> "";
+        };
+  }
+}
