@@ -214,7 +214,8 @@ public final class NodeBuilder {
    * of the stake. If those are honest, no decided block is lost. {@link HotShotNode#readiness}
    * names the members that this node waits for, or the reason for a refusal.
    *
-   * <p>The setting has no effect once a later block is decided, or on an observer.
+   * <p>The setting has no effect once a later block is decided, or on an observer. The start modes
+   * {@code REJOINING} and {@code FOUNDING} are refused with it.
    *
    * @param height the highest {@linkplain io.hotshot4j.api.NodeStatus#decidedHeight decided height}
    *     of the members

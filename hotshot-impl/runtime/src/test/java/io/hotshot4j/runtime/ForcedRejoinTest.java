@@ -80,6 +80,25 @@ class ForcedRejoinTest {
     return List.copyOf(network.ledger(0).transactions);
   }
 
+  @Test
+  void aJointRecoveryNeverDiscardsOrInventsARecord() {
+    try (TestNetwork network = TestNetwork.of(4, genesis -> genesis)) {
+      for (int node = 0; node < 2; node++) {
+        NodeBuilder builder =
+            network
+                .builder(node)
+                .application(new Ledger())
+                .storage(MemoryStorage.create())
+                .options(
+                    network.options.withStartMode(
+                        node == 0 ? StartMode.REJOINING : StartMode.FOUNDING))
+                .recoverJointly(BlockHeight.GENESIS, Hash.ZERO, List.of());
+        String refusal = assertThrows(HotShotException.class, builder::start).toString();
+        assertTrue(refusal.contains("A joint recovery"), refusal);
+      }
+    }
+  }
+
   @ParameterizedTest
   @Tag("slow")
   @ValueSource(ints = {2, 3})

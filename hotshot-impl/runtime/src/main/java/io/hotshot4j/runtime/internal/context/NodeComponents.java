@@ -204,11 +204,13 @@ public record NodeComponents(
 
   /** Fails if the parts do not go together. */
   public void check() {
-    if (recovery.isPresent() && (forcesRejoin || options.startMode() == StartMode.FOUNDING)) {
+    StartMode mode = options.startMode();
+    if (recovery.isPresent() && (mode == StartMode.REJOINING || mode == StartMode.FOUNDING)) {
       throw new HotShotException(
-          "A joint recovery (--recover-from) cannot be combined with a forced rejoin (--force-rejoin)"
-              + " or a first start (FOUNDING, --first-start). Use the start mode EXISTING"
-              + " (--existing-network)");
+          "A joint recovery (--recover-from) needs the safety records as they are, so it cannot be"
+              + " combined with the start mode REJOINING (--rejoin, --force-rejoin) or FOUNDING"
+              + " (--first-start). Use EXISTING (--existing-network), or remove --recover-from if the"
+              + " recovery is over");
     }
     for (Member member : genesis.committee().members()) {
       if (!crypto.verifier().isValidKey(member.key())) {
