@@ -125,7 +125,9 @@ final class Audit {
     }
   }
 
-  private static List<L1Message> messagesOf(DecidedBlock block) {
+  List<DecidedBlock> blocksWith(Predicate<L1Message> message) { return chain.values().stream().filter(it -> messagesOf(it).stream().anyMatch(message)).toList(); }
+
+private static List<L1Message> messagesOf(DecidedBlock block) {
     try {
       return EntryForm.entry(block.transactions())
           .map(it -> it.batch().messages())
@@ -185,6 +187,15 @@ final class Audit {
 
   /** Checks that a user has got no more than it is owed, or exactly that if it has left. */
   void checkPaid(Workload.Account user, boolean hasLeft) {
+    List<Long> amounts =
+        world.l1.latest().messages(world.bridge).stream()
+            .filter(it -> it.sender().equals(user.address()))
+            .map(L1Message::gwei)
+            .toList();
+    Violation.unless(
+        Set.copyOf(amounts).size() == amounts.size(),
+        "deposited twice",
+        () -> "a retry of %s has made a second deposit: %s".formatted(user.name(), amounts));
     long in = deposited(user.address()::equals);
     long out = paid(world.l1.latest(), user.address()::equals);
     Violation.unless(

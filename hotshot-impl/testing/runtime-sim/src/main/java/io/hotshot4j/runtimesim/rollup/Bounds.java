@@ -54,10 +54,18 @@ final class Bounds {
   /** Returns whether a rejoin, forced if need be, loses no block: another member has them all. */
   boolean allowRejoin(Site site) {
     return tolerate(site)
-        || areUnused()
-            && committees()
-                .noneMatch(
-                    it -> holdIn(it, world.sites.stream().filter(other -> !other.equals(site))));
+        || areUnused() && committees().noneMatch(it -> isQuorum(it, List.of(site)));
+  }
+
+  /** Returns whether these need a joint recovery, and the other members intersect every quorum. */
+  boolean allowJointRecovery(List<Site> lost) {
+    return areUnused()
+        && !holdIn(world.audit.committee(), lost.stream())
+        && committees().noneMatch(it -> isQuorum(it, lost));
+  }
+
+  private boolean isQuorum(Committee committee, List<Site> sites) {
+    return holdIn(committee, world.sites.stream().filter(it -> !sites.contains(it)));
   }
 
   boolean areUnused() {

@@ -18,12 +18,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Changes the members by the guide, by hand or through the stake table. */
 final class Changes {
   private static final int DRAWS = 50;
+
+  /** The spare machines that are kept for replacements. */
+  private static final int RESERVE = 3;
 
   private final World world;
   private final Bounds bounds;
@@ -96,6 +100,7 @@ final class Changes {
         needsLeavers || dice.chance(0.8) ? world.some(List.copyOf(next.keySet())) : List.of();
     leavers.forEach(next::remove);
     world.spares().stream()
+        .skip(RESERVE)
         .limit(dice.chance(0.6) ? leavers.size() : dice.below(3))
         .forEach(it -> next.put(it, 1L));
     if (stakers.isEmpty() && dice.chance(0.2)) {
@@ -117,7 +122,7 @@ final class Changes {
         });
   }
 
-  private void change(Map<Site, Long> next, World.Script preparation)
+  void change(Map<Site, Long> next, World.Script preparation)
       throws IOException, InterruptedException {
     List<Site> leavers = current().keySet().stream().filter(it -> !next.containsKey(it)).toList();
     List<Site> joiners = next.keySet().stream().filter(Site::isSpare).toList();
@@ -128,13 +133,37 @@ final class Changes {
     preparation.run();
     world.await(joiners + " to be ready", () -> joiners.stream().allMatch(Site::isReady));
     if (stakers.isPresent()) {
-      stakers.get().change(joiners, leavers);
-      world.await("the members of the seal", () -> current().equals(next));
-      world.count("changes by stake table");
+      byStake(next, joiners, leavers);
     } else {
       byHand(next, joiners, leavers);
     }
     bounds.next = Optional.empty();
+  }
+
+  private void byStake(Map<Site, Long> next, List<Site> joiners, List<Site> leavers)
+      throws IOException, InterruptedException {
+    stakers.orElseThrow().change(joiners, leavers);
+    BooleanSupplier isDone = () -> current().equals(next);
+    BooleanSupplier hasEnough =
+        () ->
+            !world.anyShows(
+                it -> it.status().stakes().orElseThrow().detail().contains("at least 4 must"));
+    while (!isDone.getAsBoolean()) {
+      world.await(
+          "the members of the seal", () -> isDone.getAsBoolean() || !hasEnough.getAsBoolean());
+      if (!world.within(
+          Duration.ofMinutes(3), () -> isDone.getAsBoolean() || hasEnough.getAsBoolean())) {
+        Site more =
+            world.spares().stream()
+                .findFirst()
+                .orElseThrow(() -> new Violation("progress", "too few seats count"));
+        world.log("too few seats count, so " + more + " registers");
+        next.put(more, 1L);
+        operator.commission(more, StartMode.EXISTING);
+        stakers.orElseThrow().change(List.of(more), List.of());
+      }
+    }
+    world.count("changes by stake table");
   }
 
   private void byHand(Map<Site, Long> next, List<Site> joiners, List<Site> leavers)

@@ -1,15 +1,22 @@
 package io.hotshot4j.runtimesim.rollup;
 
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.sim.kit.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Loses disks, and recovers from that by the guide. */
 final class Disks {
+  private static final Duration WAIT = Duration.ofMinutes(2);
+
   private final World world;
   private final Bounds bounds;
   private final Operator operator;
@@ -21,10 +28,14 @@ final class Disks {
     this.operator = operator;
   }
 
-  private Path backUp(Site site) {
+  Path backUp(Site site) {
     Path file = world.hosts.file("backup" + backups++);
     ChainReport blocks = site.tools().backup(file);
     world.log("backup of %s with blocks %s to %s".formatted(site, blocks.first(), blocks.last()));
+    Violation.unless(
+        site.tools().unknownFiles().isEmpty(),
+        "backup",
+        () -> site + " has files that no backup knows: " + site.tools().unknownFiles());
     if (blocks.first() > 1) {
       world.count("backups of pruned chains");
     }
@@ -34,7 +45,7 @@ final class Disks {
   private void wipe(Site site) throws InterruptedException {
     world.log(site + " loses its disk");
     site.checkpoint = operator.checkpoint();
-    site.keepDown(world.seconds(0, 30));
+    site.keepDown(world.seconds(1, 30));
     site.host.loseDisk();
   }
 
@@ -46,18 +57,55 @@ final class Disks {
     }
   }
 
-  void restoreOne() throws InterruptedException {
+  void restoreOne(Event event) throws InterruptedException {
     Site site = world.dice.pick(world.inService());
-    if (!world.within(Duration.ofMinutes(2), site::isReady)) {
+    if (!world.within(WAIT, site::isReady)) {
       return;
     }
-    Path backup = backUp(site);
+    Path backup = event == Event.RESTORE ? backUp(site) : copy(site);
     world.sleep(0, 90);
     if (bounds.impair(it -> it.equals(site) && bounds.allowRejoin(it)).isPresent()) {
       wipe(site);
-      site.tools().restore(backup);
-      recover(site, Event.RESTORE);
+      if (event == Event.RESTORE) {
+        site.tools().restore(backup);
+      } else {
+        site.mode = StartMode.REJOINING;
+        site.host.restoreHome(backup);
+      }
+      recover(site, event);
     }
+  }
+
+  private Path copy(Site site) {
+    Path copy = world.hosts.file("backup" + backups++);
+    site.host.copyHome(copy);
+    return copy;
+  }
+
+  void loseSeveral() throws InterruptedException {
+    Map<Site, Path> saved = new HashMap<>();
+    world.some(world.members()).stream()
+        .filter(Site::isReady)
+        .forEach(it -> saved.put(it, backUp(it)));
+    world.sleep(0, world.dice.pick(List.of(0, 30)));
+    // The steps by which a stake table changes the members are not known in advance.
+    if (!world.within(
+        WAIT, () -> bounds.areUnused() && !(world.plan.isStaked() && bounds.next.isPresent()))) {
+      return;
+    }
+    List<Site> lost =
+        Stream.generate(() -> world.some(world.members()))
+            .limit(50)
+            .filter(bounds::allowJointRecovery)
+            .findFirst()
+            .orElse(List.of());
+    bounds.impaired.addAll(lost);
+    for (Site site : lost) {
+      wipe(site);
+      Optional.ofNullable(saved.get(site)).ifPresent(site.tools()::restore);
+    }
+    operator.recoverJointly(lost);
+    lost.forEach(bounds.impaired::remove);
   }
 
   /** Returns the restored height. The tools refuse another node's backup while the key is there. */
@@ -83,19 +131,20 @@ final class Disks {
     }
     Path backup = backUp(world.dice.pick(members));
     world.sleep(0, world.dice.pick(List.of(5, 150)));
-    if (!world.within(Duration.ofMinutes(2), bounds::areUnused)) {
+    if (!world.within(WAIT, bounds::areUnused)) {
       return;
     }
-    List<Site> all = world.inService();
-    bounds.impaired.addAll(all);
-    Optional<Site> observer = all.stream().filter(it -> !it.isMember() && it.isReady()).findFirst();
-    if (observer.isPresent() && world.dice.chance(0.5)) {
-      backup = backUp(observer.get());
-    }
-    for (Site site : all) {
+    Optional<Site> observer = world.inService().stream().filter(it -> !it.isMember() && it.isReady()).findFirst();
+restoreAll(observer.filter(any -> world.dice.chance(0.5)).map(this::backUp).orElse(backup));
+}
+
+void restoreAll(Path backup) throws IOException, InterruptedException {
+List<Site> all = world.inService();
+bounds.impaired.addAll(all);
+for (Site site : all) {
       wipe(site);
     }
-    for (Site site : members) {
+    for (Site site : world.members()) {
       world.audit.onDestroyedAbove(restoreOfAnyNode(site, backup));
       operator.force(site);
     }

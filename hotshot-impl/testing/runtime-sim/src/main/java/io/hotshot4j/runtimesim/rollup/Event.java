@@ -10,12 +10,22 @@ enum Event {
   LOST_DISK,
   /** A node loses its disk, and starts from an older backup. */
   RESTORE,
+  /** A node's directory is replaced by an older copy. */
+  ROLLED_BACK_DISK,
+  /** Members with a third of the stake or more lose their disks, and all recover jointly. */
+  JOINT_RECOVERY,
   /** All of one to three members lose their disks, and are forced to rejoin from a backup. */
   ALL_DISKS_LOST,
   /** A new observer starts, from a snapshot if the others have pruned. */
   JOIN,
   /** The nodes get the machine's next version, one at a time. */
   UPGRADE,
+  /** A network with state rules version 2 switches to version 3. */
+  RULES_SWITCH,
+  /** The machine cannot execute a deposit, so the operators fail it. */
+  BAD_MESSAGE,
+  /** A user withdraws to the bridge's own address. */
+  WITHDRAWAL_TO_BRIDGE,
   /** Members are added, removed or given other stakes. */
   CHANGE,
   /** A change in which only the next members have the machine's next version. */

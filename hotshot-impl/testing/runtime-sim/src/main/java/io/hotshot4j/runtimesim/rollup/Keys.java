@@ -1,6 +1,7 @@
 package io.hotshot4j.runtimesim.rollup;
 
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.settlement.EthereumStatus.Cause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ record Keys(World world, Bounds bounds, Operator operator, Changes changes) {
   void confuseEthereumKeys() throws InterruptedException {
     List<Site> reporting = new ArrayList<>();
     for (Site site : world.some(world.members())) {
-      if (hasOwnKey(site)) {
+      if (hasOwnKey(site) && site.isInService()) {
         world.count(Event.WRONG_ETHEREUM_KEY);
         if (reportsAnotherKey(site)) {
           reporting.add(site);
@@ -56,11 +57,11 @@ record Keys(World world, Bounds bounds, Operator operator, Changes changes) {
   }
 
   /** Restarts a node with another key, and returns whether it reports that. */
-  private boolean reportsAnotherKey(Site site) throws InterruptedException {
+  boolean reportsAnotherKey(Site site) throws InterruptedException {
     world.log(site + " gets another Ethereum key");
     site.ethereumKey = Ed25519.insecureKeyPair(1000 + world.sites.indexOf(site));
     site.stop();
-    BooleanSupplier reports = () -> site.shows(it -> it.problem().orElse("").contains("key"));
+    BooleanSupplier reports = () -> site.reports(Cause.WRONG_KEY);
     world.await(
         site + " to restart",
         () -> site.isReady() || reports.getAsBoolean() || !site.isInService());

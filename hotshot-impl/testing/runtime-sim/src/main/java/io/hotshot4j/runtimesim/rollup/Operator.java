@@ -3,7 +3,10 @@ package io.hotshot4j.runtimesim.rollup;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.rollup.Rollup;
 import java.time.Duration;
@@ -14,6 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * Keeps the nodes running as the guides say. It reacts only to their public signals, and stops a
@@ -22,6 +29,9 @@ import java.util.function.Consumer;
 final class Operator {
   private static final Duration ROUND = Duration.ofMillis(500);
   private static final Duration HASTE = Duration.ofMillis(5);
+
+  private static final Pattern STUCK = Pattern.compile("failL1Message\\((\\d+)\\)");
+  private static final Pattern RECOVERY = Pattern.compile("--recover-from (\\d+):(\\w{64,})");
 
   private final World world;
 
@@ -79,7 +89,8 @@ final class Operator {
     if (site.liar.isPresent()) {
       return Optional.empty();
     }
-    if (isRemoved(site) && node.state().engine().epochStatus().mayLeave()) {
+    if (isRemoved(site)
+        && (node.state().engine().epochStatus().mayLeave() || node.reasonToStay().isEmpty())) {
       return Optional.of(() -> retire(site));
     }
     NodeReadiness readiness = node.state().readiness();
@@ -161,6 +172,69 @@ final class Operator {
   void makePayer(Site site) {
     site.pays = true;
     world.fund(site.toString());
+  }
+
+  /** Fails each message that a node reports as stuck, until the run ends. */
+  void failStuckMessages() throws InterruptedException {
+    while (true) {
+      world.time.until(() -> stuckMessage().isPresent(), Duration.ofSeconds(2), World.PATIENCE);
+      for (long index : stuckMessage().stream().toList()) {
+        world.log("the operators fail message " + index);
+        atMembers(
+            "message " + index + " to fail",
+            it -> it.state().failL1Message(index),
+            () ->
+                world.anyShows(
+                    it ->
+                        it.state()
+                            .l1Status()
+                            .position()
+                            .filter(at -> at.next() > index)
+                            .isPresent()));
+        world.count(Event.BAD_MESSAGE);
+        world.sleep(1, 5);
+      }
+    }
+  }
+
+  private Optional<Long> stuckMessage() {
+    return advice(STUCK, it -> it.state().l1Status().problem().orElse(""))
+        .map(it -> Long.valueOf(it.group(1)));
+  }
+
+  /** Returns the match with the highest number in its first group, among the members' texts. */
+  private Optional<MatchResult> advice(Pattern pattern, Function<Rollup<?>, String> text) {
+    return world.members().stream()
+        .flatMap(it -> it.node().stream())
+        .flatMap(it -> pattern.matcher(text.apply(it)).results())
+        .max(Comparator.comparingLong(it -> Long.parseLong(it.group(1))));
+  }
+
+  /** Restarts all members with the block that they name, until the lost ones are ready. */
+  void recoverJointly(List<Site> lost) throws InterruptedException {
+    BooleanSupplier isOver = () -> lost.stream().allMatch(it -> it.isReady() || !it.isInService());
+    for (long agreed = -1; !isOver.getAsBoolean(); ) {
+      long before = agreed;
+      Supplier<Optional<MatchResult>> later =
+          () ->
+              advice(RECOVERY, it -> it.state().readiness().detail())
+                  .filter(it -> Long.parseLong(it.group(1)) > before);
+      world.await("the joint recovery", () -> isOver.getAsBoolean() || later.get().isPresent());
+      for (MatchResult block : later.get().stream().toList()) {
+        agreed = Long.parseLong(block.group(1));
+        BlockHeight height = new BlockHeight(agreed);
+        world.log("the operators agree to recover from height " + height);
+        for (Site site : world.shuffled(world.members())) {
+          site.recovery =
+              it ->
+                  it.recoverJointly(
+                      height, Hash.of(Bytes.ofHex(block.group(2)).toByteArray()), List.of());
+          site.stop();
+          world.sleep(0, 5);
+        }
+        world.count(Event.JOINT_RECOVERY);
+      }
+    }
   }
 
   /** Repeats a command on every running member, until a condition holds. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 record Plan(long seed, List<Long> stakes, boolean isStaked, List<Event> events) {
   /** Draws a few kinds of events, each of which may occur twice. */
-  static Plan of(long seed, int versions) {
+  static Plan of(long seed, Workload workload) {
     Dice dice = Dice.of(~seed);
     int members = dice.pick(List.of(1, 2, 3, 4, 4, 4, 4, 4, 4, 5, 5, 7));
     boolean isStaked = members >= 4 && members < 7 && dice.chance(0.2);
@@ -27,9 +27,12 @@ record Plan(long seed, List<Long> stakes, boolean isStaked, List<Event> events) 
       possible.removeAll(List.of(Event.LOST_MEMBER, Event.LOST_ETHEREUM_KEY));
       possible.add(Event.ALL_DISKS_LOST);
     } else {
-      possible.remove(Event.ALL_DISKS_LOST);
+      Collections.replaceAll(possible, Event.ALL_DISKS_LOST, Event.JOINT_RECOVERY);
     }
-    if (versions == 1) {
+    if (workload.badDeposit().isEmpty()) {
+      possible.remove(Event.BAD_MESSAGE);
+    }
+    if (workload.versions() == 1) {
       possible.removeAll(List.of(Event.UPGRADE, Event.OUTDATED_LEAVERS));
     }
     List<Event> events = new ArrayList<>();

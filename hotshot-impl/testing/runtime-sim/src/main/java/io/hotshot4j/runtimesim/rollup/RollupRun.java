@@ -26,10 +26,10 @@ public record RollupRun(long seed, Map<String, Long> counts, String trace) {
    * @throws AssertionError if a check fails
    */
   public static RollupRun play(long seed, Workload workload, Consumer<String> log, String replay) {
-    return play(Plan.of(seed, workload.versions()), workload, log, replay);
+    return play(Plan.of(seed, workload), story -> story.world.sleep(90, 120), workload, log, replay);
   }
 
-  static RollupRun play(Plan plan, Workload workload, Consumer<String> log, String replay) {
+  static RollupRun play(Plan plan, Story.Scene scene, Workload workload, Consumer<String> log, String replay) {
     Dice dice = Dice.of(plan.seed());
     Universe universe = new Universe(dice.split(), null);
     universe.faults.only(List.of(), dice);
@@ -44,7 +44,7 @@ public record RollupRun(long seed, Map<String, Long> counts, String trace) {
                 new Story(
                     new World(universe, time, dice, plan, workload, log.andThen(events::add)));
             begun.add(story);
-            story.play();
+            story.play(scene);
           });
     } catch (Violation e) {
       List<String> state = begun.stream().flatMap(it -> it.describe().stream()).toList();

@@ -12,6 +12,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.runtimesim.host.SimHost;
 import io.hotshot4j.runtimesim.l1.ModelProvider;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
@@ -21,6 +22,7 @@ import io.hotshot4j.state.StateBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** One machine, with the settings for the next start of its node. */
@@ -34,6 +36,7 @@ final class Site {
   boolean pays;
   int version = 1;
   Optional<Membership> checkpoint = Optional.empty();
+  Consumer<NodeBuilder> recovery = engine -> {};
   Optional<Liar> liar = Optional.empty();
 
   /** Whether the operator has asked for its removal, and stops it as soon as it may. */
@@ -152,7 +155,8 @@ final class Site {
     if (prunes) {
       state.options(it -> it.withSnapshotEvery(8).withRetainedBlocks(8));
     }
-    state.engine(it -> it.forceRejoin(isForced).changePatience(CHANGE_PATIENCE));
+    state.engine(it -> it.forceRejoin(isForced).changePatience(CHANGE_PATIENCE).commitVotes(true));
+    state.engine(recovery);
     checkpoint
         .map(Membership::root)
         .ifPresent(root -> state.engine(it -> it.checkpoint(root.height(), root.commitment())));

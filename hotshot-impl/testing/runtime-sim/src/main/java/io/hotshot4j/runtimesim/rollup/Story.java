@@ -16,12 +16,17 @@ final class Story {
   /** How long a rollup that has lost settled blocks is watched. */
   private static final Duration HALT = Duration.ofMinutes(8);
 
-  private final World world;
-  private final Bounds bounds;
-  private final Operator operator;
-  private final Changes changes;
-  private final Disks disks;
-  private final List<User> users;
+  final World world;
+final Operator operator;
+final Changes changes;
+final Disks disks;
+final Keys keys;
+final Upgrades upgrades;
+private final Bounds bounds;
+private final List<User> users;
+
+/** Events that a test directs, beside those of the plan. */
+interface Scene { void play(Story story) throws IOException, InterruptedException; }
 
   Story(World world) throws IOException, InterruptedException {
     this.world = world;
@@ -29,12 +34,14 @@ final class Story {
     operator = new Operator(world);
     changes = new Changes(world, bounds, operator);
     disks = new Disks(world, bounds, operator);
-    users = world.workload.wallets().stream().map(name -> new User(world, name)).toList();
+    keys = new Keys(world, bounds, operator, changes); upgrades = new Upgrades(world, operator, changes);
+users = world.workload.wallets().stream().map(name -> new User(world, name)).toList();
   }
 
-  void play() throws InterruptedException {
+  void play(Scene scene) throws InterruptedException {
     found();
-    Future<?> end = world.spawn(this::use);
+    world.spawn(operator::failStuckMessages);
+    Future<?> end = world.spawn(() -> use(scene));
     while (!end.isDone()) {
       world.within(World.PATIENCE, () -> end.isDone() || world.audit.lacksSettledBlocks());
       if (!world.within(HALT, () -> !world.audit.lacksSettledBlocks())) {
@@ -67,9 +74,9 @@ final class Story {
     world.await("the bridge to open", () -> world.l1.latest().isOpen(world.bridge));
   }
 
-  private void use() throws InterruptedException {
+  private void use(Scene scene) throws InterruptedException {
     List<Future<?>> events = new ArrayList<>();
-    events.add(world.spawn(() -> world.sleep(90, 120)));
+    events.add(world.spawn(() -> scene.play(this)));
     long first = world.dice.between(0, 90);
     long last = first + world.dice.pick(List.of(3, 30, 120));
     for (Event event : world.plan.events()) {
@@ -130,12 +137,24 @@ final class Story {
 
   private World.Script script(Event event) {
     Outages outages = new Outages(world);
-    Keys keys = new Keys(world, bounds, operator, changes);
-    Upgrades upgrades = new Upgrades(world, operator, changes);
+    
+    User user = world.dice.pick(users);
     return switch (event) {
       case CRASH, POWER_LOSS -> () -> outages.crash(event);
       case LOST_DISK -> disks::loseOne;
-      case RESTORE -> disks::restoreOne;
+      case RESTORE, ROLLED_BACK_DISK -> () -> disks.restoreOne(event);
+      case JOINT_RECOVERY -> disks::loseSeveral;
+      case RULES_SWITCH -> upgrades::switchRules;
+      case BAD_MESSAGE ->
+          () -> {
+            user.unusual.add(world.workload.badDeposit().orElseThrow());
+            world.await("the bad deposit", user.unusual::isEmpty);
+          };
+      case WITHDRAWAL_TO_BRIDGE ->
+          () -> {
+            world.await("the rules that refuse it", upgrades::hasThirdRules);
+            user.withdrawToBridge();
+          };
       case ALL_DISKS_LOST ->
           () ->
               changes.exclusively(

@@ -3,7 +3,7 @@ package io.hotshot4j.runtimesim.rollup;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
-/** Upgrades the machine by the guide. */
+/** Upgrades the machine and the state rules by the guide. */
 record Upgrades(World world, Operator operator, Changes changes) {
   void upgrade() throws IOException, InterruptedException {
     if (install()) {
@@ -12,13 +12,23 @@ record Upgrades(World world, Operator operator, Changes changes) {
     }
   }
 
+  void switchRules() throws InterruptedException {
+    operator.atMembers(
+        "state rules version 3", it -> it.state().approveRules(3), this::hasThirdRules);
+    world.count(Event.RULES_SWITCH);
+  }
+
+  boolean hasThirdRules() {
+    return world.anyShows(it -> it.state().summary().rules() == 3);
+  }
+
   void outdateLeavers() throws IOException, InterruptedException {
     changes.changeAny(Event.OUTDATED_LEAVERS, this::install);
     awaitSwitch();
   }
 
   /** Restarts the nodes that stay with the next version, one at a time. False if there is none. */
-  private boolean install() throws InterruptedException {
+  boolean install() throws InterruptedException {
     if (world.release == world.workload.versions()) {
       return false;
     }
@@ -40,13 +50,10 @@ record Upgrades(World world, Operator operator, Changes changes) {
       int version = next;
       BooleanSupplier isDone =
           () ->
-              world.inService().stream()
-                  .anyMatch(
-                      site ->
-                          site.shows(
-                              it ->
-                                  it.state().summary().machineVersion() >= version
-                                      && !it.state().summary().isMigrating()));
+              world.anyShows(
+                  it ->
+                      it.state().summary().machineVersion() >= version
+                          && !it.state().summary().isMigrating());
       BooleanSupplier lacksMember = () -> world.members().size() < world.audit.committee().size();
       world.await("version " + version, () -> isDone.getAsBoolean() || lacksMember.getAsBoolean());
       operator.atMembers(

@@ -3,7 +3,6 @@ package io.hotshot4j.runtimesim.rollup;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.Withdrawal;
@@ -14,6 +13,7 @@ import io.hotshot4j.runtimesim.l1.Ledger;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.state.Consistency;
+import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
@@ -21,11 +21,13 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -39,6 +41,9 @@ final class User {
 
   final Workload.Account account;
 
+  /** The data of deposits that it makes next. */
+  final Queue<Bytes> unusual = new ArrayDeque<>();
+
   private final World world;
   private final Dice dice;
   private final Signer signer;
@@ -46,6 +51,7 @@ final class User {
   private final List<Request> requests = new ArrayList<>();
   private final Set<Claim> claims = new LinkedHashSet<>();
   private long inDoubtUntilMillis;
+  private int deposits;
   private String trouble = "none";
 
   /** What a node's state says about this user. */
@@ -55,7 +61,7 @@ final class User {
   User(World world, String name) {
     this.world = world;
     dice = world.dice.split();
-    signer = Ed25519.signer(Ed25519.insecureKeyPair(name.hashCode() >>> 1));
+    signer = LocalCluster.wallet(name);
     wallet =
         L1Wallet.connect(
             world.provider("user" + world.workload.wallets().indexOf(name)).urls(world.time),
@@ -66,10 +72,10 @@ final class User {
 
   /** Acts at random until told to stop, and returns when none of its calls can run any more. */
   void act(BooleanSupplier isOver) throws InterruptedException {
-    deposit(world.workload.deposit(account));
+    deposit();
     while (!world.within(world.seconds(1, 25), isOver)) {
-      switch (dice.below(8)) {
-        case 0, 1 -> deposit(world.workload.deposit(account));
+      switch (unusual.isEmpty() ? dice.below(8) : 0) {
+        case 0, 1 -> deposit();
         case 2, 3 -> call(world.workload.call(account, dice.below(Integer.MAX_VALUE)));
         case 4, 5 -> call(read(Consistency.LOCAL, this::standing).flatMap(Standing::exit));
         case 6 -> claim();
@@ -110,8 +116,9 @@ final class User {
   }
 
   /** Repeats a deposit that fails, which must never make a second one. */
-  void deposit(Bytes data) throws InterruptedException {
-    long gwei = dice.between(1_000_000, 1_000_000_000);
+  private void deposit() throws InterruptedException {
+    Bytes data = unusual.isEmpty() ? world.workload.deposit(account) : unusual.remove();
+    long gwei = 1_000 * dice.between(1_000, 999_999) + deposits++ % 1_000; // No two are equal.
     while (true) {
       try {
         wallet.deposit(gwei, data);
@@ -121,6 +128,20 @@ final class User {
         trouble = e.toString();
         world.sleep(5, 15);
       }
+    }
+  }
+
+  /** Tries to withdraw its funds to the bridge, from which nobody could get them again. */
+  void withdrawToBridge() throws InterruptedException {
+    var mistaken = new Workload.Account(account.name(), account.key(), world.bridge.bytes());
+    for (int attempts = 0; attempts < 8; attempts++) {
+      Optional<Transaction> exit =
+          read(Consistency.LOCAL, it -> world.workload.exit(mistaken, it)).flatMap(it -> it);
+      if (exit.isPresent() && !call(exit)) {
+        world.count(Event.WITHDRAWAL_TO_BRIDGE);
+        return;
+      }
+      world.sleep(5, 15);
     }
   }
 

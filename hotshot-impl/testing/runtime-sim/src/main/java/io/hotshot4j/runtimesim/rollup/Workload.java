@@ -24,6 +24,13 @@ public interface Workload {
   /** Returns the data of a deposit that credits the account. */
   Bytes deposit(Account account);
 
+  /**
+   * Returns the data of a deposit on which the machine throws an {@link Error}, if there is any.
+   */
+  default Optional<Bytes> badDeposit() {
+    return Optional.empty();
+  }
+
   /** Returns any call, given a random number that is not negative. */
   Optional<Transaction> call(Account account, int number);
 

@@ -16,6 +16,7 @@ import io.hotshot4j.runtimesim.l1.ModelProvider;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
+import io.hotshot4j.state.StateRules;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The machines and contracts of a run, and the means by which its scripts wait and choose. */
@@ -41,7 +43,7 @@ final class World {
   /** No wait of an operator or user takes this long, unless the rollup is stuck. */
   static final Duration PATIENCE = Duration.ofMinutes(20);
 
-  private static final int SPARES = 8;
+  private static final int SPARES = 12;
   private static final Duration POLL = Duration.ofMillis(250);
 
   final Universe universe;
@@ -94,7 +96,7 @@ final class World {
     int lightest = plan.stakes().lastIndexOf(Collections.min(plan.stakes()));
     keys.add(keys.get(lightest));
     hosts = new SimHosts(universe, time, dice.split(), keys);
-    l1 = new ModelL1(time, Duration.ofSeconds(dice.pick(List.of(4, 12))), 2 + dice.below(3), 1);
+    l1 = new ModelL1(time, Duration.ofSeconds(dice.pick(List.of(4, 12, 12))), 2 + dice.below(3), 1);
     interval = dice.chance(0.5) ? Optional.empty() : Optional.of(seconds(10, 30));
     double pruning = dice.pick(List.of(0.0, 0.5, 1.0, 1.0));
     for (int i = 0; i < keys.size(); i++) {
@@ -106,14 +108,18 @@ final class World {
         IntStream.range(0, founders)
             .mapToObj(i -> sites.get(i).seat(plan.stakes().get(i)))
             .toList();
-    genesis = Rollup.genesis(seats).withChainId(1);
+    Genesis latest =
+        Rollup.genesis(seats, workload.machine(1))
+            .withChainId(1)
+            .withProtocolVersion(1 + dice.below(2));
+    genesis = plan.events().contains(Event.RULES_SWITCH) ? StateRules.second(latest) : latest;
     bridge =
         EthereumAddress.parse(
             Rollup.deploy(
                 reliableProvider(),
                 fund("deployer"),
                 Membership.of(genesis),
-                1 + dice.below(4),
+                dice.pick(List.of(2, 4, 4)),
                 MessageQueue.WINDOW));
     audit = new Audit(this);
   }
@@ -155,6 +161,10 @@ final class World {
 
   List<Site> spares() {
     return sites.stream().filter(Site::isSpare).toList();
+  }
+
+  boolean anyShows(Predicate<Rollup<?>> condition) {
+    return inService().stream().anyMatch(it -> it.shows(condition));
   }
 
   /** Returns a node as a load balancer would. */

@@ -17,11 +17,16 @@ import java.util.Optional;
  * keeps the accounts under other keys, and its migration moves one in each block.
  */
 class Bank implements Workload {
+  private static final Bytes POISON = Bytes.ofUtf8("poison");
+
   record Machine(int machineVersion) implements StateMachine<Long> {
     @Override
     public void onL1Message(Store state, L1Message message, BlockInfo block) {
+      if (message.data().equals(POISON)) {
+        throw new AssertionError("a fault of the machine");
+      }
       state.add(key(state, new PublicKey(message.data())), message.gwei());
-      if (message.gwei() % 5 == 0) {
+      if (message.gwei() % 7 == 0) {
         // Neither the credit nor this may survive beside the refund.
         state.withdraw(message.sender(), message.gwei());
         state.keep();
@@ -79,6 +84,11 @@ class Bank implements Workload {
   @Override
   public Bytes deposit(Workload.Account account) {
     return account.key().encoded();
+  }
+
+  @Override
+  public Optional<Bytes> badDeposit() {
+    return Optional.of(POISON);
   }
 
   @Override
