@@ -17,14 +17,15 @@ class ExchangeSimulationTest {
   void everyWalletGetsItsCashOut() {
     // snippet:simulation
     PublicKey bank = LocalCluster.wallet("bank").publicKey();
-    var results = RollupSimulation.of(version -> new Exchange(bank, 0, version))
-        .versions(2)
-        .wallets("bank", "alice")
-        .calls(ExchangeSimulationTest::order)
-        .withdrawals(ExchangeSimulationTest::leave)
-        .remainder(state -> state.getLong("cash/fees") + state.getLong("cash/book"))
-        .seeds(1, 2)
-        .run();
+    var results =
+        RollupSimulation.of(version -> new Exchange(bank, 0, version))
+            .versions(2)
+            .wallets("bank", "alice")
+            .calls(ExchangeSimulationTest::order)
+            .withdrawals(ExchangeSimulationTest::leave)
+            .remainder(state -> state.getLong("cash/fees") + state.getLong("cash/book"))
+            .seeds(1, 2)
+            .run();
     // end:simulation
     System.out.println(results);
     assertTrue(results.stream().anyMatch(it -> it.counts().containsKey("withdrawals")));

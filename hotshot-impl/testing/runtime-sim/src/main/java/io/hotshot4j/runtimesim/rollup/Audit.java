@@ -125,9 +125,11 @@ final class Audit {
     }
   }
 
-  List<DecidedBlock> blocksWith(Predicate<L1Message> message) { return chain.values().stream().filter(it -> messagesOf(it).stream().anyMatch(message)).toList(); }
+  List<DecidedBlock> blocksWith(Predicate<L1Message> message) {
+    return chain.values().stream().filter(it -> messagesOf(it).stream().anyMatch(message)).toList();
+  }
 
-private static List<L1Message> messagesOf(DecidedBlock block) {
+  private static List<L1Message> messagesOf(DecidedBlock block) {
     try {
       return EntryForm.entry(block.transactions())
           .map(it -> it.batch().messages())

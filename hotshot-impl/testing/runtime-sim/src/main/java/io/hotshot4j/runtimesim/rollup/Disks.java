@@ -134,14 +134,15 @@ final class Disks {
     if (!world.within(WAIT, bounds::areUnused)) {
       return;
     }
-    Optional<Site> observer = world.inService().stream().filter(it -> !it.isMember() && it.isReady()).findFirst();
-restoreAll(observer.filter(any -> world.dice.chance(0.5)).map(this::backUp).orElse(backup));
-}
+    Optional<Site> observer =
+        world.inService().stream().filter(it -> !it.isMember() && it.isReady()).findFirst();
+    restoreAll(observer.filter(any -> world.dice.chance(0.5)).map(this::backUp).orElse(backup));
+  }
 
-void restoreAll(Path backup) throws IOException, InterruptedException {
-List<Site> all = world.inService();
-bounds.impaired.addAll(all);
-for (Site site : all) {
+  void restoreAll(Path backup) throws IOException, InterruptedException {
+    List<Site> all = world.inService();
+    bounds.impaired.addAll(all);
+    for (Site site : all) {
       wipe(site);
     }
     for (Site site : world.members()) {

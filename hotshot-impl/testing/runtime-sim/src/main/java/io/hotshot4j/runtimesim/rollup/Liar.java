@@ -1,8 +1,6 @@
 package io.hotshot4j.runtimesim.rollup;
 
 import io.hotshot4j.api.app.Application;
-import io.hotshot4j.api.crypto.CryptoSuite;
-import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -10,6 +8,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Message;
@@ -55,22 +54,21 @@ final class Liar implements NodeExtension {
     begun.add(event);
   }
 
-  /** Returns a suite that accepts forged entries, so that their blocks have the matching state. */
-  CryptoSuite credulous(CryptoSuite suite) {
-    Verifier verifier =
+  /** Returns a verifier that accepts forged entries, so that their blocks have the matching state. */
+  static Verifier credulous(Verifier honest) { return
         new Verifier() {
           @Override
           public boolean verify(PublicKey key, Statement statement, Signature signature) {
             return statement.type() == StatementType.APPROVAL
-                || suite.verifier().verify(key, statement, signature);
+                || honest.verify(key, statement, signature);
           }
 
           @Override
           public boolean isValidKey(PublicKey key) {
-            return suite.verifier().isValidKey(key);
+            return honest.isValidKey(key);
           }
         };
-    return new CryptoSuite(suite.signer(), verifier, suite.quorums());
+    
   }
 
   @Override
@@ -98,7 +96,7 @@ final class Liar implements NodeExtension {
     return application;
   }
 
-  /** Repeats a deposit, with the signatures on another batch, or its own for one or all members. */
+  /** Invents a deposit, with the signatures on another batch, its own, or those of former members. */
   private L1Entry forge(
       NodeRun run, L1Position parent, Committee committee, Optional<L1Entry> due) {
     List<L1Message> real = world.l1.latest().messages(world.bridge);
@@ -109,17 +107,19 @@ final class Liar implements NodeExtension {
             due.map(it -> it.batch().block()).orElse(parent.block()),
             parent.next(),
             List.of(new L1Message(parent.next(), parent.inbox(), 0, 1_000, data)));
-    Signer signer = run.crypto().signer();
-    Signature own =
-        signer.sign(batch.statement(run.genesis().domain())).toCompletableFuture().join();
-    SortedMap<Integer, Signature> signatures = new TreeMap<>();
-    (dice.chance(0.5)
-            ? IntStream.range(0, committee.size())
-            : committee.indexOf(signer.publicKey()).stream())
-        .forEach(it -> signatures.put(it, own));
-    world.count(Event.LYING_MEMBER);
-    return new L1Entry(batch, due.map(L1Entry::signatures).orElse(signatures));
-  }
+    Statement statement = batch.statement(run.genesis().domain());
+SortedMap<Integer, Signature> signatures = new TreeMap<>();
+if (dice.chance(0.5)) {
+Signature own = sign(world.suspect, statement);
+IntStream.range(0, committee.size()).forEach(it -> signatures.put(it, own));
+} else {
+Committee claimed = dice.pick(List.of(committee, run.genesis().committee()));
+world.sites.stream().filter(it -> it.equals(world.suspect) || !it.isIn(committee)).forEach(it -> claimed.indexOf(it.key()).ifPresent(index -> signatures.put(index, sign(it, statement))));
+}
+world.count(Event.LYING_MEMBER);
+    return new L1Entry(batch, due.filter(any -> dice.chance(0.5)).map(L1Entry::signatures).orElse(signatures)); }
+
+private static Signature sign(Site site, Statement statement) { return Ed25519.signer(site.host.key()).sign(statement).toCompletableFuture().join(); }
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport transport) {

@@ -26,10 +26,12 @@ public record RollupRun(long seed, Map<String, Long> counts, String trace) {
    * @throws AssertionError if a check fails
    */
   public static RollupRun play(long seed, Workload workload, Consumer<String> log, String replay) {
-    return play(Plan.of(seed, workload), story -> story.world.sleep(90, 120), workload, log, replay);
+    return play(
+        Plan.of(seed, workload), story -> story.world.sleep(90, 120), workload, log, replay);
   }
 
-  static RollupRun play(Plan plan, Story.Scene scene, Workload workload, Consumer<String> log, String replay) {
+  static RollupRun play(
+      Plan plan, Story.Scene scene, Workload workload, Consumer<String> log, String replay) {
     Dice dice = Dice.of(plan.seed());
     Universe universe = new Universe(dice.split(), null);
     universe.faults.only(List.of(), dice);

@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.node.members.Seat;
@@ -149,7 +148,7 @@ final class Site {
 
   private Rollup<?> assemble(SimHost.Boot boot) {
     Probe probe = new Probe(world, this);
-    boot.signer(probe::watching);
+    if (liar.isPresent()) { boot.verifier(Liar::credulous); } else { boot.signer(probe::watching); }
     StateBuilder<?> state = boot.node(world.workload.machine(version)).genesis(world.genesis);
     state.options(it -> it.withStartMode(mode));
     if (prunes) {
@@ -161,7 +160,7 @@ final class Site {
         .map(Membership::root)
         .ifPresent(root -> state.engine(it -> it.checkpoint(root.height(), root.commitment())));
     state.with(liar.isPresent() ? liar.get() : probe);
-    liar.ifPresent(it -> state.crypto(it.credulous(Ed25519.suite(host.key()))));
+    
     Rollup.Builder<?> rollup =
         Rollup.builder(state, world.bridge.toString(), boot.providers(List.of(provider)));
     world.interval.ifPresent(rollup::interval);

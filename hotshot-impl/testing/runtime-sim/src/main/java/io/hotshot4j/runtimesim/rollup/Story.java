@@ -17,16 +17,18 @@ final class Story {
   private static final Duration HALT = Duration.ofMinutes(8);
 
   final World world;
-final Operator operator;
-final Changes changes;
-final Disks disks;
-final Keys keys;
-final Upgrades upgrades;
-private final Bounds bounds;
-private final List<User> users;
+  final Operator operator;
+  final Changes changes;
+  final Disks disks;
+  final Keys keys;
+  final Upgrades upgrades;
+  private final Bounds bounds;
+  private final List<User> users;
 
-/** Events that a test directs, beside those of the plan. */
-interface Scene { void play(Story story) throws IOException, InterruptedException; }
+  /** Events that a test directs, beside those of the plan. */
+  interface Scene {
+    void play(Story story) throws IOException, InterruptedException;
+  }
 
   Story(World world) throws IOException, InterruptedException {
     this.world = world;
@@ -34,8 +36,9 @@ interface Scene { void play(Story story) throws IOException, InterruptedExceptio
     operator = new Operator(world);
     changes = new Changes(world, bounds, operator);
     disks = new Disks(world, bounds, operator);
-    keys = new Keys(world, bounds, operator, changes); upgrades = new Upgrades(world, operator, changes);
-users = world.workload.wallets().stream().map(name -> new User(world, name)).toList();
+    keys = new Keys(world, bounds, operator, changes);
+    upgrades = new Upgrades(world, operator, changes);
+    users = world.workload.wallets().stream().map(name -> new User(world, name)).toList();
   }
 
   void play(Scene scene) throws InterruptedException {
@@ -137,7 +140,7 @@ users = world.workload.wallets().stream().map(name -> new User(world, name)).toL
 
   private World.Script script(Event event) {
     Outages outages = new Outages(world);
-    
+
     User user = world.dice.pick(users);
     return switch (event) {
       case CRASH, POWER_LOSS -> () -> outages.crash(event);

@@ -32,7 +32,6 @@ class MessageDelaysTest {
   private static final class Hooked extends Bank {
     IntToLongFunction handler = node -> 0;
     private int machines;
-    
 
     @Override
     public StateMachine<?> machine(int version) {
@@ -69,7 +68,8 @@ class MessageDelaysTest {
   }
 
   private static boolean hasDelivered(World world, long next) {
-    return world.anyShows(it -> it.state().l1Status().position().filter(at -> at.next() >= next).isPresent());
+    return world.anyShows(
+        it -> it.state().l1Status().position().filter(at -> at.next() >= next).isPresent());
   }
 
   /** Returns the blocks with the messages. */
@@ -82,55 +82,77 @@ class MessageDelaysTest {
   /** An honest leader leaves the entry out only of a block that replaces a failed one. */
   @Test
   void aFaultyLeaderDelaysMessagesOnlyByItsOwnViews() {
-    Story.Scene scene = story -> {
-      World world = story.world;
-      world.suspect.liar.orElseThrow().begin(Event.LYING_MEMBER);
-      List<DecidedBlock> entries = deliver(world, 30 * 16);
-      DecidedBlock first = entries.get(0);
-      DecidedBlock last = entries.get(entries.size() - 1);
-      long faulty = LongStream.range(first.view().value(), last.view().value()).filter(view -> world.audit.membership().leader(new View(view)).key().equals(world.suspect.key())).count();
-      long blocks = last.height().value() - first.height().value() + 1;
-      assertTrue(entries.size() <= 31, entries.size() + " entries");
-      assertTrue(blocks <= entries.size() + 3 * faulty, blocks + " blocks, " + faulty + " faulty views");
-    };
+    Story.Scene scene =
+        story -> {
+          World world = story.world;
+          world.suspect.liar.orElseThrow().begin(Event.LYING_MEMBER);
+          List<DecidedBlock> entries = deliver(world, 30 * 16);
+          DecidedBlock first = entries.get(0);
+          DecidedBlock last = entries.get(entries.size() - 1);
+          long faulty =
+              LongStream.range(first.view().value(), last.view().value())
+                  .filter(
+                      view ->
+                          world
+                              .audit
+                              .membership()
+                              .leader(new View(view))
+                              .key()
+                              .equals(world.suspect.key()))
+                  .count();
+          long blocks = last.height().value() - first.height().value() + 1;
+          assertTrue(entries.size() <= 31, entries.size() + " entries");
+          assertTrue(
+              blocks <= entries.size() + 3 * faulty,
+              blocks + " blocks, " + faulty + " faulty views");
+        };
     Scenes.play(4, bank, scene, Event.LYING_MEMBER);
   }
 
   @Test
   void sixteenMessagesAtTheWorkLimitAreDecided() {
-    Story.Scene scene = story -> {
-      World world = story.world;
-      bank.handler = node -> {
-        world.sites.get(node).host.pause(Duration.ofNanos(16 * WorkLimits.DEFAULT.perCall() * 1_000));
-        return 0;
-      };
-      List<DecidedBlock> entries = deliver(world, 32);
-      long millis = world.time.currentTimeMillis() - entries.get(0).block().header().timestampMillis();
-      assertTrue(millis <= 40_000, millis + " ms");
-    };
+    Story.Scene scene =
+        story -> {
+          World world = story.world;
+          bank.handler =
+              node -> {
+                world
+                    .sites
+                    .get(node)
+                    .host
+                    .pause(Duration.ofNanos(16 * WorkLimits.DEFAULT.perCall() * 1_000));
+                return 0;
+              };
+          List<DecidedBlock> entries = deliver(world, 32);
+          long millis =
+              world.time.currentTimeMillis() - entries.get(0).block().header().timestampMillis();
+          assertTrue(millis <= 40_000, millis + " ms");
+        };
     Scenes.play(4, bank, scene);
   }
 
   @Test
   void callsContinueBesideAMessageOnWhichMembersDisagree() {
-    Story.Scene scene = story -> {
-      World world = story.world;
-      List<Integer> tried = new ArrayList<>();
-      bank.handler = node -> {
-        tried.add(node);
-        return node / 2;
-      };
-      long next = send(world, 1);
-      world.await("an attempt", () -> !tried.isEmpty());
-      ReplicatedState<?> node = world.sites.get(0).node().orElseThrow().state();
-      for (int calls = 1; calls <= 20; calls++) {
-        var result = node.execute(Transaction.of(DATA));
-        assertTrue(world.within(Duration.ofSeconds(8), result::isDone), "call " + calls);
-        result.join();
-        world.sleep(1, 1);
-      }
-      world.await("the operators to fail it", () -> hasDelivered(world, next));
-    };
+    Story.Scene scene =
+        story -> {
+          World world = story.world;
+          List<Integer> tried = new ArrayList<>();
+          bank.handler =
+              node -> {
+                tried.add(node);
+                return node / 2;
+              };
+          long next = send(world, 1);
+          world.await("an attempt", () -> !tried.isEmpty());
+          ReplicatedState<?> node = world.sites.get(0).node().orElseThrow().state();
+          for (int calls = 1; calls <= 20; calls++) {
+            var result = node.execute(Transaction.of(DATA));
+            assertTrue(world.within(Duration.ofSeconds(8), result::isDone), "call " + calls);
+            result.join();
+            world.sleep(1, 1);
+          }
+          world.await("the operators to fail it", () -> hasDelivered(world, next));
+        };
     assertTrue(Scenes.play(4, bank, scene).counts().containsKey(Event.BAD_MESSAGE.name()));
   }
 }
