@@ -84,7 +84,7 @@ public final class ApplicationSimulation<A extends Application> {
 
   /**
    * Returns a simulation of a state machine on 4 nodes that runs seeds 1 to 5. Each transaction is
-   * sent as a request that one of the members has signed. The network has state rules version 2 and
+   * sent as a request that one of the members has signed. The network has state rules version 3 and
    * the machine's latest version. States and outcomes are always compared, so {@link
    * #initialState}, {@link #state} and {@link #restarted} throw an {@link IllegalStateException}.
    *

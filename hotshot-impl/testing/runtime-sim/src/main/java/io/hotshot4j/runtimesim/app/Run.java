@@ -62,7 +62,7 @@ final class Run<A extends Application> {
     genesis =
         settings
             .machine
-            .map(it -> StateRules.second(plain, it.get().machineVersion()))
+            .map(it -> StateRules.third(plain, it.get().machineVersion()))
             .orElse(plain);
     inbox =
         new LocalInbox(

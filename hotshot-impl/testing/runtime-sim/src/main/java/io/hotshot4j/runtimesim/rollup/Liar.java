@@ -54,21 +54,22 @@ final class Liar implements NodeExtension {
     begun.add(event);
   }
 
-  /** Returns a verifier that accepts forged entries, so that their blocks have the matching state. */
-  static Verifier credulous(Verifier honest) { return
-        new Verifier() {
-          @Override
-          public boolean verify(PublicKey key, Statement statement, Signature signature) {
-            return statement.type() == StatementType.APPROVAL
-                || honest.verify(key, statement, signature);
-          }
+  /**
+   * Returns a verifier that accepts forged entries, so that their blocks have the matching state.
+   */
+  static Verifier credulous(Verifier honest) {
+    return new Verifier() {
+      @Override
+      public boolean verify(PublicKey key, Statement statement, Signature signature) {
+        return statement.type() == StatementType.APPROVAL
+            || honest.verify(key, statement, signature);
+      }
 
-          @Override
-          public boolean isValidKey(PublicKey key) {
-            return honest.isValidKey(key);
-          }
-        };
-    
+      @Override
+      public boolean isValidKey(PublicKey key) {
+        return honest.isValidKey(key);
+      }
+    };
   }
 
   @Override
@@ -96,7 +97,9 @@ final class Liar implements NodeExtension {
     return application;
   }
 
-  /** Invents a deposit, with the signatures on another batch, its own, or those of former members. */
+  /**
+   * Invents a deposit, with the signatures on another batch, its own, or those of former members.
+   */
   private L1Entry forge(
       NodeRun run, L1Position parent, Committee committee, Optional<L1Entry> due) {
     List<L1Message> real = world.l1.latest().messages(world.bridge);
@@ -108,18 +111,28 @@ final class Liar implements NodeExtension {
             parent.next(),
             List.of(new L1Message(parent.next(), parent.inbox(), 0, 1_000, data)));
     Statement statement = batch.statement(run.genesis().domain());
-SortedMap<Integer, Signature> signatures = new TreeMap<>();
-if (dice.chance(0.5)) {
-Signature own = sign(world.suspect, statement);
-IntStream.range(0, committee.size()).forEach(it -> signatures.put(it, own));
-} else {
-Committee claimed = dice.pick(List.of(committee, run.genesis().committee()));
-world.sites.stream().filter(it -> it.equals(world.suspect) || !it.isIn(committee)).forEach(it -> claimed.indexOf(it.key()).ifPresent(index -> signatures.put(index, sign(it, statement))));
-}
-world.count(Event.LYING_MEMBER);
-    return new L1Entry(batch, due.filter(any -> dice.chance(0.5)).map(L1Entry::signatures).orElse(signatures)); }
+    SortedMap<Integer, Signature> signatures = new TreeMap<>();
+    if (dice.chance(0.5)) {
+      Signature own = sign(world.suspect, statement);
+      IntStream.range(0, committee.size()).forEach(it -> signatures.put(it, own));
+    } else {
+      Committee claimed = dice.pick(List.of(committee, run.genesis().committee()));
+      world.sites.stream()
+          .filter(it -> it.equals(world.suspect) || !it.isIn(committee))
+          .forEach(
+              it ->
+                  claimed
+                      .indexOf(it.key())
+                      .ifPresent(index -> signatures.put(index, sign(it, statement))));
+    }
+    world.count(Event.LYING_MEMBER);
+    return new L1Entry(
+        batch, due.filter(any -> dice.chance(0.5)).map(L1Entry::signatures).orElse(signatures));
+  }
 
-private static Signature sign(Site site, Statement statement) { return Ed25519.signer(site.host.key()).sign(statement).toCompletableFuture().join(); }
+  private static Signature sign(Site site, Statement statement) {
+    return Ed25519.signer(site.host.key()).sign(statement).toCompletableFuture().join();
+  }
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport transport) {

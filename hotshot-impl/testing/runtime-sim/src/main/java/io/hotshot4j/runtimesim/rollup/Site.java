@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim.rollup;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
@@ -148,7 +149,11 @@ final class Site {
 
   private Rollup<?> assemble(SimHost.Boot boot) {
     Probe probe = new Probe(world, this);
-    if (liar.isPresent()) { boot.verifier(Liar::credulous); } else { boot.signer(probe::watching); }
+    if (liar.isPresent()) {
+      boot.crypto(it -> new CryptoSuite(it.signer(), Liar.credulous(it.verifier()), it.quorums()));
+    } else {
+      boot.signer(probe::watching);
+    }
     StateBuilder<?> state = boot.node(world.workload.machine(version)).genesis(world.genesis);
     state.options(it -> it.withStartMode(mode));
     if (prunes) {
@@ -160,7 +165,7 @@ final class Site {
         .map(Membership::root)
         .ifPresent(root -> state.engine(it -> it.checkpoint(root.height(), root.commitment())));
     state.with(liar.isPresent() ? liar.get() : probe);
-    
+
     Rollup.Builder<?> rollup =
         Rollup.builder(state, world.bridge.toString(), boot.providers(List.of(provider)));
     world.interval.ifPresent(rollup::interval);
