@@ -14,10 +14,12 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -175,7 +177,8 @@ final class Changes {
           committee(next).members().forEach(proposal::stake);
         };
     Optional<Change> change = Optional.empty();
-    long deadline = world.time.nanoTime() + World.PATIENCE.toNanos();
+    Set<String> refusals = new HashSet<>();
+long deadline = world.time.nanoTime() + World.PATIENCE.toNanos();
     do {
       Violation.unless(
           world.time.nanoTime() < deadline, "progress", () -> "the members do not become " + next);
@@ -187,7 +190,7 @@ final class Changes {
           node.get().submit(change.orElseThrow());
         }
       } catch (ChangeException | SimScheduler.Gone e) {
-        world.log("the change is refused: " + e.getMessage());
+        if (refusals.add(e.toString())) { world.log("the change is refused: " + e.getMessage()); }
         change = change.filter(it -> it.epoch().equals(world.audit.membership().epoch()));
       }
     } while (!world.within(Duration.ofSeconds(15), () -> current().equals(next)));

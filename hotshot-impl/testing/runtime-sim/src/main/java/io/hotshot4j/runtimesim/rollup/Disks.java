@@ -96,9 +96,8 @@ final class Disks {
     List<Site> lost =
         Stream.generate(() -> world.some(world.members()))
             .limit(50)
-            .filter(bounds::allowJointRecovery)
-            .findFirst()
-            .orElse(List.of());
+            .filter(bounds::allowJointRecovery).findFirst().orElse(List.of());
+if (lost.isEmpty()) { return; }
     bounds.impaired.addAll(lost);
     for (Site site : lost) {
       wipe(site);

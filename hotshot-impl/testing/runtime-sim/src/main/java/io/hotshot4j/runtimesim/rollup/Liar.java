@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim.rollup;
 
-import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -11,13 +10,13 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Batch;
 import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.sim.kit.Dice;
-import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
@@ -34,7 +33,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Makes a member faulty. Once it has begun a kind of misbehavior, it never ends it. */
-final class Liar implements NodeExtension {
+final class Liar implements NodeExtension, L1Source {
   /** The frames of extensions, which carry signatures for and about L1, start with this or more. */
   private static final int FIRST_MARK = 0xE0;
 
@@ -43,6 +42,7 @@ final class Liar implements NodeExtension {
   private final boolean votesInSilence;
   private final Set<Event> begun = EnumSet.noneOf(Event.class);
   private final List<ByteBuffer> sent = new ArrayList<>();
+private L1Source follower = L1Source.NONE;
 
   Liar(World world) {
     this.world = world;
@@ -72,36 +72,20 @@ final class Liar implements NodeExtension {
     };
   }
 
-  @Override
-  public Application wrapApplication(NodeRun run, Application application) {
-    L1Source honest = run.l1Source();
-    ((StateApplication<?>) application)
-        .l1()
-        .follow(
-            new L1Source() {
-              @Override
-              public Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
-                Optional<L1Entry> due = honest.entry(parent, committee);
-                return begun.contains(Event.LYING_MEMBER)
-                    ? parent
-                        .filter(any -> dice.chance(0.5))
-                        .map(it -> forge(run, it, committee, due))
-                    : due;
-              }
+  /** Takes the follower's place as the application's source of entries. */
+@Override
+public Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
+Optional<L1Entry> due = follower.entry(parent, committee);
+return begun.contains(Event.LYING_MEMBER) ? parent.filter(any -> dice.chance(0.5)).map(it -> forge(it, committee, due)) : due;
+}
 
-              @Override
-              public void onDecided(Optional<L1Position> position) {
-                honest.onDecided(position);
-              }
-            });
-    return application;
-  }
+@Override
+public void onDecided(Optional<L1Position> position) { follower.onDecided(position); }
 
   /**
    * Invents a deposit, with the signatures on another batch, its own, or those of former members.
    */
-  private L1Entry forge(
-      NodeRun run, L1Position parent, Committee committee, Optional<L1Entry> due) {
+  private L1Entry forge( L1Position parent, Committee committee, Optional<L1Entry> due) {
     List<L1Message> real = world.l1.latest().messages(world.bridge);
     Bytes data = real.isEmpty() ? Bytes.ofUtf8("forged") : dice.pick(real).data();
     L1Batch batch =
@@ -110,13 +94,13 @@ final class Liar implements NodeExtension {
             due.map(it -> it.batch().block()).orElse(parent.block()),
             parent.next(),
             List.of(new L1Message(parent.next(), parent.inbox(), 0, 1_000, data)));
-    Statement statement = batch.statement(run.genesis().domain());
+    Statement statement = batch.statement(world.genesis.domain());
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
     if (dice.chance(0.5)) {
       Signature own = sign(world.suspect, statement);
       IntStream.range(0, committee.size()).forEach(it -> signatures.put(it, own));
     } else {
-      Committee claimed = dice.pick(List.of(committee, run.genesis().committee()));
+      Committee claimed = dice.pick(List.of(committee, world.genesis.committee()));
       world.sites.stream()
           .filter(it -> it.equals(world.suspect) || !it.isIn(committee))
           .forEach(
@@ -136,7 +120,8 @@ final class Liar implements NodeExtension {
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport transport) {
-    return new ForwardingTransport(transport) {
+    follower = run.find(L1Follower.class).orElseThrow();
+return new ForwardingTransport(transport) {
       @Override
       public SendResult send(PeerId to, ByteBuffer frame) {
         return distort(frame).map(it -> transport.send(to, it)).orElse(SendResult.SENT);

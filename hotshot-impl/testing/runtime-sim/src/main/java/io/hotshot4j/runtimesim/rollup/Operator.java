@@ -2,11 +2,9 @@ package io.hotshot4j.runtimesim.rollup;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.StartMode;
-import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.rollup.Rollup;
 import java.time.Duration;
@@ -17,10 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Keeps the nodes running as the guides say. It reacts only to their public signals, and stops a
@@ -31,7 +27,7 @@ final class Operator {
   private static final Duration HASTE = Duration.ofMillis(5);
 
   private static final Pattern STUCK = Pattern.compile("failL1Message\\((\\d+)\\)");
-  private static final Pattern RECOVERY = Pattern.compile("--recover-from (\\d+):(\\w{64,})");
+  private static final Pattern IN_VAIN = Pattern.compile("--recover-from|--force-rejoin");
 
   private final World world;
 
@@ -198,43 +194,36 @@ final class Operator {
   }
 
   private Optional<Long> stuckMessage() {
-    return advice(STUCK, it -> it.state().l1Status().problem().orElse(""))
-        .map(it -> Long.valueOf(it.group(1)));
-  }
+return runningMembers().flatMap(it -> it.state().l1Status().problem().stream()).flatMap(it -> STUCK.matcher(it).results()).map(it -> Long.valueOf(it.group(1))).max(Long::compare);
+}
 
-  /** Returns the match with the highest number in its first group, among the members' texts. */
-  private Optional<MatchResult> advice(Pattern pattern, Function<Rollup<?>, String> text) {
-    return world.members().stream()
-        .flatMap(it -> it.node().stream())
-        .flatMap(it -> pattern.matcher(text.apply(it)).results())
-        .max(Comparator.comparingLong(it -> Long.parseLong(it.group(1))));
-  }
+private Stream<Rollup<?>> runningMembers() { return world.members().stream().flatMap(it -> it.node().stream()); }
 
-  /** Restarts all members with the block that they name, until the lost ones are ready. */
-  void recoverJointly(List<Site> lost) throws InterruptedException {
-    BooleanSupplier isOver = () -> lost.stream().allMatch(it -> it.isReady() || !it.isInService());
-    for (long agreed = -1; !isOver.getAsBoolean(); ) {
-      long before = agreed;
-      Supplier<Optional<MatchResult>> later =
-          () ->
-              advice(RECOVERY, it -> it.state().readiness().detail())
-                  .filter(it -> Long.parseLong(it.group(1)) > before);
-      world.await("the joint recovery", () -> isOver.getAsBoolean() || later.get().isPresent());
-      for (MatchResult block : later.get().stream().toList()) {
-        agreed = Long.parseLong(block.group(1));
-        BlockHeight height = new BlockHeight(agreed);
-        world.log("the operators agree to recover from height " + height);
-        for (Site site : world.shuffled(world.members())) {
-          site.recovery =
-              it ->
-                  it.recoverJointly(
-                      height, Hash.of(Bytes.ofHex(block.group(2)).toByteArray()), List.of());
-          site.stop();
-          world.sleep(0, 5);
-        }
-        world.count(Event.JOINT_RECOVERY);
-      }
-    }
+/** Returns the highest member's status, if it is above a height and a member waits in vain. */
+private Optional<NodeStatus> recoveryPoint(long above) {
+return runningMembers().map(it -> it.state().engine().status()).max(Comparator.comparingLong(it -> it.decidedHeight().value()))
+.filter(it -> it.decidedHeight().value() > above && runningMembers().anyMatch(node -> IN_VAIN.matcher(node.state().readiness().detail()).find()));
+}
+
+/** Restarts all members with their last decided block, until the lost ones are ready. */
+void recoverJointly(List<Site> lost) throws InterruptedException {
+BooleanSupplier isOver = () -> lost.stream().allMatch(it -> it.isReady() || !it.isInService());
+for (long agreed = -1; !isOver.getAsBoolean(); ) {
+long before = agreed;
+world.await("the joint recovery", () -> isOver.getAsBoolean() || recoveryPoint(before).isPresent());
+world.sleep(0, 10);
+for (NodeStatus point : recoveryPoint(before).stream().toList()) {
+agreed = point.decidedHeight().value();
+world.log("the operators agree to recover from height " + agreed);
+for (Site site : world.shuffled(world.members())) {
+site.recovery = it -> it.recoverJointly(point.decidedHeight(), point.decidedLeaf(), List.of());
+site.stop();
+world.sleep(0, 5);
+}
+world.count(Event.JOINT_RECOVERY);
+}
+}
+world.sites.forEach(it -> it.recovery = engine -> {});
   }
 
   /** Repeats a command on every running member, until a condition holds. */

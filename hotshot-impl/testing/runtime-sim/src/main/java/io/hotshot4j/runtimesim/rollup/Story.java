@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 /** Founds a rollup, lets the plan's events happen while it is used, and has all users leave. */
 final class Story {
   /** How long a rollup that has lost settled blocks is watched. */
-  private static final Duration HALT = Duration.ofMinutes(8);
+  private static final Duration HALT = Duration.ofMinutes(6);
 
   final World world;
   final Operator operator;
@@ -60,7 +60,7 @@ final class Story {
         && bounds.tolerate(world.suspect)) {
       bounds.impaired.add(world.suspect);
       world.suspect.liar = Optional.of(new Liar(world));
-      world.twin.liar = world.suspect.liar;
+      world.twin.liar = Optional.of(new Liar(world));
       if (world.plan.events().contains(Event.TWIN)) {
         operator.commission(world.twin, StartMode.FOUNDING);
       }
