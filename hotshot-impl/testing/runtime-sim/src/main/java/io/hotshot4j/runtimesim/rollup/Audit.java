@@ -167,7 +167,7 @@ final class Audit {
     }
     for (Site site : world.members()) {
       Violation.unless(
-          !site.isReady() && site.reports(Cause.valueOf("SIGNING_HELD")),
+          !site.isReady() && site.reports(Cause.SIGNING_HELD),
           "silent halt",
           () -> site + " does not report that settled blocks are lost");
     }

@@ -178,7 +178,7 @@ final class Changes {
         };
     Optional<Change> change = Optional.empty();
     Set<String> refusals = new HashSet<>();
-long deadline = world.time.nanoTime() + World.PATIENCE.toNanos();
+    long deadline = world.time.nanoTime() + World.PATIENCE.toNanos();
     do {
       Violation.unless(
           world.time.nanoTime() < deadline, "progress", () -> "the members do not become " + next);
@@ -190,7 +190,9 @@ long deadline = world.time.nanoTime() + World.PATIENCE.toNanos();
           node.get().submit(change.orElseThrow());
         }
       } catch (ChangeException | SimScheduler.Gone e) {
-        if (refusals.add(e.toString())) { world.log("the change is refused: " + e.getMessage()); }
+        if (refusals.add(e.toString())) {
+          world.log("the change is refused: " + e.getMessage());
+        }
         change = change.filter(it -> it.epoch().equals(world.audit.membership().epoch()));
       }
     } while (!world.within(Duration.ofSeconds(15), () -> current().equals(next)));

@@ -96,8 +96,12 @@ final class Disks {
     List<Site> lost =
         Stream.generate(() -> world.some(world.members()))
             .limit(50)
-            .filter(bounds::allowJointRecovery).findFirst().orElse(List.of());
-if (lost.isEmpty()) { return; }
+            .filter(bounds::allowJointRecovery)
+            .findFirst()
+            .orElse(List.of());
+    if (lost.isEmpty()) {
+      return;
+    }
     bounds.impaired.addAll(lost);
     for (Site site : lost) {
       wipe(site);

@@ -61,7 +61,7 @@ record Keys(World world, Bounds bounds, Operator operator, Changes changes) {
     world.log(site + " gets another Ethereum key");
     site.ethereumKey = Ed25519.insecureKeyPair(1000 + world.sites.indexOf(site));
     site.stop();
-    BooleanSupplier reports = () -> site.reports(Cause.valueOf("WRONG_KEY"));
+    BooleanSupplier reports = () -> site.reports(Cause.WRONG_KEY);
     world.await(
         site + " to restart",
         () -> site.isReady() || reports.getAsBoolean() || !site.isInService());

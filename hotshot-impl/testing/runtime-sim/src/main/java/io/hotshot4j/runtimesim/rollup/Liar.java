@@ -14,6 +14,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.sim.kit.Dice;
@@ -42,7 +43,7 @@ final class Liar implements NodeExtension, L1Source {
   private final boolean votesInSilence;
   private final Set<Event> begun = EnumSet.noneOf(Event.class);
   private final List<ByteBuffer> sent = new ArrayList<>();
-private L1Source follower = L1Source.NONE;
+  private L1Source follower = L1Source.NONE;
 
   Liar(World world) {
     this.world = world;
@@ -72,20 +73,41 @@ private L1Source follower = L1Source.NONE;
     };
   }
 
-  /** Takes the follower's place as the application's source of entries. */
-@Override
-public Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
-Optional<L1Entry> due = follower.entry(parent, committee);
-return begun.contains(Event.LYING_MEMBER) ? parent.filter(any -> dice.chance(0.5)).map(it -> forge(it, committee, due)) : due;
-}
+  /** Takes the follower's place as the source of entries, after the check for a second source. */
+  @Override
+  public void prepare(Node.Builder node) {
+    follower = L1Source.NONE;
+    node.with(
+        new NodeExtension() {
+          @Override
+          public void prepare(Node.Builder complete) {
+            follower = complete.findAll(L1Follower.class).get(0);
+          }
+        });
+  }
 
-@Override
-public void onDecided(Optional<L1Position> position) { follower.onDecided(position); }
+  @Override
+  public <T> Optional<T> find(Class<T> type) {
+    return NodeExtension.super.find(type).filter(any -> !follower.equals(L1Source.NONE));
+  }
+
+  @Override
+  public Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
+    Optional<L1Entry> due = follower.entry(parent, committee);
+    return begun.contains(Event.LYING_MEMBER)
+        ? parent.filter(any -> dice.chance(0.5)).map(it -> forge(it, committee, due))
+        : due;
+  }
+
+  @Override
+  public void onDecided(Optional<L1Position> position) {
+    follower.onDecided(position);
+  }
 
   /**
    * Invents a deposit, with the signatures on another batch, its own, or those of former members.
    */
-  private L1Entry forge( L1Position parent, Committee committee, Optional<L1Entry> due) {
+  private L1Entry forge(L1Position parent, Committee committee, Optional<L1Entry> due) {
     List<L1Message> real = world.l1.latest().messages(world.bridge);
     Bytes data = real.isEmpty() ? Bytes.ofUtf8("forged") : dice.pick(real).data();
     L1Batch batch =
@@ -120,8 +142,8 @@ public void onDecided(Optional<L1Position> position) { follower.onDecided(positi
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport transport) {
-    follower = run.find(L1Follower.class).orElseThrow();
-return new ForwardingTransport(transport) {
+
+    return new ForwardingTransport(transport) {
       @Override
       public SendResult send(PeerId to, ByteBuffer frame) {
         return distort(frame).map(it -> transport.send(to, it)).orElse(SendResult.SENT);

@@ -194,36 +194,51 @@ final class Operator {
   }
 
   private Optional<Long> stuckMessage() {
-return runningMembers().flatMap(it -> it.state().l1Status().problem().stream()).flatMap(it -> STUCK.matcher(it).results()).map(it -> Long.valueOf(it.group(1))).max(Long::compare);
-}
+    return runningMembers()
+        .flatMap(it -> it.state().l1Status().problem().stream())
+        .flatMap(it -> STUCK.matcher(it).results())
+        .map(it -> Long.valueOf(it.group(1)))
+        .max(Long::compare);
+  }
 
-private Stream<Rollup<?>> runningMembers() { return world.members().stream().flatMap(it -> it.node().stream()); }
+  private Stream<Rollup<?>> runningMembers() {
+    return world.members().stream().flatMap(it -> it.node().stream());
+  }
 
-/** Returns the highest member's status, if it is above a height and a member waits in vain. */
-private Optional<NodeStatus> recoveryPoint(long above) {
-return runningMembers().map(it -> it.state().engine().status()).max(Comparator.comparingLong(it -> it.decidedHeight().value()))
-.filter(it -> it.decidedHeight().value() > above && runningMembers().anyMatch(node -> IN_VAIN.matcher(node.state().readiness().detail()).find()));
-}
+  /** Returns the highest member's status, if it is above a height and a member waits in vain. */
+  private Optional<NodeStatus> recoveryPoint(long above) {
+    return runningMembers()
+        .map(it -> it.state().engine().status())
+        .max(Comparator.comparingLong(it -> it.decidedHeight().value()))
+        .filter(
+            it ->
+                it.decidedHeight().value() > above
+                    && runningMembers()
+                        .anyMatch(
+                            node -> IN_VAIN.matcher(node.state().readiness().detail()).find()));
+  }
 
-/** Restarts all members with their last decided block, until the lost ones are ready. */
-void recoverJointly(List<Site> lost) throws InterruptedException {
-BooleanSupplier isOver = () -> lost.stream().allMatch(it -> it.isReady() || !it.isInService());
-for (long agreed = -1; !isOver.getAsBoolean(); ) {
-long before = agreed;
-world.await("the joint recovery", () -> isOver.getAsBoolean() || recoveryPoint(before).isPresent());
-world.sleep(0, 10);
-for (NodeStatus point : recoveryPoint(before).stream().toList()) {
-agreed = point.decidedHeight().value();
-world.log("the operators agree to recover from height " + agreed);
-for (Site site : world.shuffled(world.members())) {
-site.recovery = it -> it.recoverJointly(point.decidedHeight(), point.decidedLeaf(), List.of());
-site.stop();
-world.sleep(0, 5);
-}
-world.count(Event.JOINT_RECOVERY);
-}
-}
-world.sites.forEach(it -> it.recovery = engine -> {});
+  /** Restarts all members with their last decided block, until the lost ones are ready. */
+  void recoverJointly(List<Site> lost) throws InterruptedException {
+    BooleanSupplier isOver = () -> lost.stream().allMatch(it -> it.isReady() || !it.isInService());
+    for (long agreed = -1; !isOver.getAsBoolean(); ) {
+      long before = agreed;
+      world.await(
+          "the joint recovery", () -> isOver.getAsBoolean() || recoveryPoint(before).isPresent());
+      world.sleep(0, 10);
+      for (NodeStatus point : recoveryPoint(before).stream().toList()) {
+        agreed = point.decidedHeight().value();
+        world.log("the operators agree to recover from height " + agreed);
+        for (Site site : world.shuffled(world.members())) {
+          site.recovery =
+              it -> it.recoverJointly(point.decidedHeight(), point.decidedLeaf(), List.of());
+          site.stop();
+          world.sleep(0, 5);
+        }
+        world.count(Event.JOINT_RECOVERY);
+      }
+    }
+    world.sites.forEach(it -> it.recovery = engine -> {});
   }
 
   /** Repeats a command on every running member, until a condition holds. */
