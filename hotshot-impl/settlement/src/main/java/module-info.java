@@ -12,5 +12,6 @@ module io.hotshot4j.settlement {
   exports io.hotshot4j.settlement;
   exports io.hotshot4j.settlement.types;
   exports io.hotshot4j.settlement.internal.l1 to
-      io.hotshot4j.rollup;
+      io.hotshot4j.rollup,
+      io.hotshot4j.runtimesim;
 }

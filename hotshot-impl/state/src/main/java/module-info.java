@@ -21,4 +21,6 @@ module io.hotshot4j.state {
       io.hotshot4j.runtimesim;
   exports io.hotshot4j.state.internal.front to
       io.hotshot4j.runtimesim;
+  exports io.hotshot4j.state.internal.wire to
+      io.hotshot4j.runtimesim;
 }

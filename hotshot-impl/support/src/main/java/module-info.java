@@ -14,6 +14,7 @@ module io.hotshot4j.support {
       io.hotshot4j.l1,
       io.hotshot4j.node,
       io.hotshot4j.rollup,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.file to
       io.hotshot4j.crypto,
@@ -26,6 +27,7 @@ module io.hotshot4j.support {
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.genesis to
       io.hotshot4j.engine,
+      io.hotshot4j.rollup,
       io.hotshot4j.state,
       io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.http to
@@ -33,6 +35,7 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.l1,
       io.hotshot4j.rollup,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.json to
       io.hotshot4j.client,
@@ -40,14 +43,17 @@ module io.hotshot4j.support {
       io.hotshot4j.l1,
       io.hotshot4j.node,
       io.hotshot4j.rollup,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.settlement,
       io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.l1 to
       io.hotshot4j.l1,
       io.hotshot4j.rollup,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.lifecycle to
       io.hotshot4j.node,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.state;
   exports io.hotshot4j.support.internal.text to
       io.hotshot4j.client,
@@ -67,7 +73,9 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.l1,
       io.hotshot4j.node,
+      io.hotshot4j.rollup,
       io.hotshot4j.runtime,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.transport.cdn,
@@ -93,6 +101,8 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.chain to
       io.hotshot4j.engine,
       io.hotshot4j.node,
+      io.hotshot4j.runtime,
       io.hotshot4j.runtimesim,
-      io.hotshot4j.settlement;
+      io.hotshot4j.settlement,
+      io.hotshot4j.state;
 }

@@ -4,6 +4,7 @@ module io.hotshot4j.runtimesim {
   requires transitive io.hotshot4j.api;
   requires transitive io.hotshot4j.state;
   requires io.hotshot4j.crypto;
+  requires io.hotshot4j.rollup;
   requires io.hotshot4j.runtime;
   requires io.hotshot4j.sim;
   requires io.hotshot4j.storage;

@@ -106,7 +106,20 @@ enum Part {
   RUNTIME_SIM(
       "hotshot-impl/testing/runtime-sim",
       "runtimesim..",
-      List.of(API, TRANSPORT, CORE, RUNTIME, STORAGE, CRYPTO, SIM, STATE, L1, SUPPORT),
+      List.of(
+          API,
+          TRANSPORT,
+          CORE,
+          RUNTIME,
+          STORAGE,
+          CRYPTO,
+          SIM,
+          STATE,
+          L1,
+          SUPPORT,
+          NODE,
+          SETTLEMENT,
+          ROLLUP),
       List.of()),
   TESTKIT(
       "hotshot-impl/testing/testkit",
