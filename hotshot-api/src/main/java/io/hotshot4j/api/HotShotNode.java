@@ -21,8 +21,10 @@ public interface HotShotNode extends AutoCloseable {
    * Submits a transaction to the pool without blocking. The stage completes once the pool accepts
    * or rejects it, before it is decided. The stage fails if the node is not running, with a {@link
    * NodeRemovedException} if its key has been removed from the committee, with another {@link
-   * NotAdmittedException} if it is an observer whose transactions the members do not take, or with
-   * a {@link TransactionRefusedException} if the application reports that it can never be valid.
+   * NotAdmittedException} if it is an observer whose transactions the members do not take, a
+   * {@linkplain SigningHold held} node, or a member that has no block of the last 5 minutes and has
+   * not reached the others (in the first 30 s after a start, the stage waits for them), or with a
+   * {@link TransactionRefusedException} if the application reports that it can never be valid.
    *
    * <p>The pool drops bytes that it holds or remembers as decided. Its memory is bounded, is only
    * partly restored at a restart, and omits blocks skipped with a snapshot; a faulty leader can

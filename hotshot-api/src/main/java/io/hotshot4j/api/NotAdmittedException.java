@@ -1,8 +1,8 @@
 package io.hotshot4j.api;
 
 /**
- * A node accepts no transactions because the members would not take them from it. The transaction
- * itself may be valid: submit it to another node.
+ * A node accepts no transactions because it could not get them decided. The transaction itself may
+ * be valid: submit it to another node.
  */
 public sealed class NotAdmittedException extends IllegalStateException
     permits NodeRemovedException {

@@ -25,6 +25,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.ReplicaStatus;
+import io.hotshot4j.runtime.internal.boundary.Contact;
 import io.hotshot4j.runtime.internal.context.Lifecycle;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -47,7 +48,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** A node as its host sees it. Any thread. */
@@ -59,7 +59,7 @@ public final class NodeRuntime implements HotShotNode {
   private final Parts.Base base;
   private final Parts.Applying applying;
   private final Parts.Consensus consensus;
-  private final BooleanSupplier isReady;
+  private final Contact contact;
   private final Holding holding;
   private final AtomicBoolean requesting = new AtomicBoolean();
 
@@ -78,11 +78,13 @@ public final class NodeRuntime implements HotShotNode {
     // The pool calls these for every transaction, and their defaults cannot block.
     boolean filters =
         WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
-    base = new Parts.Base(node, filters ? watched : given);
+    base = new Parts.Base(node, filters ? watched : given, receipts);
     holding = new Holding(node, base, hold);
     applying = new Parts.Applying(node, base, receipts);
     consensus = new Parts.Consensus(node, base, applying);
-    isReady = () -> applying.readiness.readiness(status()).isReady();
+    contact =
+        new Contact(
+            node, base.loop, base.applicationLane, () -> applying.readiness.readiness(status()));
   }
 
   /**
@@ -178,7 +180,10 @@ public final class NodeRuntime implements HotShotNode {
           if (held.isPresent() && !isBacklog) {
             throw new NotAdmittedException(held.get());
           }
-          base.handover.accept(transaction, isBacklog, isReady);
+          base.handover.accept(transaction, isBacklog);
+          if (!isBacklog && contact.isLacking() && !base.pool.isOwnOrDecided(transaction.hash())) {
+            return contact.postpone(transaction, () -> offer(transaction, false, submit));
+          }
           return submit.apply(transaction);
         });
   }

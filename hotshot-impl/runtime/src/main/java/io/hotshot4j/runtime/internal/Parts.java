@@ -93,7 +93,7 @@ final class Parts {
     final Forwarder forwarder;
 
     /** Recovers. The pool calls the application of {@code forPool}. */
-    Base(NodeContext node, NodeComponents forPool) {
+    Base(NodeContext node, NodeComponents forPool, Receipts receipts) {
       Application application = node.components().application();
       application.setProposerSchedule(node.epochs().history());
       application.setEpochHistory(node.epochs().history());
@@ -116,7 +116,7 @@ final class Parts {
       node.net().members().follow(pool::setMembers);
       decidedBefore = new DecidedBefore(pool, ApplicationLane.effective(application));
       decidedBefore.read(log, node.reports());
-      handover = new Handover(node, loop, pool);
+      handover = new Handover(node, loop, pool, receipts);
       forwarder =
           new Forwarder(
               epoch.membership(),

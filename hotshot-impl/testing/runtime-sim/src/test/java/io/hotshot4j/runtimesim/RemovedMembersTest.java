@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeRemovedException;
+import io.hotshot4j.api.NotAdmittedException;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Payload;
@@ -104,16 +105,64 @@ class RemovedMembersTest {
   }
 
   @Test
-  void aMemberThatMissedItsRemovalReportsWhatItCannotHandOver() {
+  void aMemberThatMissedItsRemovalLongAgoRefuses() {
+    removeWhileOffline();
+    network.run(Submitters.HANDOVER);
+    network.start(LEAVER);
+    var answer = network.node(LEAVER).submit(Transaction.ofUtf8("late")).toCompletableFuture();
+    assertTrue(network.runUntil(answer::isDone, SOON));
+    assertInstanceOf(
+        NodeRemovedException.class,
+        assertThrows(CompletionException.class, answer::join).getCause());
+    assertEquals(0, network.node(LEAVER).status().poolTransactions());
+  }
+
+  @Test
+  void afterALongStopTransactionsWaitForTheMembersButNotForEver() {
+    network.start(0, 1, 2);
+    network.decide(0);
+    network.kill(0, 1, 2);
+    network.run(Submitters.HANDOVER);
+    network.start(0);
+    var alone = network.node(0).submit(Transaction.ofUtf8("alone")).toCompletableFuture();
+    assertTrue(network.runUntil(alone::isDone, SOON.multipliedBy(2)));
+    assertInstanceOf(
+        NotAdmittedException.class,
+        assertThrows(CompletionException.class, alone::join).getCause());
+    network.start(1);
+    String early = network.submit(1);
+    network.node(1).submit(Transaction.ofUtf8("given up")).toCompletableFuture().cancel(false);
+    network.start(2);
+    network.require(early, () -> isDecided(early));
+    network.decide(1);
+    assertFalse(isDecided("alone") || isDecided("given up"));
+  }
+
+  @Test
+  void aMemberThatReachesNobodyInTimeReportsWhatItCannotHandOver() {
+    removeWhileOffline();
+    network.kill(0, 1, 2);
+    network.start(LEAVER);
+    var receipt =
+        network.node(LEAVER).submitForReceipt(Transaction.ofUtf8("lost")).toCompletableFuture();
+    network.run(Submitters.HANDOVER.plus(SOON));
+    List<String> troubles = troublesOf(LEAVER);
+    network.start(0, 1, 2);
+    network.run(SOON);
+    assertTrue(receipt.isCompletedExceptionally());
+    assertTrue(
+        troubles.stream().anyMatch(it -> it.startsWith("cannot hand over 1 accepted")),
+        troubles::toString);
+  }
+
+  @Test
+  void aMemberThatHasJustMissedItsRemovalHandsOverWhatItAccepts() {
     removeWhileOffline();
     network.start(LEAVER);
-    List<String> troubles = troublesOf(LEAVER);
     String accepted = network.submit(LEAVER);
     assertEquals(1, network.node(LEAVER).status().poolTransactions());
     network.run(SOON);
-    assertFalse(isDecided(accepted));
-    assertEquals(1, troubles.size(), troubles::toString);
-    assertTrue(troubles.get(0).startsWith("cannot hand over 1 accepted"), troubles::toString);
+    assertTrue(isDecided(accepted));
 
     network.kill(0, 1, 2, LEAVER);
     network.start(LEAVER);

@@ -100,6 +100,11 @@ public interface NodeGateway {
     return true;
   }
 
+  /** Returns false while the node is held after a forced rejoin, or cannot tell yet. */
+  default boolean maySignStates() {
+    return true;
+  }
+
   /** Returns the follower of a node that has {@code --l1-inbox}. */
   default Optional<L1Follower> l1Follower() {
     return Optional.empty();

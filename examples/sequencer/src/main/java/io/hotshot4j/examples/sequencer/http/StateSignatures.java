@@ -83,6 +83,10 @@ record StateSignatures(Chain chain, NodeGateway node) {
             block,
             chain.reader().treeBelow(height).root(),
             forContracts(roster(genesis, FinalizedState.epochAfter(block))).hash());
+    if (!node.maySignStates()) {
+      throw ApiError.unavailable(
+          "not_running", "this node signs no state now: " + node.readiness().detail());
+    }
     if (!node.trustsBlockTree()) { // After the read: a snapshot withdraws the trust first.
       throw Lookups.cannotTell("database", "the members have not confirmed its block tree");
     }

@@ -97,7 +97,9 @@ final class Participation implements NodeExtension {
         Settlement.builder().members(members).root(this::rootBelow).paths(this::path).build();
     settings.epochs().uncertifiedEnd().ifPresent(settlement::allowUncertifiedEnd);
     boolean hasRelay = settings.network().cdn().isPresent() || nats.isPresent();
-    this.gate = new SubmitGate(identity, state, hasRelay, gateway.activity()::isPresent);
+    this.gate =
+        new SubmitGate(
+            identity, state, settings.startMode(), hasRelay, gateway.activity()::isPresent);
   }
 
   /** Returns the builder of the node that this extends. */

@@ -271,6 +271,11 @@ public final class SequencerGateway implements NodeGateway {
   }
 
   @Override
+  public boolean maySignStates() {
+    return state.running().isPresent() && settlement.filter(Settlement::maySign).isPresent();
+  }
+
+  @Override
   public Optional<EndSignatures> endSignatures(Epoch epoch) {
     return settlement.flatMap(it -> it.endSignatures(epoch));
   }

@@ -12,6 +12,7 @@ import io.hotshot4j.examples.sequencer.node.SubmitQueue.Request;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.support.internal.chain.Absence;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
@@ -248,10 +249,20 @@ final class Submissions {
           .toList();
     }
     List<SubmitResult> results = new ArrayList<>(transactions.size());
-    for (CompletionStage<SubmitResult> answer : node.submitAll(transactions)) {
+    List<CompletionStage<SubmitResult>> answers = node.submitAll(transactions);
+    answers.forEach(Submissions::refuseIfPostponed);
+    for (CompletionStage<SubmitResult> answer : answers) {
       results.add(resultOf(answer));
     }
     return results;
+  }
+
+  /** The lock is held, so this cannot wait until the engine has reached the members. */
+  private static void refuseIfPostponed(CompletionStage<SubmitResult> answer) {
+    CompletableFuture<SubmitResult> result = answer.toCompletableFuture();
+    if (!result.isDone()) {
+      result.completeExceptionally(new NotAdmittedException(Absence.REFUSAL));
+    }
   }
 
   /** The engine's pool answers on the calling thread, so this never waits. */
@@ -286,7 +297,7 @@ final class Submissions {
     if (early.size() > 0) {
       LOG.info("submitting {} transactions accepted before the network started", early.size());
     }
-    early.offer(node::submit);
+    early.offer(node::resubmit);
     var unused = node.termination().whenComplete((end, failure) -> retire(node));
   }
 
@@ -317,7 +328,7 @@ final class Submissions {
   @SuppressWarnings("ReferenceEquality")
   private synchronized void offerEarly(HotShotNode node) {
     if (node == engine) {
-      early.offer(node::submit);
+      early.offer(node::resubmit);
     }
   }
 

@@ -3,17 +3,24 @@ package io.hotshot4j.examples.sequencer.node;
 import com.google.common.base.Suppliers;
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NotAdmittedException;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.chain.Absence;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +45,9 @@ final class SubmitGate {
   /** The committees of all known epochs, in order. */
   private volatile Supplier<List<Committee>> committees;
 
+  /** Whether the stored chain is too old to accept transactions before the first engine runs. */
+  private volatile Supplier<Boolean> wasAbsent;
+
   /** Whether a running engine has the answer. */
   private volatile boolean engineKnows;
 
@@ -47,11 +57,35 @@ final class SubmitGate {
    * @param hasRelay whether it uses the CDN server or NATS, over which any observer may submit
    */
   SubmitGate(
-      Identity identity, Optional<NodeHome> state, boolean hasRelay, Predicate<PeerId> isPresent) {
+      Identity identity,
+      Optional<NodeHome> state,
+      StartMode mode,
+      boolean hasRelay,
+      Predicate<PeerId> isPresent) {
     this.key = identity.key().publicKey();
     this.hasRelay = hasRelay;
     this.isPresent = isPresent;
     this.committees = Suppliers.memoize(() -> stored(identity, state))::get;
+    this.wasAbsent = Suppliers.memoize(() -> wasAbsent(identity, state, mode))::get;
+  }
+
+  private boolean wasAbsent(Identity identity, Optional<NodeHome> state, StartMode mode) {
+    Optional<Block> last = identity.genesis().map(Genesis::block);
+    if (state.filter(NodeHome::hasRun).isPresent()) {
+      try (StorageView view = StorageView.openInUse(state.get().consensus())) {
+        Optional<StoredBlock> stored = view.state().lastDecided().flatMap(view::decided);
+        last =
+            stored.isEmpty()
+                ? last
+                : Optional.of(StoredRecords.block(stored.get().block()).block());
+      } catch (IOException | UncheckedIOException | DecodeException e) {
+        LOG.debug("the engine reports what is wrong with the log: {}", e.toString());
+      }
+    }
+    List<Committee> known = committees.get();
+    return last.isPresent()
+        && Absence.isTooLong(
+            key, known.get(known.size() - 1), last.get(), mode, System.currentTimeMillis());
   }
 
   private static List<Committee> stored(Identity identity, Optional<NodeHome> state) {
@@ -77,6 +111,7 @@ final class SubmitGate {
                 .mapToObj(epoch -> epochs.membership(new Epoch(epoch)).orElseThrow().committee())
                 .toList();
     engineKnows = false;
+    wasAbsent = () -> false;
   }
 
   /** Throws a {@link NotAdmittedException} if the node must refuse transactions. */
@@ -90,6 +125,9 @@ final class SubmitGate {
         throw new NodeRemovedException(
             "this node's key was removed from the committee, so it accepts no transactions; submit"
                 + " them to a member");
+      }
+      if (!hasEngine && wasAbsent.get()) {
+        throw new NotAdmittedException(Absence.REFUSAL);
       }
     } else if (!hasRelay && !(hasEngine && hasReached(known.get(known.size() - 1)))) {
       throw new NotAdmittedException(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NotAdmittedException;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.sequencer.state.SampleChains;
 import io.hotshot4j.node.NodeHome;
@@ -23,12 +24,21 @@ class SubmitGateTest {
   private static final List<KeyPair> KEYS = SampleChain.keys(0, 8);
 
   private final Set<PeerId> present = new HashSet<>();
+  private StartMode mode = StartMode.JOINING;
   @TempDir private Path directory;
 
   private SubmitGate gate(int key, boolean hasRelay) {
     Identity identity = new Identity(KEYS.get(key), Optional.of(GENESIS), false);
     return new SubmitGate(
-        identity, Optional.of(NodeHome.of(directory)), hasRelay, present::contains);
+        identity, Optional.of(NodeHome.of(directory)), mode, hasRelay, present::contains);
+  }
+
+  @Test
+  void aMemberThatMayHaveMissedItsRemovalRefusesUntilItsEngineAnswers() {
+    mode = StartMode.EXISTING;
+    SubmitGate gate = gate(0, true);
+    assertThrowsExactly(NotAdmittedException.class, () -> gate.check(false));
+    gate.check(true);
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.hotshot4j.runtime.internal.boundary;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NotAdmittedException;
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
@@ -12,11 +11,11 @@ import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.Submitters.Removal;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * The transactions of a node whose key is removed. It accepts no more, forwards those that it has
@@ -33,13 +32,7 @@ public final class Handover {
   private final ReplicaLoop loop;
   private final TransactionPool pool;
   private final PeerId self;
-  private final BlockHeight startedAt;
-
-  /**
-   * Whether the pool may hold what this node accepted as a member. One that was started from an
-   * outdated state only takes itself for a member: it decides nothing and is not ready.
-   */
-  private volatile boolean hasBacklog;
+  private final Receipts receipts;
 
   private volatile boolean isWatching;
 
@@ -47,12 +40,12 @@ public final class Handover {
   private volatile Optional<Removal> known = Optional.empty();
 
   /** Creates the part, before the node accepts transactions. */
-  public Handover(NodeContext node, ReplicaLoop loop, TransactionPool pool) {
+  public Handover(NodeContext node, ReplicaLoop loop, TransactionPool pool, Receipts receipts) {
     this.node = node;
     this.loop = loop;
     this.pool = pool;
     this.self = node.components().self().toPeerId();
-    this.startedAt = loop.status().decided().height();
+    this.receipts = receipts;
     node.epochs().onEnd(this::onEnd);
     node.net().members().follow(peers -> onMembers());
   }
@@ -66,9 +59,7 @@ public final class Handover {
 
   private void onEnd(EpochEnd end) {
     if (removal().filter(removal -> removal.epoch().equals(end.epoch())).isPresent()) {
-      if (hasDecided()) {
-        hasBacklog = true;
-      }
+
       loop.execute(this::update);
     }
   }
@@ -96,7 +87,7 @@ public final class Handover {
    *
    * @param isBacklog whether an earlier run accepted it
    */
-  public void accept(Transaction transaction, boolean isBacklog, BooleanSupplier isReady) {
+  public void accept(Transaction transaction, boolean isBacklog) {
     Removal removal = removal().orElse(null);
     if (removal == null) {
       Optional<String> problem = node.net().submitters().problemOf(self);
@@ -105,11 +96,9 @@ public final class Handover {
             "this observer accepts no transactions: %s; submit them to a member"
                 .formatted(problem.get()));
       }
-      if (!hasBacklog && (isBacklog || hasDecided() || isReady.getAsBoolean())) {
-        hasBacklog = true;
-      }
+
     } else if (isBacklog && !removal.isOverAt(node.scheduling().wallMillis())) {
-      hasBacklog = true;
+
       if (!isWatching) {
         loop.execute(this::watch);
       }
@@ -119,10 +108,6 @@ public final class Handover {
               + removal
               + ", so it accepts no transactions; submit them to a member");
     }
-  }
-
-  private boolean hasDecided() {
-    return loop.status().decided().height().isAfter(startedAt);
   }
 
   /** Sends a forward, unless the members would refuse it. */
@@ -138,7 +123,7 @@ public final class Handover {
   }
 
   private boolean mayHandOver(Removal removal) {
-    return hasBacklog && !removal.isOverAt(node.scheduling().wallMillis());
+    return !removal.isOverAt(node.scheduling().wallMillis());
   }
 
   /** The replica has started, or this node may have been removed or named again. */
@@ -181,6 +166,11 @@ public final class Handover {
                       + " resubmit them to a member")
                   .formatted(left.size(), removal));
     }
+    var lost =
+        new NodeRemovedException(
+            "this node's key %s, and the transaction was not handed over in time; submit it to a member"
+                .formatted(removal));
+    left.forEach(hash -> receipts.fail(hash, lost));
     for (int from = 0; from < left.size(); from += HASHES_PER_LINE) {
       int until = Math.min(left.size(), from + HASHES_PER_LINE);
       node.reports().info("transactions that were not handed over: " + left.subList(from, until));

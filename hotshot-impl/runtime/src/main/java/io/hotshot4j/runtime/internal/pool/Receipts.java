@@ -79,15 +79,15 @@ public final class Receipts {
         hash, (key, all) -> all.remove(waiter) && all.isEmpty() ? null : all);
   }
 
-  private synchronized List<CompletableFuture<BlockHeight>> take(Transaction transaction) {
-    return Objects.requireNonNullElse(undecided.remove(transaction.hash()), List.of());
+  private synchronized List<CompletableFuture<BlockHeight>> take(Hash transaction) {
+    return Objects.requireNonNullElse(undecided.remove(transaction), List.of());
   }
 
   /** These transactions are final at a height. */
   public synchronized void onDecided(BlockHeight height, Payload payload) {
     if (!undecided.isEmpty()) {
       for (Transaction transaction : payload.transactions()) {
-        take(transaction).forEach(waiter -> unapplied.add(new Decided(height, waiter)));
+        take(transaction.hash()).forEach(waiter -> unapplied.add(new Decided(height, waiter)));
       }
     }
   }
@@ -107,8 +107,13 @@ public final class Receipts {
 
   /** A transaction has left the pool because it can never be valid. */
   public void onObjection(Transaction transaction, String reason) {
-    take(transaction)
+    take(transaction.hash())
         .forEach(waiter -> waiter.completeExceptionally(new TransactionRefusedException(reason)));
+  }
+
+  /** This node has no way left to get a transaction decided. */
+  public void fail(Hash transaction, RuntimeException cause) {
+    take(transaction).forEach(waiter -> waiter.completeExceptionally(cause));
   }
 
   /** Fails all who wait. */

@@ -61,6 +61,9 @@ public final class ChainGuard implements SigningHold {
    * has voted for each decided block, and so knows the certificate of its parent.
    */
   long mostDecided() {
+    if (engine.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
     NodeStatus status = engine.orElseThrow().status();
     Committee committee =
         engine.orElseThrow().epochs().at(status.decidedHeight().next()).committee();

@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim.node;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -54,6 +55,7 @@ public final class SimProcess {
   private final SimWriting writing;
   private final SimTransport transport;
   private boolean forcesRejoin;
+  private Optional<SigningHold> hold = Optional.empty();
   private Optional<RecoveryPlan> recovery = Optional.empty();
   private Duration blockSpacing = Duration.ZERO;
 
@@ -127,7 +129,13 @@ public final class SimProcess {
                 epochs)
             .withPacing(blockSpacing, !blockSpacing.isZero())
             .withRecovery(recovery),
-        scheduling);
+        scheduling,
+        hold);
+  }
+
+  /** Sets what may keep the node from signing. */
+  public void setHold(Optional<SigningHold> condition) {
+    hold = condition;
   }
 
   /** Ends the process at once. */
