@@ -146,8 +146,15 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot confirm that L1 has settled its chain"
           description: "It cannot read the contracts, or they hold another history. The log says which."
+      - alert: HotShotCannotSign
+        expr: hotshot_l1_problem{cause=~"signing_held|wrong_key"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} reports a member that cannot sign for L1 ({{ $labels.cause }})"
+          description: "Its chain may lack settled blocks, or its Ethereum key is wrong. GET /v0/status/l1 on that node says what to do."
       - alert: HotShotStakesFail
-        expr: hotshot_l1_problem{cause=~"stakes_failing|committee_ignored"} == 1
+        expr: hotshot_l1_problem{cause=~"stakes_failing|committee_ignored|change_held_back"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -121,6 +121,7 @@ class RemovedMembersTest {
   void afterALongStopTransactionsWaitForTheMembersButNotForEver() {
     network.start(0, 1, 2);
     network.decide(0);
+    network.run(SOON);
     network.kill(0, 1, 2);
     network.run(Submitters.HANDOVER);
     network.start(0);
@@ -142,10 +143,12 @@ class RemovedMembersTest {
   void aMemberThatReachesNobodyInTimeReportsWhatItCannotHandOver() {
     removeWhileOffline();
     network.kill(0, 1, 2);
+    network.run(SOON);
     network.start(LEAVER);
     var receipt =
         network.node(LEAVER).submitForReceipt(Transaction.ofUtf8("lost")).toCompletableFuture();
     network.run(Submitters.HANDOVER.plus(SOON));
+    assertFalse(receipt.isDone(), receipt::toString);
     List<String> troubles = troublesOf(LEAVER);
     network.start(0, 1, 2);
     network.run(SOON);
