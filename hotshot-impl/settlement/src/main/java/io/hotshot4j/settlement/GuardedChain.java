@@ -1,5 +1,6 @@
 package io.hotshot4j.settlement;
 
+import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.settlement.internal.l1.Comparison;
 import io.hotshot4j.settlement.internal.l1.GuardRounds;
@@ -41,13 +42,15 @@ record GuardedChain(Settlement node, LightClient.Settings settings, boolean isFo
    *
    * @param idle the pause while it has nothing to read
    */
-  Worker guard(Optional<ChainKind> kind, Duration poll, Duration idle) {
+  Worker guard(
+      Optional<ChainKind> kind, Optional<L1Follower> follower, Duration poll, Duration idle) {
     var contracts =
         new GuardRounds.Contracts(
             settings.address(),
             settings.inbox(),
             settings.payer(),
-            kind.orElse(null) instanceof StateKind);
+            kind.orElse(null) instanceof StateKind,
+            () -> follower.flatMap(it -> it.status().position()));
     GuardRounds rounds = new GuardRounds(node.guard, settings.l1(), contracts, this);
     return new Worker(
         settings.l1().scheduler(),

@@ -300,7 +300,8 @@ public final class LightClient implements AutoCloseable {
       L1Client l1 = settings.l1();
       Optional<ChainKind> kind = inbox.map(at -> new BlockTreeKind(node, l1, at));
       Duration poll = L1Client.FASTEST_PACE;
-      Worker guard = new GuardedChain(node, settings, false).guard(kind, poll, poll);
+      Worker guard =
+          new GuardedChain(node, settings, false).guard(kind, Optional.empty(), poll, poll);
       guard.start();
       return new LightClient(
           settings,

@@ -64,7 +64,7 @@ final class Settling implements NodeExtension {
     monitor.watch(run);
     run.own(
             new GuardedChain(rounds.settlement, settings, false)
-                .guard(rounds.kind, round, Duration.ofDays(1)))
+                .guard(rounds.kind, follower, round, Duration.ofDays(1)))
         .start();
     settings.address().ifPresent(rounds::start);
     run.own(new Worker(settings.l1().scheduler(), "hotshot-l1-contracts", rounds, rounds::failed))

@@ -89,6 +89,8 @@ class EpochEndsTest {
   private int known = 1;
 
   private int fetches;
+  private long lowest;
+  private long settledMillis;
   private final AtomicInteger silentRequests = new AtomicInteger();
   private volatile int copies = 1;
 
@@ -246,12 +248,19 @@ class EpochEndsTest {
         new LightClientCalls(
                 genesis,
                 this::fetchEpochs,
-                any -> epochs.get(0).root(),
+                this::block,
                 (older, newer) -> List.of(),
                 () -> urls(names),
                 List.of(l1.url()))
             ::update,
         Duration.ZERO);
+  }
+
+  private Block block(long at) {
+    if (at < lowest) {
+      throw new IllegalStateException("pruned");
+    }
+    return epochs.get(0).root();
   }
 
   /** Like the client's result, it stays current. */
@@ -282,7 +291,7 @@ class EpochEndsTest {
 
   private Optional<Batches.Batch> next(StateBatches batches, int epoch, long finalized)
       throws IOException, InterruptedException {
-    l1.view("latest", "newest()", epoch, finalized, 0, 0);
+    l1.view("latest", "newest()", epoch, finalized, settledMillis, 0);
     Hash committee = COMMITTEES.get(epoch - 1).hash();
     l1.view("latest", "committee()", new AbiWriter(), new AbiWriter().word(committee));
     return batches.next(new Contract(new JsonRpc(l1.url(), Duration.ofSeconds(20)), ROLLUP));
@@ -311,6 +320,20 @@ class EpochEndsTest {
     assertEquals(
         Optional.of(new Batches.Batch(call("sequence", state(4, 35, 4)), false)),
         next(batches, 4, 30));
+  }
+
+  @Test
+  void nothingIsPostedOverAnotherChainButAPrunedHeightIsNoObstacle() throws Exception {
+    settledMillis = 7;
+    for (int[] at : new int[][] {{1, 9}, {4, 31}, {4, 35}}) { // An end, a state, and a batch alone.
+      String problem =
+          assertThrows(IOException.class, () -> next(batches("8", "9", "10"), at[0], at[1]))
+              .toString();
+      assertTrue(problem.contains("has another chain"), problem);
+    }
+    settledMillis = 0;
+    lowest = 33;
+    assertTrue(next(batches("8", "9", "10"), 4, 31).isPresent());
   }
 
   @Test

@@ -2,12 +2,15 @@ package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.l1.L1Block;
+import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.L1Fault;
+import io.hotshot4j.support.internal.l1.L1Header;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.l1.Sender;
 import io.hotshot4j.support.internal.text.Problems;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Reads L1 for a {@link ChainGuard}, while there is something to find out. Not thread-safe. */
 public final class GuardRounds {
@@ -34,12 +38,14 @@ public final class GuardRounds {
    *
    * @param payer the account from which it posts
    * @param isStateBridge whether the inbox is a state machine's bridge
+   * @param position gives how far the chain has followed L1
    */
   public record Contracts(
       Optional<EthereumAddress> lightClient,
       Optional<EthereumAddress> inbox,
       Optional<Sender> payer,
-      boolean isStateBridge) {}
+      boolean isStateBridge,
+      Supplier<Optional<L1Position>> position) {}
 
   private final ChainGuard guard;
   private final L1Client l1;
@@ -119,6 +125,7 @@ public final class GuardRounds {
     if (all.isEmpty()) {
       return;
     }
+    requireSameL1(provider);
     long sent = nonce(provider, "pending");
     for (LightClientContract contract : all) {
       try {
@@ -138,6 +145,17 @@ public final class GuardRounds {
           ("a transaction of the payer %s, which may carry a later state, is in the pool of %s;"
                   + " wait until it is mined")
               .formatted(contracts.payer().orElseThrow().address(), provider.server()));
+    }
+  }
+
+  /** Anyone can deploy the same contracts on another L1, where they have no state. */
+  private void requireSameL1(Rpc provider) throws IOException {
+    Optional<L1Block> own = contracts.position().get().map(L1Position::block);
+    if (own.isPresent()
+        && !L1Header.read(provider, own.get().number()).hash().equals(own.get().hash())) {
+      throw new IOException(
+          "%s serves another L1: its block %d is not the one that this chain has followed"
+              .formatted(provider.server(), own.get().number()));
     }
   }
 

@@ -11,6 +11,8 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.l1.L1Batch;
+import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node has decided 5 of a chain's 9 blocks. Only its waits move the clock. */
+/** A node has decided 5 of a chain's 9 blocks. */
 class ChainGuardTest implements SettledHeights.Source {
   private static final Newest NONE = new Newest(1, 0, 0, Hash.ZERO);
   private static final Hash OTHER = Hash.parse("0x" + "22".repeat(32));
@@ -89,6 +91,9 @@ class ChainGuardTest implements SettledHeights.Source {
     second.genesis = OTHER;
     assertHeld(rounds, "has no L1 block from after");
     first.lags = false;
+    first.block = Hash.ZERO;
+    assertHeld(rounds, "serves another L1");
+    first.block = OTHER;
     assertReleased(rounds);
   }
 
@@ -192,7 +197,15 @@ class ChainGuardTest implements SettledHeights.Source {
         guard,
         l1,
         new GuardRounds.Contracts(
-            Optional.of(EthereumAddress.ZERO), Optional.empty(), Optional.of(payer), false),
+            Optional.of(EthereumAddress.ZERO),
+            Optional.empty(),
+            Optional.of(payer),
+            false,
+            () ->
+                Optional.of(
+                    new L1Batch(
+                            EthereumAddress.ZERO.bytes(), new L1Block(1, OTHER, 0), 0, List.of())
+                        .position())),
         this);
   }
 
@@ -235,6 +248,7 @@ class ChainGuardTest implements SettledHeights.Source {
     Hash genesis = SampleChain.GENESIS.hash();
     Newest latest = NONE;
     Optional<Newest> pending = Optional.empty();
+    Hash block = OTHER;
     long unmined;
     boolean lags;
 
@@ -260,7 +274,7 @@ class ChainGuardTest implements SettledHeights.Source {
                     "number",
                     "0x1",
                     "hash",
-                    OTHER.toString(),
+                    block.toString(),
                     "timestamp",
                     Json.quantity(lags ? 999 : millis / 1000 + 1));
             default -> "0x1";
