@@ -46,6 +46,7 @@ public final class L1Follower implements L1Source {
   private record Channel(Transport router, Mailbox mailbox) {}
 
   private static final Duration TICK = Duration.ofMillis(100);
+  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(10);
 
   private static final Duration CHECK_LIMIT = Duration.ofSeconds(10);
 
@@ -229,6 +230,9 @@ public final class L1Follower implements L1Source {
 
     private Optional<L1Position> polled = Optional.empty();
     private long polledNanos;
+    private Optional<L1Position> requestedAt = Optional.empty();
+    private long requestedNanos;
+    private long waitingSinceNanos;
 
     Rounds(HotShotNode engine, Signing run, Scheduler time) {
       this.engine = engine;
@@ -240,6 +244,8 @@ public final class L1Follower implements L1Source {
               cause -> LOG.info("waiting for L1: {}", cause),
               cause -> LOG.warn("cannot follow L1: {}", cause));
       polledNanos = time.nanoTime() - pollInterval.toNanos();
+      requestedNanos = polledNanos;
+      waitingSinceNanos = time.nanoTime();
     }
 
     @Override
@@ -266,10 +272,24 @@ public final class L1Follower implements L1Source {
         }
       }
       run.collect(committee);
+      if (!position.equals(requestedAt) || run.entry(position, committee).isEmpty()) {
+        requestedAt = position;
+        waitingSinceNanos = time.nanoTime();
+      }
       if (run.entry(decided, committee).isPresent()) {
-        engine.requestBlock();
+        requestBlock();
       }
       return TICK;
+    }
+
+    /** Backs off, or a batch that leaders cannot execute would cause empty blocks at full speed. */
+    private void requestBlock() {
+      long now = time.nanoTime();
+      if (now - requestedNanos
+          >= Math.min((now - waitingSinceNanos) / 4, LONGEST_BACKOFF.toNanos())) {
+        requestedNanos = now;
+        engine.requestBlock();
+      }
     }
 
     Duration failed(RuntimeException failure) {
