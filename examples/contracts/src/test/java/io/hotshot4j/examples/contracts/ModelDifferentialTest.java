@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the simulator's model of L1 with the real contracts on anvil. */
 class ModelDifferentialTest {
   private static final int STEPS = 150;
-  private static final int MIN_NETWORKS = 4;
+  private static final int MIN_NETWORKS = 3;
   private static final int MAX_NETWORKS = 40;
 
   @Test
@@ -43,8 +43,8 @@ class ModelDifferentialTest {
         if (i == 0) {
           stakes.fill();
         }
-        bridge.finish();
         stakes.finish();
+        bridge.finish();
         missing.keySet().removeAll(chains.reached);
         System.out.printf(
             "%d calls, %d transactions; not reached: %s%n",

@@ -53,13 +53,9 @@ final class StakeCalls {
       case 0, 1, 2 ->
           register(
               owner, key, any.usually(MINIMUM - 1 + any.below(4), 0, MAX_STAKE, Long.MAX_VALUE));
-      case 3, 4 ->
-          any.send(owner, table, of(key.address()).call("resign(address)"), BigInteger.ZERO);
+      case 3, 4 -> resign(owner, key.address());
       case 5, 6, 7, 8 -> claim(owner, key.address());
-      case 9, 10 -> {
-        chains.mineAt(chains.peek(table, "nextSeal()", new AbiWriter(), 1) - any.below(2));
-        any.send(table, new AbiWriter().call("seal()"));
-      }
+      case 9, 10 -> seal(any.below(2));
       case 11, 12 -> {
         long limit = chains.peek(table, "staked(address)", of(owner), 0) + MINIMUM + any.below(3);
         any.send(table, of(owner).number(any.usually(limit, -1)).call("admit(address,uint64)"));
@@ -92,7 +88,16 @@ final class StakeCalls {
     any.view(table, "seats()", new AbiWriter());
   }
 
-  void finish() throws IOException {
+  /** Tries to get all stakes back, since random steps seldom get that far. */
+  void finish() throws IOException, InterruptedException {
+    for (int i = 0; i < owners.size(); i++) {
+      EthereumAddress member = any.members.get(i).address();
+      resign(owners.get(i), member);
+      seal(0);
+      for (int attempt = 0; attempt < 4; attempt++) {
+        claim(owners.get(i), member);
+      }
+    }
     chains.compareBalance(table.address());
     for (EthereumAddress owner : owners) {
       chains.compareBalance(owner);
@@ -123,6 +128,16 @@ final class StakeCalls {
         of(member.address()).word(key).bytes(url).bytes(any.mostlyIntact(signatures.toBytes()));
     return any.send(
         owner, table, call.call("register(address,bytes32,bytes,bytes)"), any.wei(gwei));
+  }
+
+  private void resign(EthereumAddress owner, EthereumAddress member)
+      throws IOException, InterruptedException {
+    any.send(owner, table, of(member).call("resign(address)"), BigInteger.ZERO);
+  }
+
+  private void seal(int secondsEarly) throws IOException, InterruptedException {
+    chains.mineAt(chains.peek(table, "nextSeal()", new AbiWriter(), 1) - secondsEarly);
+    any.send(table, new AbiWriter().call("seal()"));
   }
 
   /** Claims at or just before the end of the delay, or of the light client's hold. */

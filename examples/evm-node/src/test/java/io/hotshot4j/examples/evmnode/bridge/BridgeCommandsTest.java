@@ -164,6 +164,14 @@ class BridgeCommandsTest extends WithWorld {
     assertRefused("has deposited nothing", run("deposit", HASH));
   }
 
+  @Test
+  void aStateOlderThanTheWindowStopsOnlyNewDeposits() {
+    world.l1.put(World.call("window()"), World.word(8));
+    assertRefused("9 s old, more than the window of 8 s", run("deposit", "1"));
+    deposited(8, 2);
+    assertEquals("delivered as message 2", run("deposit", HASH).output().strip());
+  }
+
   @ParameterizedTest
   @CsvSource({
     "Overdue(), is overdue",

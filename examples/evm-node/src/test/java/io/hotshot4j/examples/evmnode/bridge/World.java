@@ -70,6 +70,10 @@ final class World implements AutoCloseable {
     l1.put(call("exit()"), "0x" + "00".repeat(12) + EXIT.substring(2));
     l1.put(call("genesis()"), genesis.hash().toString());
     l1.put(call("next()"), word(1));
+    l1.put(call("overdue()"), word(0));
+    l1.put(call("window()"), word(9));
+    l1.put(call("lightClient()"), word(1));
+    l1.put(call("newest()"), "0x%064x%064x%0128x".formatted(1, 7, 0));
     l1.put(call("paid(bytes32)"), word(0));
     l1.put(
         "eth_getBlockByNumber",
