@@ -32,6 +32,8 @@ final class Audit {
   private static final Set<StatementType> ONCE_IN_A_VIEW =
       Set.of(StatementType.PROPOSAL, StatementType.VOTE, StatementType.COMMIT);
 
+  private static final long MOST_BLOCKS = 10_000;
+
   private final World world;
   private final NavigableMap<Long, DecidedBlock> chain = new TreeMap<>();
   private final List<Membership> epochs = new ArrayList<>();
@@ -89,6 +91,10 @@ final class Audit {
     if (first == null) {
       world.universe.trace.add(block.commitment().hashCode());
       checkMessages(decided);
+      Violation.unless(
+          height < MOST_BLOCKS,
+          "busy chain",
+          () -> "the nodes have decided " + height + " blocks, far more than the users need");
       if (membership().isEndedBy(block)) {
         epochs.add(membership().next(block));
         world.log(

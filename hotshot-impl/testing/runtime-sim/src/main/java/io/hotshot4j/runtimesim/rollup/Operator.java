@@ -9,10 +9,10 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.rollup.Rollup;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -172,33 +172,22 @@ final class Operator {
 
   /** Fails each message that a node reports as stuck, until the run ends. */
   void failStuckMessages() throws InterruptedException {
+    Set<Long> named = new TreeSet<>();
     while (true) {
-      world.time.until(() -> stuckMessage().isPresent(), Duration.ofSeconds(2), World.PATIENCE);
-      for (long index : stuckMessage().stream().toList()) {
-        world.log("the operators fail message " + index);
-        atMembers(
-            "message " + index + " to fail",
-            it -> it.state().failL1Message(index),
-            () ->
-                world.anyShows(
-                    it ->
-                        it.state()
-                            .l1Status()
-                            .position()
-                            .filter(at -> at.next() > index)
-                            .isPresent()));
-        world.count(Event.BAD_MESSAGE);
-        world.sleep(1, 5);
+      world.sleep(1, 10);
+      runningMembers()
+          .flatMap(it -> it.state().l1Status().problem().stream())
+          .flatMap(it -> STUCK.matcher(it).results())
+          .forEach(it -> named.add(Long.valueOf(it.group(1))));
+      for (long index : List.copyOf(named)) {
+        atMembers(it -> it.state().failL1Message(index));
+        if (world.hasDelivered(index)) {
+          world.log("the operators have failed message " + index);
+          world.count(Event.BAD_MESSAGE);
+          named.remove(index);
+        }
       }
     }
-  }
-
-  private Optional<Long> stuckMessage() {
-    return runningMembers()
-        .flatMap(it -> it.state().l1Status().problem().stream())
-        .flatMap(it -> STUCK.matcher(it).results())
-        .map(it -> Long.valueOf(it.group(1)))
-        .max(Long::compare);
   }
 
   private Stream<Rollup<?>> runningMembers() {
@@ -244,18 +233,21 @@ final class Operator {
   /** Repeats a command on every running member, until a condition holds. */
   void atMembers(String goal, Consumer<Rollup<?>> command, BooleanSupplier isDone)
       throws InterruptedException {
-    Set<Rollup<?>> done = new HashSet<>();
     world.await(
         goal,
         () -> {
-          for (Site site : world.members()) {
-            try {
-              site.node().filter(it -> !done.contains(it)).ifPresent(command.andThen(done::add));
-            } catch (IllegalStateException e) {
-              // The node is behind, and is asked again.
-            }
-          }
+          atMembers(command);
           return isDone.getAsBoolean();
         });
+  }
+
+  private void atMembers(Consumer<Rollup<?>> command) {
+    for (Rollup<?> node : runningMembers().toList()) {
+      try {
+        command.accept(node);
+      } catch (IllegalStateException e) {
+        // The node is behind, and is asked again.
+      }
+    }
   }
 }

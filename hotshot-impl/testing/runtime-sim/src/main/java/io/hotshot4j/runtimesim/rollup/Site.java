@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.rollup.Rollup;
@@ -37,6 +38,7 @@ final class Site {
   int version = 1;
   Optional<Membership> checkpoint = Optional.empty();
   Consumer<NodeBuilder> recovery = engine -> {};
+  Optional<NodeExtension> extension = Optional.empty();
   Optional<Liar> liar = Optional.empty();
 
   /** Whether the operator has asked for its removal, and stops it as soon as it may. */
@@ -166,6 +168,7 @@ final class Site {
         .ifPresent(root -> state.engine(it -> it.checkpoint(root.height(), root.commitment())));
     state.with(liar.isPresent() ? liar.get() : probe);
 
+    extension.ifPresent(state::with);
     Rollup.Builder<?> rollup =
         Rollup.builder(state, world.bridge.toString(), boot.providers(List.of(provider)));
     world.interval.ifPresent(rollup::interval);

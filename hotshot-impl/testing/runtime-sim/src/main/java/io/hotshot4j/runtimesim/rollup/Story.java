@@ -43,7 +43,9 @@ final class Story {
 
   void play(Scene scene) throws InterruptedException {
     found();
-    world.spawn(operator::failStuckMessages);
+    if (world.plan.events().contains(Event.BAD_MESSAGE)) {
+      world.spawn(operator::failStuckMessages); // Otherwise it would hide a fault of the machine.
+    }
     Future<?> end = world.spawn(() -> use(scene));
     while (!end.isDone()) {
       world.within(World.PATIENCE, () -> end.isDone() || world.audit.lacksSettledBlocks());

@@ -167,6 +167,11 @@ final class World {
     return inService().stream().anyMatch(it -> it.shows(condition));
   }
 
+  boolean hasDelivered(long message) {
+    return anyShows(
+        it -> it.state().l1Status().position().filter(at -> at.next() > message).isPresent());
+  }
+
   /** Returns a node as a load balancer would. */
   Optional<Rollup<?>> anyReady() {
     return shuffled(inService()).stream().filter(Site::isReady).findFirst().flatMap(Site::node);
