@@ -293,7 +293,7 @@ final class StateRuns<R> implements NodeExtension {
     Frontend<R> frontend = Frontend.start(setting);
     Optional.ofNullable(started).ifPresent(last -> frontend.inheritApproval(last.frontend()));
     frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));
-    endSigning.ifPresent(frontend.declarations()::awaitEnds);
+    endSigning.ifPresent(parts.application().switches()::awaitEnds);
     started = new Started<>(parts.application(), frontend);
     if (run.genesis().initialState().equals(Hash.ZERO)) {
       requestFirstBlock(setting);

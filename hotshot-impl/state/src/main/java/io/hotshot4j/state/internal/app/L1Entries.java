@@ -86,7 +86,18 @@ public final class L1Entries {
 
   /** Returns why this node leaves entries out of its blocks, if it does. Any thread. */
   public Optional<String> problem() {
-    return hasFirstRules && isFollowing() ? Optional.of(NEEDS_SECOND_RULES) : problem;
+    return hasFirstRules && isFollowing()
+        ? Optional.of(NEEDS_SECOND_RULES)
+        : problem.or(this::missingQuorum);
+  }
+
+  private Optional<String> missingQuorum() {
+    return openConsents().stream()
+        .findFirst()
+        .map(
+            index ->
+                "this member has consented to failing a message, and proposes none until it restarts or "
+                    + remedy(index.toString()));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.state.internal.exec.Declaration;
 import io.hotshot4j.state.internal.exec.FailedMigration;
 import io.hotshot4j.state.internal.exec.JvmFailure;
@@ -30,12 +31,23 @@ public final class Switches {
   private final Map<Refusal, Long> counts = new EnumMap<>(Refusal.class);
   private final AtomicLong tolerated = new AtomicLong();
   private volatile int approvedRules;
+  private volatile EndSigning ends = () -> false;
   private volatile boolean isDue;
   private volatile Optional<String> failure = Optional.empty();
   private BlockHeight failedHeight = BlockHeight.GENESIS;
   private long nextAttemptHeight;
 
   Switches() {}
+
+  /** Delays switches while an end lacks its signatures, because they stop leavers of release 4. */
+  public void awaitEnds(EndSigning signing) {
+    ends = signing;
+  }
+
+  /** Returns whether this node must neither declare anything nor propose a switch now. */
+  public boolean mustWait() {
+    return ends.isCollecting();
+  }
 
   /** Notes the operator's consent, without which this node proposes no switch. */
   public void approve(int rules) {
@@ -75,6 +87,7 @@ public final class Switches {
 
   private boolean mayPropose(int rules, Slot slot, Trie state) {
     return rules > 0
+        && !mustWait()
         && slot.height().value() >= nextAttemptHeight
         && Declaration.allowRules(rules, state, slot.millis(), slot.epoch().committee());
   }

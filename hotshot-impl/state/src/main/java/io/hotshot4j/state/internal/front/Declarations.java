@@ -2,7 +2,6 @@ package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.state.internal.exec.Declaration;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.wire.Envelope;
@@ -30,8 +29,6 @@ public final class Declarations {
 
   /** The version of the machine that the operator has approved, or 0. */
   private volatile int approved;
-
-  private volatile EndSigning ends = () -> false;
 
   Declarations(Setting<?> node, Flights<?> flights) {
     this.node = node;
@@ -88,11 +85,6 @@ public final class Declarations {
               + " wait until summary().rules() shows the switch");
     }
     node.application().l1().consentToFail(index, members());
-  }
-
-  /** Declares nothing while an end lacks its signatures: a switch stops leavers of release 4. */
-  public void awaitEnds(EndSigning signing) {
-    ends = signing;
   }
 
   void inherit(Declarations previous) {
@@ -156,7 +148,7 @@ public final class Declarations {
   private void declare(long sequence, String awaited) {
     long expiry = Declaration.expiry(node.now());
     Long last = submitted.get(sequence);
-    if (last != null && last == expiry || ends.isCollecting() || !isMember()) {
+    if (last != null && last == expiry || node.application().switches().mustWait() || !isMember()) {
       return;
     }
     if (last == null) {

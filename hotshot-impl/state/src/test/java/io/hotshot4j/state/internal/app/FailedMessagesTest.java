@@ -78,11 +78,13 @@ class FailedMessagesTest {
         assertThrows(IllegalStateException.class, () -> l1.consentToFail(1, members)), "0 to 0");
     l1.consentToFail(0, members);
     consent(16, 0, 1, 2);
+    mentions(l1.problem(), "has consented", "failL1Message(0)");
     assertEquals(List.of(), L1Table.skips(node.application.decided().version().trie()));
     consent(0, 0, 1, 2);
     assertEquals(List.of(10L), refunds());
     assertEquals(0, node.machine.executions.get());
     l1.consentToFail(0, members);
     assertEquals(List.of(), l1.openConsents());
+    assertEquals(Optional.empty(), l1.problem());
   }
 }

@@ -81,6 +81,18 @@ class RulesSwitchTest {
   }
 
   @Test
+  void earlierConsentsWaitForTheSignaturesOnAnEnd() {
+    node.application.switches().approve(3);
+    node.next(node.declarations(THIRD, 0, 1, 2));
+    node.application.switches().awaitEnds(() -> true);
+    node.next();
+    assertEquals(2, node.application.regime().rules());
+    node.application.switches().awaitEnds(() -> false);
+    node.next();
+    assertEquals(3, node.application.regime().rules());
+  }
+
+  @Test
   void unknownRulesAreNamedAfterASwitchAndInASnapshot() {
     node.application.switches().approve(4);
     node.next(node.declarations(Declaration.ofRules(4), 0, 1, 2));
