@@ -24,11 +24,12 @@ class ExchangeSimulationTest {
             .calls(ExchangeSimulationTest::order)
             .withdrawals(ExchangeSimulationTest::leave)
             .remainder(state -> state.getLong("cash/fees") + state.getLong("cash/book"))
-            .seeds(1, 2)
+            .seeds(19, 2)
             .run();
     // end:simulation
     System.out.println(results);
     assertTrue(results.stream().anyMatch(it -> it.counts().containsKey("withdrawals")));
+    assertTrue(results.stream().anyMatch(it -> it.counts().containsKey("UPGRADE")));
   }
 
   private static Transaction order(RollupSimulation.Wallet wallet, int number) {

@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim.rollup;
 
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.sim.kit.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,25 +134,46 @@ final class Disks {
       return;
     }
     Path backup = backUp(world.dice.pick(members));
+    long height = world.audit.height();
     world.sleep(0, world.dice.pick(List.of(5, 150)));
     if (!world.within(WAIT, bounds::areUnused)) {
       return;
     }
-    Optional<Site> observer =
-        world.inService().stream().filter(it -> !it.isMember() && it.isReady()).findFirst();
-    restoreAll(observer.filter(any -> world.dice.chance(0.5)).map(this::backUp).orElse(backup));
+    Optional<Path> fresh =
+        world.shuffled(world.inService()).stream()
+            .filter(Site::isReady)
+            .findFirst()
+            .filter(any -> world.dice.chance(0.5))
+            .map(this::backUp);
+    // A backup may also have the next two blocks, undecided.
+    if (fresh.isPresent() && world.anyShows(it -> it.settledHeight() > height + 2)) {
+      forceAll(backup);
+      world.await(
+          "the members to be held",
+          () -> members.stream().allMatch(it -> it.reports(Cause.SIGNING_HELD)));
+      world.sleep(0, 120);
+      world.count("newer backups after a hold");
+    }
+    restoreAll(fresh.orElse(backup));
+  }
+
+  /** Returns the restored height. */
+  private long forceAll(Path backup) throws IOException, InterruptedException {
+    bounds.impaired.addAll(world.inService());
+    for (Site site : world.inService()) {
+      wipe(site);
+    }
+    long height = 0;
+    for (Site site : world.members()) {
+      height = restoreOfAnyNode(site, backup);
+      operator.force(site);
+    }
+    return height;
   }
 
   void restoreAll(Path backup) throws IOException, InterruptedException {
     List<Site> all = world.inService();
-    bounds.impaired.addAll(all);
-    for (Site site : all) {
-      wipe(site);
-    }
-    for (Site site : world.members()) {
-      world.audit.onDestroyedAbove(restoreOfAnyNode(site, backup));
-      operator.force(site);
-    }
+    world.audit.onDestroyedAbove(forceAll(backup));
     world.count(Event.ALL_DISKS_LOST);
     for (Site site : all) {
       operator.rejoin(site);

@@ -7,6 +7,8 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.sim.kit.Violation;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -40,20 +42,19 @@ final class Operator {
     site.commission();
     site.mode = mode;
     site.checkpoint = checkpoint();
-    world.spawn(
-        () -> {
-          while (site.isInService()) {
-            boolean wasRemoved = isRemoved(site);
-            world.time.until(
-                () -> duty(site).isPresent() || isRemoved(site) != wasRemoved,
-                wasRemoved ? HASTE : ROUND,
-                wasRemoved ? ROUND.multipliedBy(4) : World.PATIENCE);
-            if (wasRemoved) {
-              world.within(World.PATIENCE, () -> duty(site).isPresent());
-            }
-            duty(site).orElse(() -> {}).run();
-          }
-        });
+    world.spawn(() -> lookAfter(site));
+  }
+
+  private void lookAfter(Site site) throws IOException, InterruptedException {
+    BooleanSupplier hasDuty = () -> duty(site).isPresent();
+    while (site.isInService()) {
+      world.time.until(() -> hasDuty.getAsBoolean() || isRemoved(site), ROUND, World.PATIENCE);
+      // A signal to stop that comes too early may do so by only milliseconds.
+      if (!world.time.until(hasDuty, HASTE, ROUND.multipliedBy(4))) {
+        world.within(World.PATIENCE, hasDuty);
+      }
+      duty(site).orElse(() -> {}).run();
+    }
   }
 
   /** Returns the latest epoch that a running node shows, if the members have changed. */
@@ -69,7 +70,6 @@ final class Operator {
     return node.state().engine().epochStatus().membership();
   }
 
-  /** Returns whether another node confirms the removal. */
   private boolean isRemoved(Site site) {
     return site.isLeaving && !site.isMember();
   }
@@ -85,9 +85,14 @@ final class Operator {
     if (site.liar.isPresent()) {
       return Optional.empty();
     }
-    if (isRemoved(site)
+    if (site.isLeaving
         && (node.state().engine().epochStatus().mayLeave() || node.reasonToStay().isEmpty())) {
-      return Optional.of(() -> retire(site));
+      return Optional.of(
+          () -> {
+            Violation.unless(
+                !site.isMember(), "early leave", () -> site + " may stop, but is a member");
+            retire(site);
+          });
     }
     NodeReadiness readiness = node.state().readiness();
     if (readiness.reason() == NodeReadiness.Reason.VERSION_UNKNOWN) {

@@ -153,7 +153,7 @@ final class User {
     Instant expiry = Instant.ofEpochMilli(world.time.currentTimeMillis()).plus(LIFETIME);
     Request request = Request.sign(world.genesis, signer, requests.size(), expiry, call.get());
     requests.add(request);
-    boolean isDone = ask(it -> it.state().execute(request)).isPresent();
+    boolean isDone = execute(request).isPresent();
     if (isDone) {
       world.count("calls");
     } else {
@@ -193,7 +193,7 @@ final class User {
   /** Sends its last request again, and an earlier claim without the wallet's checks. */
   private void repeat() throws InterruptedException {
     if (!requests.isEmpty()) {
-      ask(it -> it.state().execute(requests.get(requests.size() - 1)));
+      execute(requests.get(requests.size() - 1));
     }
     if (!claims.isEmpty()) {
       Bytes call = StateBridgeContract.claim(dice.pick(List.copyOf(claims)));
@@ -202,14 +202,21 @@ final class User {
     }
   }
 
-  <T> Optional<T> read(Consistency consistency, Function<StateView, T> query)
-      throws InterruptedException {
-    return ask(it -> it.state().read(consistency, query));
+  /** Some requests go to a node that is not ready, or is about to leave. */
+  private Optional<?> execute(Request request) throws InterruptedException {
+    return ask(
+        dice.chance(0.2) ? dice.pick(world.inService()).node() : world.anyReady(),
+        it -> it.state().execute(request));
   }
 
-  private <T> Optional<T> ask(Function<Rollup<?>, Future<? extends T>> request)
+  <T> Optional<T> read(Consistency consistency, Function<StateView, T> query)
       throws InterruptedException {
-    Optional<Rollup<?>> node = world.anyReady();
+    return ask(world.anyReady(), it -> it.state().read(consistency, query));
+  }
+
+  private <T> Optional<T> ask(
+      Optional<Rollup<?>> node, Function<Rollup<?>, Future<? extends T>> request)
+      throws InterruptedException {
     try {
       return node.isEmpty()
           ? Optional.empty()
