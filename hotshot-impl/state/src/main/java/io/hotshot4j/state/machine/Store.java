@@ -59,7 +59,7 @@ public interface Store extends StateView {
    * and is discarded or kept with the others. It stays in the state for good, so charge a fee.
    *
    * @param to the 20 bytes of an address other than zero. State rules version 3 also refuses the
-   *     bridge itself, and the addresses below 0x200, which are those of precompiled contracts
+   *     bridge itself
    * @param gwei from 1 to {@link #bridgedGwei}
    * @return the index of the withdrawal
    * @throws IllegalArgumentException if the address or the amount is not allowed. Nothing is

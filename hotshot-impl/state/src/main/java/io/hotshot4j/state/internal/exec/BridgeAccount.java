@@ -18,10 +18,6 @@ import java.util.stream.Stream;
 /** The ether that the machine holds, and the tree of its withdrawals. Nothing here is metered. */
 public final class BridgeAccount {
   private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
-
-  /** Ethereum and its rollups put their precompiled contracts below this address. */
-  private static final Bytes FIRST_ORDINARY = Bytes.ofHex("00".repeat(18) + "0200");
-
   private static final Bytes KEY = Space.ACCOUNT.prefix();
   private static final Bytes ABSENT = encode(0, BlockTree.EMPTY);
 
@@ -70,13 +66,9 @@ public final class BridgeAccount {
     return append(new Withdrawal(count(), deposit.sender(), deposit.gwei(), message), held());
   }
 
-  /**
-   * Returns whether the state shows that nobody can receive ether at an address other than zero.
-   */
-  boolean isUnpayable(Bytes to) {
-    return !address(to).equals(ZERO_ADDRESS)
-        && (to.compareTo(FIRST_ORDINARY) < 0
-            || L1Table.position(state).filter(at -> at.inbox().equals(to)).isPresent());
+  /** Returns whether this is the address of the bridge that the chain follows. */
+  boolean isBridge(Bytes to) {
+    return L1Table.position(state).filter(at -> at.inbox().equals(to)).isPresent();
   }
 
   /** Applies rule W3. */

@@ -2,8 +2,7 @@ package io.hotshot4j.state.internal.exec;
 
 /** An operation that state rules version 3 refuses, and that earlier rules tolerate. */
 public enum Refusal {
-  RECIPIENT(
-      "a withdrawal to the bridge itself or to an address below 0x200, which nobody can receive"),
+  RECIPIENT("a withdrawal to the bridge itself, which nobody can claim"),
   COMMITTEE(
       "a committee that the machine names or approves, although only the Members extension"
           + " (Rollup.members() on a rollup) changes this network's members"),

@@ -134,7 +134,7 @@ final class Writing extends Reading implements Store {
     overlay.requireOpen();
     meter.charge(Meter.WITHDRAWAL);
     requireRoom();
-    if (account.isUnpayable(to)) {
+    if (account.isBridge(to)) {
       refuse(Refusal.RECIPIENT, IllegalArgumentException::new);
     }
     return account.withdraw(to, gwei).index();

@@ -70,18 +70,13 @@ class RefusalsTest {
   }
 
   @Test
-  void recipientsThatCannotBePaid() {
-    String[] to = {
-      BRIDGE.toHex(),
-      "%040x".formatted(1),
-      "%040x".formatted(0x1ff),
-      "%040x".formatted(0x200),
-      "ff".repeat(20)
-    };
-    assertEquals("[THREW, THREW, THREW, DONE, DONE]", statuses(calls(third, to)));
+  void withdrawalsToTheBridge() {
+    // Tests written for release 4 withdraw to low addresses.
+    String[] to = {BRIDGE.toHex(), "%040x".formatted(1), "ff".repeat(20)};
+    assertEquals("[THREW, DONE, DONE]", statuses(calls(third, to)));
     assertEquals(8, BridgeAccount.of(calls(third, to).trie()).held());
-    assertEquals(5, BridgeAccount.of(calls(second, to).trie()).held());
-    assertEquals(Map.of(Refusal.RECIPIENT, 3), calls(second, to).tolerated());
+    assertEquals(7, BridgeAccount.of(calls(second, to).trie()).held());
+    assertEquals(Map.of(Refusal.RECIPIENT, 1), calls(second, to).tolerated());
   }
 
   @Test
