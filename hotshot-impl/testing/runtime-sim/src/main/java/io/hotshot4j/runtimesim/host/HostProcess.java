@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /** One process of a machine. As an extension, it gives its node the simulated parts. */
 final class HostProcess implements SimHost.Boot, NodeExtension, Platform, Scheduler.Source {
   /** Small, so that old blocks are really deleted within a run. */
-  private static final long SEGMENT_BYTES = 32_000;
+  private static final long SEGMENT_BYTES = 8_000;
 
   private static final long MOST_THREAD_DELAY = 5 * VirtualTime.MILLI;
 
