@@ -110,8 +110,8 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
         (name, content) -> {
           Path file = home.path().toAbsolutePath().resolve(name);
           DurableFiles.createDirectories(file.resolveSibling(""));
-          Files.deleteIfExists(
-              file); // One that was replaced during the backup may be listed twice.
+          // One that was replaced during the backup may be listed twice.
+          Files.deleteIfExists(file);
           NewFile.write(file, content);
         };
     try (InputStream in = Files.newInputStream(backup)) {

@@ -16,6 +16,7 @@ import io.hotshot4j.storage.internal.SimulatedDisk.Fault;
 import io.hotshot4j.storage.internal.SimulatedDisk.Loss;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,66 @@ class SegmentIndexTest {
     }
     assertEquals(Optional.empty(), storage.block(Batches.leaf(1_000)), context);
     assertEquals(Optional.empty(), storage.decided(new BlockHeight(HEIGHT + 1)), context);
+  }
+
+  @Test
+  void aRepairSurvivesRestartsLostIndexesAndPruning() throws IOException {
+    int repaired = 12;
+    damage(Batches.blockBytes(repaired));
+    damage(Batches.proof(repaired));
+    try (DiskStorage storage = open(disk)) {
+      storage.recover();
+      assertThrows(UncheckedIOException.class, () -> storage.decided(new BlockHeight(repaired)));
+      var copy =
+          new WriteBatch.BlockRecord(
+              Batches.leaf(repaired),
+              new View(repaired),
+              List.of(Batches.blockBytes(repaired)),
+              true);
+      append(
+          storage,
+          new WriteBatch(
+              Optional.empty(), List.of(copy), List.of(Batches.decided(repaired, repaired))));
+      expectAll(storage, "repaired");
+    }
+    for (int lowest = repaired - 3; lowest <= repaired + 4; lowest++) {
+      disk = disk.copy();
+      try (DiskStorage storage = open(disk)) {
+        storage.recover();
+        storage.prune(new View(HEIGHT), new BlockHeight(lowest));
+        append(storage, Batches.vote(HEIGHT + lowest));
+      }
+      expectFrom(disk.copy(), lowest);
+      SimulatedDisk without = disk.copy();
+      for (String name : indexes(without)) {
+        without.remove(name);
+      }
+      expectFrom(without, lowest);
+    }
+  }
+
+  private void damage(Bytes record) throws IOException {
+    for (String name : disk.list()) {
+      byte[] content = disk.content(name).clone();
+      int offset = new String(content, StandardCharsets.ISO_8859_1).indexOf(record.utf8());
+      if (offset >= 0) {
+        content[offset] ^= 1;
+        disk.overwrite(name, content);
+      }
+    }
+  }
+
+  private static void expectFrom(SimulatedDisk disk, int lowest) throws IOException {
+    try (DiskStorage storage = open(disk)) {
+      storage.recover();
+      assertEquals(Optional.of(new BlockHeight(lowest)), storage.lowestDecided());
+      for (int height = lowest; height <= HEIGHT; height++) {
+        assertEquals(
+            Optional.of(new StoredBlock(Batches.blockBytes(height), Batches.proof(height))),
+            storage.decided(new BlockHeight(height)));
+      }
+      new ClosedLog(disk).check(storage, bytes -> {});
+    }
   }
 
   /** A storage as the first release left it. */
