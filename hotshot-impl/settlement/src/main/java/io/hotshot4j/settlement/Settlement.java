@@ -355,6 +355,14 @@ public final class Settlement implements NodeExtension {
     return guard.reason().isEmpty();
   }
 
+  /**
+   * Returns the roots that L1 showed when this process ended the hold after a forced rejoin, or
+   * none. They can confirm a restored root if no member is left to {@link #confirm} it.
+   */
+  public Map<BlockHeight, Hash> rootsAfterHold() {
+    return guard.rootsAfterHold();
+  }
+
   Optional<Members> members() {
     return members;
   }

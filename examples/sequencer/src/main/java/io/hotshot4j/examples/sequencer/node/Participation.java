@@ -223,7 +223,12 @@ final class Participation implements NodeExtension {
     }
     if (Retainer.needsSnapshots(settings, state)
         && application instanceof SnapshotApplication able) {
-      TreeCheck check = new TreeCheck(run.file(TreeCheck.FILE), run.storage(), database.chain());
+      TreeCheck check =
+          new TreeCheck(
+              run.file(TreeCheck.FILE),
+              run.storage(),
+              database.chain(),
+              settlement::rootsAfterHold);
       treeCheck = Optional.of(check);
       SnapshotTrees trees = new SnapshotTrees(run.storage(), database.chain());
       snapshotTrees = Optional.of(trees);

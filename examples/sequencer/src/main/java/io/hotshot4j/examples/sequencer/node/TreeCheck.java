@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.settlement.Settlement;
@@ -13,10 +14,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +44,9 @@ final class TreeCheck {
   private final ConsensusStorage storage;
   private final ChainReader chain;
 
+  /** Gives {@link Settlement#rootsAfterHold}. */
+  private final Supplier<Map<BlockHeight, Hash>> settled;
+
   // Guarded by this.
   private boolean isConfirmed;
   private boolean isFromPeer;
@@ -58,7 +64,12 @@ final class TreeCheck {
     boolean confirm(Block block) throws IOException, InterruptedException;
   }
 
-  TreeCheck(Optional<Path> file, ConsensusStorage storage, ChainReader chain) {
+  TreeCheck(
+      Optional<Path> file,
+      ConsensusStorage storage,
+      ChainReader chain,
+      Supplier<Map<BlockHeight, Hash>> settled) {
+    this.settled = settled;
     this.file = file;
     this.storage = storage;
     this.chain = chain;
@@ -135,10 +146,28 @@ final class TreeCheck {
     return thread::shutdownNow;
   }
 
+  /**
+   * Backups of release 4 lack the confirmation, so no restored member could give it to another. A
+   * peer's tree always needs the members, because a provider may lie too.
+   */
+  private synchronized boolean confirmFromL1() throws IOException {
+    for (Map.Entry<BlockHeight, Hash> root : settled.get().entrySet()) {
+      long height = root.getKey().value();
+      if (!isFromPeer
+          && height >= Math.max(chain.oldest(), chain.provableFrom())
+          && height <= chain.height()
+          && chain.treeBelow(height).root().equals(root.getValue())) {
+        confirm(height);
+        LOG.info("L1 has confirmed the block tree at block {}", height);
+      }
+    }
+    return isConfirmed;
+  }
+
   void attempt(Members members) {
     try {
       Optional<Block> latest = isConfirmed() ? Optional.empty() : chain.headerAt(chain.height());
-      if (latest.isEmpty()) {
+      if (latest.isEmpty() || confirmFromL1()) {
         return;
       }
       canMembersSign = members.confirm(latest.get());

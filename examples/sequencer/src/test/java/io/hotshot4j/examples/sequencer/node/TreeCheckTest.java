@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.state.SampleChains;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.storage.FileStorage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +27,7 @@ class TreeCheckTest {
   @AutoClose private FileStorage storage;
   @AutoClose private QueryDatabase database;
   private TreeCheck check;
+  private Map<BlockHeight, Hash> settled = Map.of();
 
   @BeforeEach
   void start() throws IOException {
@@ -40,11 +44,28 @@ class TreeCheckTest {
 
   private TreeCheck reopened() {
     return new TreeCheck(
-        Optional.of(directory.resolve(TreeCheck.FILE)), storage, database.reader());
+        Optional.of(directory.resolve(TreeCheck.FILE)), storage, database.reader(), () -> settled);
   }
 
   private static Block block(int height) {
     return SampleChains.blocks(height).get(height - 1).block();
+  }
+
+  @Test
+  void l1ConfirmsTheTreeOfABackupButNotThatOfAPeer() throws IOException {
+    Files.delete(directory.resolve(TreeCheck.FILE));
+    check = reopened();
+    settled = Map.of(new BlockHeight(5), Hash.ZERO, new BlockHeight(9), Hash.ZERO);
+    check.attempt(block -> false);
+    assertFalse(check.isConfirmed());
+
+    settled = Map.of(new BlockHeight(5), database.treeBelow(5).root());
+    check.attempt(block -> false);
+    assertTrue(reopened().isConfirmed());
+
+    check.beforeRestore(block(5));
+    check.attempt(block -> false);
+    assertFalse(check.isConfirmed());
   }
 
   @Test

@@ -7,14 +7,20 @@ import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +39,7 @@ public final class ChainGuard implements SigningHold {
   private volatile KnownLightClients known = new KnownLightClients();
   private volatile boolean hasProvider;
   private volatile Optional<String> reason = Optional.empty();
+  private volatile Map<BlockHeight, Hash> rootsAfterHold = Map.of();
   private volatile List<Block> locked = List.of();
   private volatile Optional<NodeRun> run = Optional.empty();
   private volatile Optional<HotShotNode> engine = Optional.empty();
@@ -130,6 +137,11 @@ public final class ChainGuard implements SigningHold {
     return known;
   }
 
+  /** Returns the roots of the states on L1 that have ended the last hold. */
+  public Map<BlockHeight, Hash> rootsAfterHold() {
+    return rootsAfterHold;
+  }
+
   List<Block> locked() {
     return locked;
   }
@@ -155,7 +167,12 @@ public final class ChainGuard implements SigningHold {
     run.orElseThrow().restart(HELD + why);
   }
 
-  synchronized void release() throws IOException {
+  synchronized void release(Collection<Newest> states) throws IOException {
+    Map<BlockHeight, Hash> roots = new LinkedHashMap<>();
+    states.stream()
+        .filter(it -> it.height() > 0)
+        .forEach(it -> roots.put(new BlockHeight(it.height()), it.blocks()));
+    rootsAfterHold = Collections.unmodifiableMap(roots);
     known.setHeld(false);
     reason = Optional.empty();
     LOG.info("L1's latest state is in this node's chain, so it signs again");

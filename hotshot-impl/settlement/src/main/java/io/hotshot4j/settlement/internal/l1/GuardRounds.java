@@ -105,7 +105,7 @@ public final class GuardRounds {
       guard.known().addMatch(address);
     }
     hasMatched = true;
-    guard.release();
+    guard.release(highest.values());
   }
 
   /** Reads in the order in which a state moves: the pool, the pending block, the latest one. */

@@ -80,8 +80,10 @@ class ChainGuardTest implements SettledHeights.Source {
     assertHeld(rounds, "restore a newer backup");
     second.latest = NONE;
     assertHeld(rounds, "height 7");
+    assertEquals(Map.of(), guard.rootsAfterHold());
     decided = 7;
     assertReleased(rounds);
+    assertEquals(Map.of(new BlockHeight(7), Hash.ZERO), guard.rootsAfterHold());
   }
 
   @Test
