@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.SigningHold;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.context.RecoveryPlan;
@@ -14,6 +18,7 @@ import io.hotshot4j.sim.kit.FreshSeeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,36 +139,131 @@ class JointRecoveryTest {
         network.submit(2);
         network.run(Duration.ofSeconds(10));
         sawEnd = network.epoch(2) == 2;
-        network.kill(4);
+        if (version == 1) {
+          network.kill(4);
+        }
         run.lose(2, 3);
         network.start(0, 1);
         assertEquals(1, Math.max(network.epoch(0), network.epoch(1)));
         run.recoverByTheGuide();
-        network.start(4);
+        run.restart(4);
         assertTrue(run.decides(0, 20), run::toString);
       }
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void emptyDisksAndALaggingSurvivorRecoverAPrunedChainInALaterEpoch(int version) {
+    try (LostDisks run = new LostDisks(3, 6, 4, Availability.ALL, version)) {
+      QuietNetwork network = run.network;
+      network.options = network.options.withRetainedBlocks(2).withSnapshotEvery(8);
+      run.begin();
+      network.name(network.committee(0, 1, 4, 5));
+      network.require("the change", () -> run.running().allMatch(node -> network.epoch(node) == 2));
+      network.kill(1, 2, 3);
+      for (int block = 0; block < 40; block++) {
+        network.decide(0);
+      }
+      run.lose(4, 5);
+      run.recover(run.plan(), 0, 1, 4, 5);
+      run.recoverByTheGuide();
+      assertFalse(network.machine(4).ledger.blocks.containsKey(1L), "it needed no snapshot");
+    }
+  }
+
+  @Test
+  void aChainWithoutBlocksRecoversFromItsGenesis() {
+    try (LostDisks run = new LostDisks(1, 4, 4, Availability.ALL, 1)) {
+      run.network.start(run.all);
+      run.network.run(Duration.ofSeconds(5));
+      run.network.options = run.network.options.withStartMode(StartMode.EXISTING);
+      run.lose(2, 3);
+      assertHalted(run, 2, "--recover-from 0:");
+      run.recoverByTheGuide();
+    }
+  }
+
+  @Test
+  void theChainContinuesWithoutAPayloadOfWhichTooFewSharesRemain() {
+    try (LostDisks run = new LostDisks(1, 4, 4, Availability.committee(2), 1)) {
+      run.network.options = run.network.options.withRetrieval(false);
+      run.begin();
+      run.network.kill(3);
+      String gone = run.network.decide(0);
+      run.network.options = run.network.options.withRetrieval(true);
+      run.lose(0, 1);
+      run.restart(2, 3);
+      run.recoverByTheGuide();
+      assertFalse(run.network.machine(0).ledger.transactions.contains(gone));
+    }
+  }
+
+  /** A released member that is in every quorum would otherwise time out in the next view. */
+  @Test
+  void theEndOfAHoldPassesNoPauseOrFloor() {
+    AtomicBoolean isHeld = new AtomicBoolean(true);
+    SigningHold hold =
+        new SigningHold() {
+          @Override
+          public Optional<String> atStart(boolean isForced, BlockHeight decided) {
+            return reason(List.of());
+          }
+
+          @Override
+          public Optional<String> reason(List<Block> locked) {
+            return Optional.of("held").filter(any -> isHeld.get());
+          }
+        };
+    try (LostDisks run = halted(3, 2)) {
+      run.running().forEach(node -> run.network.machine(node).hold = Optional.of(hold));
+      run.recover(run.plan(), run.all);
+      run.network.run(Duration.ofSeconds(5));
+      run.running().forEach(node -> run.network.machine(node).recovery = Optional.empty());
+      run.restart(run.all);
+      isHeld.set(false);
+      run.network.run(Duration.ofSeconds(1));
+      assertHalted(run, 0, "signs in views above");
+
+      isHeld.set(true);
+      run.recover(run.plan(), run.all);
+      run.network.run(Duration.ofSeconds(5));
+      isHeld.set(false);
+      run.network.run(Duration.ofSeconds(1));
+      assertTrue(run.decides(0, 20), run::toString);
+    }
+  }
+
   static LongStream seeds() {
     long first = Long.getLong("recovery.first", FreshSeeds.first("joint recovery"));
-    return LongStream.range(first, first + Long.getLong("recovery.seeds", 15));
+    return LongStream.range(first, first + Long.getLong("recovery.seeds", 14));
   }
 
   /** Node 0 survives, and the last node observes until a change makes it a member. */
   @ParameterizedTest
   @MethodSource("seeds")
   void disksAreLostAtAnyMoment(long seed) {
-    int shape = Math.floorMod(seed, 5);
+    int shape = Math.floorMod(seed, 7);
     int members = shape == 1 ? 7 : 4;
     int[] lost = shape == 1 ? new int[] {3, 4, 5} : new int[] {2, 3};
     Dice dice = Dice.of(seed);
-    Availability availability = shape == 2 ? Availability.committee(2) : Availability.ALL;
+    Availability availability =
+        switch (shape) {
+          case 2 -> Availability.committee(2 + dice.below(3));
+          case 6 -> Availability.committee(2);
+          default -> Availability.ALL;
+        };
     try (LostDisks run =
         new LostDisks(seed, members + 1, members, availability, 1 + dice.below(2))) {
       QuietNetwork network = run.network;
       if (shape == 3) {
         network.setStakes(1, 2, 3, 3); // The survivors are blocking, but too light to be joined.
+      }
+      if (shape == 5) {
+        network.setStakes(2, 2, 1, 4); // A lost member is in every quorum.
+      }
+      if (shape == 6) {
+        network.setStakes(2, 2, 3, 3); // The whole DA committee is lost.
       }
       run.begin();
       network.universe.faults.only(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
@@ -42,7 +43,6 @@ final class LostDisks implements AutoCloseable {
     all = IntStream.range(0, nodes).toArray();
     disks = new int[nodes];
     for (int node : all) {
-      ledgers.add(network.machine(node).ledger);
       network.machine(node).onSigned =
           statement -> {
             if (statement.view().value() > 0) {
@@ -53,6 +53,7 @@ final class LostDisks implements AutoCloseable {
   }
 
   LostDisks begin() {
+    Arrays.stream(all).forEach(this::addLedger);
     network.options = network.options.withStartMode(StartMode.FOUNDING);
     network.start(all);
     network.options = network.options.withStartMode(StartMode.EXISTING);
@@ -64,10 +65,17 @@ final class LostDisks implements AutoCloseable {
   void lose(int... nodes) {
     for (int node : nodes) {
       network.machine(node).wipe();
-      ledgers.add(network.machine(node).ledger);
+      addLedger(node);
       disks[node]++;
     }
     network.start(nodes);
+  }
+
+  private void addLedger(int node) {
+    if (network.options.retainedBlocks() != NodeOptions.RETAIN_ALL) {
+      network.machine(node).ledger = network.new SnapshotLedger();
+    }
+    ledgers.add(network.machine(node).ledger);
   }
 
   /** Returns the plan for the highest block of the running members. */

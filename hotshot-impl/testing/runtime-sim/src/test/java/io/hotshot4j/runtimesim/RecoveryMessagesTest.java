@@ -92,6 +92,15 @@ class RecoveryMessagesTest implements InboundHandler, SimTransport.Outgoing {
     }
   }
 
+  @Test
+  void aParticipantThatAnswersButNeverPausesIsNamed() {
+    begin();
+    network.run(Duration.ofSeconds(10));
+    assertEquals(
+        "joint recovery: waiting for " + network.key(1) + " to stop signing in earlier views",
+        run.detail(0));
+  }
+
   private long silentUpTo(int node) {
     return network
         .node(node)

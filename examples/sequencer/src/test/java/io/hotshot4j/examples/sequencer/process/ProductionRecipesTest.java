@@ -164,7 +164,17 @@ class ProductionRecipesTest {
     lost.get(0).run(restore);
     List<Program> waiting = lost.stream().map(member -> member.start(start)).toList();
     waiting.forEach(node -> node.awaitLog("--recover-from"));
-    String advice = lost.get(1).api(API).get("/readyz").toString();
+    // A node that is slow to connect first names the last block of its own storage.
+    lost.get(1).api(API).awaitTransaction(latest);
+    String advice =
+        Eventually.value(
+            "/readyz names the block",
+            () ->
+                lost.get(1)
+                    .api(API)
+                    .get("/readyz")
+                    .map(answer -> answer.body().toString())
+                    .filter(body -> body.contains("--recover-from")));
     String block = advice.replaceFirst("(?s).*--recover-from (\\d+:0x\\w{64}).*", "$1");
     members.forEach(Operator::stop);
     Recipe recover = Recipe.of("recovery.md", "--recover-from");

@@ -149,14 +149,13 @@ public final class JointRecovery implements EpochSink {
     SafetyRecord record = loop.status().record();
     Duration running = Duration.ofNanos(node.nanoTime() - startNanos);
     round.values().removeIf(standing -> !RecoveryRule.counts(standing, record, running));
-    List<PublicKey> missing = missing().stream().map(this::key).toList();
-    if (missing.isEmpty()) {
+    if (missing().isEmpty()) {
       roundResult = finishRound(record);
       roundTicks = 0;
     } else if (++roundTicks > USUAL_TICKS) {
       roundResult =
           "waiting for %s to run with the same --recover-from and --recover-without"
-              .formatted(Reports.names(missing.stream(), missing.size()));
+              .formatted(names(missing()));
     }
     var request = new RecoveryMessage(planHash(), nonce, Optional.empty());
     for (int member : missing()) {
@@ -184,7 +183,13 @@ public final class JointRecovery implements EpochSink {
       loop.call((replica, now) -> replica.skipTo(now, skip.view()));
     }
     change.requestBlocks(1);
-    return "all participants have answered; waiting for the next block";
+    return step instanceof RecoveryRule.Wait wait && !wait.members().isEmpty()
+        ? "waiting for %s to stop signing in earlier views".formatted(names(wait.members()))
+        : "all participants have answered; waiting for the next block";
+  }
+
+  private String names(List<Integer> members) {
+    return Reports.names(members.stream().map(this::key), members.size());
   }
 
   @Override

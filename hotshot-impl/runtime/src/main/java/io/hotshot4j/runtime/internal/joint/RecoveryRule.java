@@ -5,7 +5,9 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.joint.Standing.Kind;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +26,8 @@ final class RecoveryRule {
 
   record Skip(View view) implements Step {}
 
-  record Wait() implements Step {}
+  /** The members have yet to store a floor or pause, or to confirm it from the same start. */
+  record Wait(List<Integer> members) implements Step {}
 
   private RecoveryRule() {}
 
@@ -71,13 +74,18 @@ final class RecoveryRule {
       return new Store(record.withFloor(reached.next()));
     }
     View pause = highest(round.values().stream().map(Standing::awaited));
-    if (round.values().stream().anyMatch(each -> each.kind() == Kind.LOST)
-        || !pause.isAfter(Standing.certified(record))) {
-      return new Wait();
+    List<Integer> lost =
+        round.entrySet().stream()
+            .filter(each -> each.getValue().kind() == Kind.LOST)
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!lost.isEmpty() || !pause.isAfter(Standing.certified(record))) {
+      return new Wait(lost);
     }
     if (pause.isAfter(own.closed())) {
       return new Store(record.withPause(pause));
     }
+    List<Integer> open = new ArrayList<>();
     for (Map.Entry<Integer, Standing> each : round.entrySet()) {
       Standing first = previous.get(each.getKey());
       // Within one start, the closed view never falls.
@@ -85,10 +93,10 @@ final class RecoveryRule {
           || first.kind() == Kind.LOST
           || pause.isAfter(first.closed())
           || !first.start().equals(each.getValue().start())) {
-        return new Wait();
+        open.add(each.getKey());
       }
     }
-    return new Skip(pause.next());
+    return open.isEmpty() ? new Skip(pause.next()) : new Wait(open);
   }
 
   private static View highest(Stream<View> views) {

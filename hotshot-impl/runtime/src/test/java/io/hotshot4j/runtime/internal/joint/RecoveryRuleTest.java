@@ -103,21 +103,21 @@ class RecoveryRuleTest {
 
   @Test
   void survivorsPauseOnceAllHaveRecordsAndOnlyIfOneIsStuck() {
-    assertEquals(new Wait(), step(VOTED, IDLE, FLOORED, LOST));
+    assertEquals(new Wait(List.of(3)), step(VOTED, IDLE, FLOORED, LOST));
     assertEquals(new Store(PAUSED), step(VOTED, IDLE, FLOORED, FLOORED));
-    assertEquals(new Wait(), step(VOTED, IDLE, VOTED.withTimeout(new View(11))));
+    assertEquals(new Wait(List.of()), step(VOTED, IDLE, VOTED.withTimeout(new View(11))));
   }
 
   @Test
   void aSkipNeedsTwoClosedRoundsOfTheSameStarts() {
     assertEquals(new Skip(new View(13)), step(FLOORED, PAUSED, PAUSED));
     assertEquals(new Skip(new View(13)), step(FLOORED, PAUSED, PAUSED.withTimeout(new View(13))));
-    assertEquals(new Wait(), step(FLOORED, PAUSED, VOTED));
-    assertEquals(new Wait(), after(Map.of(), FLOORED, PAUSED, PAUSED));
+    assertEquals(new Wait(List.of(2)), step(FLOORED, PAUSED, VOTED));
+    assertEquals(new Wait(List.of(0, 1, 2)), after(Map.of(), FLOORED, PAUSED, PAUSED));
     Map<Integer, Standing> first = round(FLOORED, PAUSED, VOTED);
-    assertEquals(new Wait(), after(first, FLOORED, PAUSED, PAUSED));
+    assertEquals(new Wait(List.of(2)), after(first, FLOORED, PAUSED, PAUSED));
     first.put(2, Standing.of(PAUSED, false, Hash.parse("0x" + "1".repeat(64))));
-    assertEquals(new Wait(), after(first, FLOORED, PAUSED, PAUSED));
+    assertEquals(new Wait(List.of(2)), after(first, FLOORED, PAUSED, PAUSED));
   }
 
   @Test
