@@ -53,7 +53,6 @@ final class HostProcess implements SimHost.Boot, NodeExtension, Platform, Schedu
   private final SimScheduler tasks;
   private final SimScheduling loops;
   private final List<Runnable> onKill = new ArrayList<>();
-  private UnaryOperator<Transport> transports = UnaryOperator.identity();
   private Function<CryptoSuite, CryptoSuite> suites = Function.identity();
   private @Nullable NodeHome home;
   private @Nullable MirroredDisk disk;
@@ -85,18 +84,12 @@ final class HostProcess implements SimHost.Boot, NodeExtension, Platform, Schedu
         new SimTransport(
             universe, dice.split(), host.hosts.net(), host.index, SimTransport.Outgoing.UNWATCHED);
     onKill.add(transport::kill);
-    return transports.apply(transport);
+    return transport;
   }
 
   @Override
   public List<URI> providers(List<? extends Rpc> providers) {
     return new SharedClient(new L1Client(providers, tasks));
-  }
-
-  @Override
-  public SimHost.Boot transport(UnaryOperator<Transport> wrapper) {
-    transports = wrapper;
-    return this;
   }
 
   @Override

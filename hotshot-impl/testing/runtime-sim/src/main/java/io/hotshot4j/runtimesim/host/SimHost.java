@@ -13,7 +13,6 @@ import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -55,9 +54,6 @@ public final class SimHost {
 
     /** Returns these providers in the form that builders take. */
     List<URI> providers(List<? extends Rpc> providers);
-
-    /** Wraps the node's transports, below all extensions. */
-    Boot transport(UnaryOperator<Transport> wrapper);
 
     /** Wraps the node's whole suite. */
     Boot crypto(UnaryOperator<CryptoSuite> wrapper);
@@ -179,8 +175,7 @@ public final class SimHost {
     SimHosts.unchecked(this::format);
   }
 
-  /** Kills the process, and leaves an empty backend. */
-  public void loseBackend() {
+  private void loseBackend() {
     kill();
     backend = Backend.memory();
   }

@@ -68,7 +68,7 @@ public final class SimScheduler implements Scheduler {
 
   /** Runs a universe until the body returns, ends all tasks, and throws the first violation. */
   public static void run(Universe universe, Dice dice, Body body) {
-    run(universe, dice, Duration.ofSeconds(10), body);
+    run(universe, dice, Duration.ofSeconds(30), body);
   }
 
   static void run(Universe universe, Dice dice, Duration patience, Body body) {
@@ -110,12 +110,10 @@ public final class SimScheduler implements Scheduler {
     return new SimScheduler(universe, dispatcher, resources, random.split(), called);
   }
 
-  /** Ends the process. Its blocked tasks unwind with an error before the next event. */
-  public void kill() {
-    kill(() -> {});
-  }
-
-  /** Like {@link #kill()}, with a step that follows the unwinding before any other task runs. */
+  /**
+   * Ends the process. Its blocked tasks unwind with an error, and the cleanup follows, before any
+   * other task runs.
+   */
   public void kill(Runnable cleanup) {
     isKilled = true;
     for (Wait wait : waits) {

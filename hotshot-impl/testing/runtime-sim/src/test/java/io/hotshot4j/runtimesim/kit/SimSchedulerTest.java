@@ -60,7 +60,7 @@ class SimSchedulerTest {
           var stopped = time.start("d", () -> sleep(time, 2));
           sleep(time, 1);
           paused.pause(ofSeconds(4));
-          killed.kill();
+          killed.kill(() -> {});
           stopped.stop();
           assertThrows(
               TimeoutException.class, () -> time.await(new CompletableFuture<>(), ofSeconds(9)));
@@ -73,7 +73,7 @@ class SimSchedulerTest {
     run(
         time -> {
           SimScheduler other = time.process("other");
-          time.after(ofSeconds(1), other::kill);
+          time.after(ofSeconds(1), () -> other.kill(() -> {}));
           assertThrows(SimScheduler.Gone.class, () -> other.join(new CompletableFuture<>()));
           assertEquals(ofSeconds(1).toNanos(), time.nanoTime());
         });
