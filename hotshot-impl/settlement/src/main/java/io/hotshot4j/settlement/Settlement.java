@@ -196,7 +196,6 @@ public final class Settlement implements NodeExtension {
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
     latestEngine = Optional.of(engine);
-    guard.attach(engine);
     if (run.genesis().availability().isDispersed()) {
       return;
     }

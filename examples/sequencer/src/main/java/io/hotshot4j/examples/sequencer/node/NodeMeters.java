@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.sequencer.http.L1Report;
@@ -32,7 +31,7 @@ final class NodeMeters {
   /** Registers the metrics. They are read from the node at each scrape. */
   NodeMeters(NodeGateway node, Supplier<Optional<MeshStatus>> mesh) {
     this.node = node;
-    engine = new HotShotMeters(node::status, () -> node.readiness().ready(), () -> epoch(node));
+    engine = new HotShotMeters(node::status, () -> node.readiness().ready(), node::epochStatus);
     engine.bindTo(meters.registry());
     HotShotMeters.ofEthereum(
             () -> L1Meters.of(node.l1Position(), L1Report.statusOf(node), Instant.now()))
@@ -93,27 +92,6 @@ final class NodeMeters {
         .flatMap(now -> node.activity().members(now, node.key()).stream())
         .filter(MemberActivity::present)
         .count();
-  }
-
-  /** The engine's status, except that a sequencer may have more to do before it leaves. */
-  private record Status(
-      Membership membership,
-      Optional<Change> change,
-      boolean mayLeave,
-      boolean isSupported,
-      long decidedByCommitVotes)
-      implements EpochStatus {}
-
-  private static Optional<EpochStatus> epoch(NodeGateway node) {
-    return node.epochStatus()
-        .map(
-            now ->
-                new Status(
-                    now.membership(),
-                    now.change(),
-                    node.mayLeave(),
-                    now.isSupported(),
-                    now.decidedByCommitVotes()));
   }
 
   void onEvent(NodeEvent event) {

@@ -17,7 +17,6 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.Arrival;
-import io.hotshot4j.support.internal.text.Problems;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +46,7 @@ public final class ApplicationLane {
   // On the lane only.
   private final States states;
   private final StateReads reads;
+  private final Failures failures;
   private BlockHeight applied = BlockHeight.GENESIS;
 
   private record Vote(long failedViews, BooleanSupplier abandoned) implements VoteContext {
@@ -82,6 +82,7 @@ public final class ApplicationLane {
     this.reads = new StateReads(lane);
     this.replica = replica;
     this.trouble = context.trouble();
+    this.failures = new Failures(trouble, scheduling::nanoTime);
     this.execution = execution;
     this.effective = effective(context.application());
     this.recheck = new PoolRecheck(context);
@@ -191,7 +192,7 @@ public final class ApplicationLane {
         (verdict, failure) -> {
           builder.onVerdict(block.header(), parent, verdict);
           if (verdict == null) {
-            trouble.accept("validation of " + block + " failed: " + Problems.describe(failure));
+            failures.onFailure("validation of " + block, failure);
             failed.run();
           } else if (!onVerdict(block, payload, verdict)
               && !effect.checkClock() // The block is certified, or was accepted before a restore.

@@ -19,7 +19,6 @@ import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.pool.Priorities;
 import io.hotshot4j.runtime.internal.verify.Arrival;
-import io.hotshot4j.support.internal.text.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +47,7 @@ final class BlockBuilder {
   private final Scheduling scheduling;
   private final Supplier<NetworkTime> time;
   private final StateReads reads;
+  private final Failures failures;
   private final BlockMaker maker;
   private final EpochRules epochs;
   private final StateChanges changes = new StateChanges();
@@ -69,6 +69,7 @@ final class BlockBuilder {
       StateReads reads) {
     this.reads = reads;
     this.context = context;
+    this.failures = new Failures(context.trouble(), scheduling::nanoTime);
     this.screening = context.application().screening();
     this.validation = validation;
     this.genesis = genesis;
@@ -152,12 +153,8 @@ final class BlockBuilder {
           (draft, failure) -> {
             context.pool().onBuilt(pending, draft == null ? Payload.EMPTY : draft.payload());
             if (draft == null) {
-              fail(
-                  "building the block for view "
-                      + effect.view()
-                      + " failed: "
-                      + Problems.describe(failure),
-                  parent);
+              failures.onFailure("building the block for view " + effect.view(), failure);
+              substituteOr(parent, this::answerEmpty);
             } else {
               finish(draft, empty, end, parent);
             }
@@ -174,7 +171,8 @@ final class BlockBuilder {
         header = maker.header(draft, empty.timestampMillis(), end);
         asBuilt = maker.built(effect, header, draft.payload());
       } catch (IllegalArgumentException e) {
-        fail(String.valueOf(e.getMessage()), parent);
+        context.trouble().accept(String.valueOf(e.getMessage()));
+        substituteOr(parent, this::answerEmpty);
         return;
       }
       if (header.equals(empty)) {
@@ -254,11 +252,6 @@ final class BlockBuilder {
             }
           },
           discarded);
-    }
-
-    private void fail(String problem, States.State parent) {
-      context.trouble().accept(problem);
-      substituteOr(parent, this::answerEmpty);
     }
 
     /** Answers with the best block that is available when the time is up. Any thread. */

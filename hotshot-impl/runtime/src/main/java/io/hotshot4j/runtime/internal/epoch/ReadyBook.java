@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -243,8 +244,16 @@ public final class ReadyBook {
    * Returns why the host holds back an end: without those that it discounts, no quorum is ready.
    */
   public Optional<String> heldBack(NextEpoch next) {
+    return heldBack(next, any -> true);
+  }
+
+  private Optional<String> heldBack(NextEpoch next, Predicate<Committee> matters) {
     return heldBack("current", membership.committee(), next)
-        .or(() -> heldBack("next", next.committee(), next));
+        .filter(any -> matters.test(membership.committee()))
+        .or(
+            () ->
+                heldBack("next", next.committee(), next)
+                    .filter(any -> matters.test(next.committee())));
   }
 
   private Optional<String> heldBack(String which, Committee committee, NextEpoch next) {
@@ -266,14 +275,12 @@ public final class ReadyBook {
   }
 
   /**
-   * Returns why a member must not announce that it is ready. One that is discounted waits until the
-   * others suffice, because peers may not know that it does not count.
+   * Returns why a member must not announce that it is ready. One that is discounted in a committee
+   * waits until the others suffice there, because peers may not know that it does not count.
    */
   public Optional<String> objectionToAnnouncing(PublicKey member, Committee named) {
-    return Stream.of(membership.committee(), named)
-            .anyMatch(it -> discounted.apply(it).containsKey(member))
-        ? heldBack(NextEpoch.of(membership.protocolVersion(), named))
-        : Optional.empty();
+    NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
+    return heldBack(next, committee -> discounted.apply(committee).containsKey(member));
   }
 
   private Optional<Objection> objection(NextEpoch next, Set<PublicKey> ready) {

@@ -22,6 +22,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.runtime.internal.epoch.ReadyBook.Objection;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
@@ -46,8 +47,14 @@ class ReadinessRuleTest {
   private static final StateRef STATE = StateRef.of(Hash.ZERO);
 
   private long now;
+  private Map<Committee, Map<PublicKey, String>> discounted = Map.of();
   private final ReadyBook book =
-      new ReadyBook(FIRST, Chains.CRYPTO.verifier(), PATIENCE, () -> now, any -> Map.of());
+      new ReadyBook(
+          FIRST,
+          Chains.CRYPTO.verifier(),
+          PATIENCE,
+          () -> now,
+          it -> discounted.getOrDefault(it, Map.of()));
   private final List<EpochMessage> broadcast = new ArrayList<>();
   private final EndingBlocks rules =
       new EndingBlocks(
@@ -92,6 +99,18 @@ class ReadinessRuleTest {
   private void announce(NextEpoch next, int... members) {
     Arrays.stream(members)
         .forEach(member -> assertTrue(book.add(peer(member), ready(member, next))));
+  }
+
+  @Test
+  void aMemberDoesNotWaitForAQuorumThatNeedsItsOwnAnnouncement() {
+    discounted = Map.of(FIRST.committee(), Map.of(key(2), "old"), NAMED, Map.of(key(5), "new"));
+    announce(NEXT, 0, 3, 4);
+    assertTrue(book.objectionToAnnouncing(key(2), NAMED).isPresent());
+    announce(NEXT, 1);
+    assertEquals(Optional.empty(), book.objectionToAnnouncing(key(2), NAMED));
+    assertTrue(book.objectionToAnnouncing(key(5), NAMED).isPresent());
+    announce(NEXT, 2);
+    assertEquals(Optional.empty(), book.heldBack(NEXT));
   }
 
   @Test

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -204,7 +205,8 @@ final class EndCollector {
     } else if (signers.isPresent()
         && chain.committees().apply(end.next()).isPresent()
         && tried.add(end)) {
-      List.copyOf(file.roots(end)).forEach(kept -> adopt(end, kept, file.peek(end)));
+      List.copyOf(file.roots(end))
+          .forEach(kept -> adopt(end, kept, file.peek(end), this::isCredible));
     }
   }
 
@@ -218,20 +220,22 @@ final class EndCollector {
                 chain.committees().apply(end).map(it -> new StateCertificate(genesis, state, it)));
   }
 
-  /** Accepts a root that this node cannot compute, if it or another honest member has signed it. */
-  private void adopt(Epoch end, Hash root, List<EthereumSignature> signatures) {
-    if (lacking.contains(end) && !open.containsKey(end)) {
+  /** Accepts a root that this node has not computed, if enough members have signed it. */
+  private void adopt(
+      Epoch end,
+      Hash root,
+      List<EthereumSignature> signatures,
+      Predicate<StateCertificate> enough) {
+    if (!open.containsKey(end)) {
       unsigned(end, root)
-          .filter(trial -> vouch(trial, signatures))
+          .filter(trial -> signatures.stream().anyMatch(it -> trial.add(it) && enough.test(trial)))
           .flatMap(any -> unsigned(end, root))
           .ifPresent(certificate -> open(end, certificate));
     }
   }
 
-  private boolean vouch(StateCertificate trial, List<EthereumSignature> signatures) {
-    return signatures.stream()
-        .anyMatch(
-            it -> trial.add(it) && (trial.hasHonestSigner() || trial.isSignedBy(key.address())));
+  private boolean isCredible(StateCertificate certificate) {
+    return certificate.hasHonestSigner() || certificate.isSignedBy(key.address());
   }
 
   private void open(Epoch end, StateCertificate certificate) {
@@ -313,7 +317,10 @@ final class EndCollector {
         && message instanceof SignedState some
         && lacking.contains(end)
         && some.signatures().size() <= membership(end).committee().size()) {
-      adopt(end, some.root(), some.signatures());
+      // If a node that merely lags signed a peer's root, less than a quorum could forge an end.
+      Predicate<StateCertificate> enough =
+          isOutOfReach(end) ? this::isCredible : StateCertificate::isComplete;
+      adopt(end, some.root(), some.signatures(), enough);
       collect(end, some.signatures());
     }
   }

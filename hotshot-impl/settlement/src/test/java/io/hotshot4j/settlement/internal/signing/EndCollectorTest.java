@@ -58,6 +58,7 @@ class EndCollectorTest {
   private final Map<Epoch, FinalizedState> states = new HashMap<>();
   private int sent;
   private final Set<Integer> pruned = new HashSet<>();
+  private final Set<Integer> lagging = new HashSet<>();
   private final Set<PeerId> withholding = new HashSet<>();
   private final Set<PeerId> ofRelease4 = new HashSet<>();
   private int lostPercent = 20;
@@ -79,7 +80,7 @@ class EndCollectorTest {
                   epoch -> Optional.ofNullable(committees.get(epoch)),
                   block ->
                       Optional.of(block.header().stateCommitment())
-                          .filter(root -> !pruned.contains(number)),
+                          .filter(root -> !pruned.contains(number) && !lagging.contains(number)),
                   unknown -> Optional.empty()),
               key(number),
               new SignatureFile(Optional.of(file(number))),
@@ -224,10 +225,22 @@ class EndCollectorTest {
   }
 
   @Test
-  void aRootThatOnlyOneMemberHasSignedIsRefused() throws IOException {
+  void aPeersRootNeedsOverAThirdAndAQuorumIfTheNodeMayStillComputeIt() throws IOException {
     pruned.add(0);
     start(0);
     change(keys(4, 5));
+    assertRefusesRootSignedBy(3, 3, 4);
+    pruned.clear();
+    lagging.addAll(List.of(0, 4));
+    assertRefusesRootSignedBy(2, 3);
+    lagging.remove(0);
+    start(1, 2, 4);
+    run();
+    assertServes(0, FIRST);
+    assertServes(4, FIRST);
+  }
+
+  private void assertRefusesRootSignedBy(Integer... signers) {
     Hash forged =
         FinalizedState.at(chain.epochs().latest().root(), Hash.ZERO, committee(keys(4, 5)).hash())
             .signingHash(chain.genesis().hash());
@@ -235,7 +248,7 @@ class EndCollectorTest {
         0,
         3,
         new Message.SignedState(
-            FIRST, Hash.ZERO, Stream.of(3, 3, 4).map(it -> key(it).sign(forged)).toList()));
+            FIRST, Hash.ZERO, Stream.of(signers).map(it -> key(it).sign(forged)).toList()));
     node(0).tick();
     assertEquals(Optional.empty(), node(0).collector.signatures(FIRST));
   }
@@ -472,19 +485,6 @@ class EndCollectorTest {
     committees.put(SECOND, committee(keys(1, 5)));
     run();
     assertMayLeave(0);
-  }
-
-  @Test
-  void aFloodFromNonMembersIsBoundedAndKeepsNoMemberOut() {
-    Inbox inbox = new Inbox();
-    inbox.admit(chain.genesis().committee());
-    for (int i = 0; i < 1000; i++) {
-      inbox.offer(PeerId.of(new byte[] {(byte) i}), new Message.Fetch(FIRST).encoded().toFrame());
-    }
-    inbox.offer(peer(0), new Message.Poll(FIRST).encoded().toFrame());
-    List<Inbox.Received> received = inbox.drain();
-    assertEquals(17, received.size());
-    assertEquals(new Inbox.Received(peer(0), true, new Message.Poll(FIRST)), received.get(16));
   }
 
   private Receipt receipt(int signer, Epoch end, Epoch from) {

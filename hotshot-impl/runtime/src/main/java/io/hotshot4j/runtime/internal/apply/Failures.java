@@ -1,0 +1,34 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import io.hotshot4j.support.internal.text.Problems;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the failures of one kind of call. A cause is repeated at most every 10 s, because an
+ * outdated application fails for every block. On the application lane.
+ */
+final class Failures {
+  private static final long PAUSE_NANOS = 10_000_000_000L;
+
+  private final Consumer<String> trouble;
+  private final LongSupplier nanoTime;
+  private @Nullable String reported;
+  private long reportedNanos;
+
+  Failures(Consumer<String> trouble, LongSupplier nanoTime) {
+    this.trouble = trouble;
+    this.nanoTime = nanoTime;
+  }
+
+  void onFailure(String call, @Nullable Throwable failure) {
+    String cause = Problems.describe(failure);
+    long now = nanoTime.getAsLong();
+    if (!cause.equals(reported) || now - reportedNanos >= PAUSE_NANOS) {
+      reported = cause;
+      reportedNanos = now;
+      trouble.accept(call + " failed: " + cause);
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FailuresTest {
+  private long nanos;
+
+  @Test
+  void aCauseIsRepeatedOnlyAfterAPause() {
+    List<String> lines = new ArrayList<>();
+    Failures failures = new Failures(lines::add, () -> nanos);
+    failures.onFailure("1", new IOException("old"));
+    failures.onFailure("2", new IOException("old"));
+    failures.onFailure("3", new IOException("full"));
+    nanos = 10_000_000_000L;
+    failures.onFailure("4", new IOException("full"));
+    assertEquals(List.of("1 failed: old", "3 failed: full", "4 failed: full"), lines);
+  }
+}

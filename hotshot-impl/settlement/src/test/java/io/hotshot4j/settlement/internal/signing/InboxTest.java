@@ -1,0 +1,26 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.transport.PeerId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InboxTest {
+  @Test
+  void aFloodFromNonMembersIsBoundedAndKeepsNoMemberOut() {
+    PeerId member = SampleChain.KEYS.get(0).publicKey().toPeerId();
+    Inbox inbox = new Inbox();
+    inbox.admit(new SampleChain().genesis().committee());
+    for (int i = 0; i < 1000; i++) {
+      inbox.offer(
+          PeerId.of(new byte[] {(byte) i}), new Message.Fetch(Epoch.FIRST).encoded().toFrame());
+    }
+    inbox.offer(member, new Message.Poll(Epoch.FIRST).encoded().toFrame());
+    List<Inbox.Received> received = inbox.drain();
+    assertEquals(17, received.size());
+    assertEquals(new Inbox.Received(member, true, new Message.Poll(Epoch.FIRST)), received.get(16));
+  }
+}
