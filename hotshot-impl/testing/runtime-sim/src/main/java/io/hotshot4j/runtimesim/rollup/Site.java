@@ -159,7 +159,9 @@ final class Site {
     StateBuilder<?> state = boot.node(world.workload.machine(version)).genesis(world.genesis);
     state.options(it -> it.withStartMode(mode));
     if (prunes) {
-      state.options(it -> it.withSnapshotEvery(8).withRetainedBlocks(8));
+      state.options(
+          it ->
+              it.withSnapshotEvery(world.retainedBlocks).withRetainedBlocks(world.retainedBlocks));
     }
     state.engine(it -> it.forceRejoin(isForced).changePatience(CHANGE_PATIENCE).commitVotes(true));
     state.engine(recovery);

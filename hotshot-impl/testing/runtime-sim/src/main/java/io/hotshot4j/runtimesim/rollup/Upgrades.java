@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 
 /** Upgrades the machine and the state rules by the guide. */
 record Upgrades(World world, Operator operator, Changes changes) {
-  void upgrade() throws IOException, InterruptedException {
+  void upgrade() throws InterruptedException {
     if (install()) {
       awaitSwitch();
       world.count(Event.UPGRADE);
@@ -45,7 +45,7 @@ record Upgrades(World world, Operator operator, Changes changes) {
   }
 
   /** The switch needs approvals only if a member is faulty or gone. */
-  private void awaitSwitch() throws IOException, InterruptedException {
+  void awaitSwitch() throws InterruptedException {
     for (int next = 2; next <= world.release; next++) {
       int version = next;
       BooleanSupplier isDone =

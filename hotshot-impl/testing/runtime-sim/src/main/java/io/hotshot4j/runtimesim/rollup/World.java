@@ -59,6 +59,7 @@ final class World {
   final List<Site> sites = new ArrayList<>();
   final List<ModelProvider> providers = new ArrayList<>();
   final Optional<Duration> interval;
+  final long retainedBlocks;
 
   /** The founder that is faulty if any is, and a second machine with its key. */
   final Site suspect;
@@ -98,6 +99,7 @@ final class World {
     hosts = new SimHosts(universe, time, dice.split(), keys);
     l1 = new ModelL1(time, Duration.ofSeconds(dice.pick(List.of(4, 12, 12))), 2 + dice.below(3), 1);
     interval = dice.chance(0.5) ? Optional.empty() : Optional.of(seconds(10, 30));
+    retainedBlocks = dice.between(3, 10);
     double pruning = dice.pick(List.of(0.0, 0.5, 1.0, 1.0));
     for (int i = 0; i < keys.size(); i++) {
       sites.add(new Site(this, i, hosts.get(i), dice.chance(pruning)));

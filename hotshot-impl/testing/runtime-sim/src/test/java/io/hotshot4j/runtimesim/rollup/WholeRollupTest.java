@@ -67,6 +67,7 @@ class WholeRollupTest {
           Map<Site, Long> next = new LinkedHashMap<>();
           Stream.of(2, 3, 5, 6).forEach(it -> next.put(story.world.sites.get(it), 1L));
           story.changes.change(next, areOutdated ? story.upgrades::install : () -> {});
+          story.upgrades.awaitSwitch();
         };
     Scenes.play(4, new Bank(), scene);
   }
