@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Keeps the nodes running as the guides say. It reacts only to their public signals, and stops a
+ * Keeps the nodes running as the guides say. It knows who the members are, and otherwise only the public signals of the nodes, and stops a
  * former member as soon as one of them allows that.
  */
 final class Operator {
