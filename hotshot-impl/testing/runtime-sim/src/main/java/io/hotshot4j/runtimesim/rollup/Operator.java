@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Keeps the nodes running as the guides say. It knows who the members are, and otherwise only the public signals of the nodes, and stops a
- * former member as soon as one of them allows that.
+ * Keeps the nodes running as the guides say. It knows who the members are, and otherwise only the
+ * public signals of the nodes, and stops a former member as soon as one of them allows that.
  */
 final class Operator {
   private static final Duration ROUND = Duration.ofMillis(500);
