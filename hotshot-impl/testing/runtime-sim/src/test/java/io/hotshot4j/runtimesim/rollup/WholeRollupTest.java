@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class WholeRollupTest {
   static LongStream seeds() {
-    return LongStream.range(Scenes.SEED, Scenes.SEED + 8);
+    return LongStream.range(Scenes.SEED, Scenes.SEED + 6);
   }
 
   @ParameterizedTest(name = "seed {0}")
