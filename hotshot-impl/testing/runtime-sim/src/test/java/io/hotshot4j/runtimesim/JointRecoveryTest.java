@@ -216,6 +216,7 @@ class JointRecoveryTest {
           }
         };
     try (LostDisks run = halted(3, 2)) {
+      assertTrue(run.detail(2).contains(RecoveryPlan.ADVICE), run::toString);
       run.running().forEach(node -> run.network.machine(node).hold = Optional.of(hold));
       run.recover(run.plan(), run.all);
       run.network.run(Duration.ofSeconds(5));

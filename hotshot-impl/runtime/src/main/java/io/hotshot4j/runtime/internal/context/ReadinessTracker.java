@@ -92,9 +92,13 @@ public final class ReadinessTracker {
     return advice;
   }
 
+  /** There is none if the others have less than a third of the stake, or half a quorum. */
   private Optional<String> advice() {
     return replica != null
-            && replica.homecoming().isPresent()
+            && replica
+                .homecoming()
+                .filter(way -> way.reachable() >= Math.max(1, way.quorum() / 2))
+                .isPresent()
             && !replica.record().knowsNoStart()
             && recovery.isEmpty()
             && nanoClock.getAsLong() - decidedNanos >= HALTED_NANOS
@@ -107,6 +111,7 @@ public final class ReadinessTracker {
     if (answer.reason() != Reason.NOT_RUNNING && recovery.isPresent()) {
       return NodeReadiness.of(Reason.REJOINING, recovery.get());
     }
+    String advice = advice().map(text -> "; " + text).orElse("");
     if (answer.reason() == Reason.REJOINING && (waitsForChain() || needsForce())) {
       String start =
           "; no peer has shown a chain yet, so start the members that have it or, "
@@ -120,12 +125,11 @@ public final class ReadinessTracker {
                   .filter(any -> !status.connected())
                   .map(why -> "; " + why)
                   .orElse("")
-              + (waitsForChain() ? start : "")
+              + (waitsForChain() ? start : advice)
               + (needsForce() ? "; " + Reports.IF_NO_QUORUM : ""));
     }
-    Optional<String> advice = advice();
-    if (answer.reason() == Reason.REJOINING && advice.isPresent()) {
-      return NodeReadiness.of(Reason.REJOINING, answer.detail() + "; " + advice.get());
+    if (answer.reason() == Reason.REJOINING) {
+      return NodeReadiness.of(Reason.REJOINING, answer.detail() + advice);
     }
     if (!answer.isReady()) {
       return answer;
