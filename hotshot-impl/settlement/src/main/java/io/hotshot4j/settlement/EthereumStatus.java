@@ -58,8 +58,8 @@ public record EthereumStatus(
     /** The payer's balance does not cover a day at the current gas price. */
     PAYER_LOW("payer"),
     /**
-     * The node signs nothing, because its chain may lack settled blocks. It hides all other
-     * problems.
+     * The node signs no states, and after a forced rejoin nothing at all, because its chain may
+     * lack settled blocks. It hides all other problems.
      */
     SIGNING_HELD("settlement"),
     /** The Ethereum key of this node or another member does not match its seat. */

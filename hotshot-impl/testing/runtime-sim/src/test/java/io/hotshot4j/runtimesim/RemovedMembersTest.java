@@ -10,6 +10,7 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeRemovedException;
 import io.hotshot4j.api.NotAdmittedException;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Payload;
@@ -137,6 +138,20 @@ class RemovedMembersTest {
     network.require(early, () -> isDecided(early));
     network.decide(1);
     assertFalse(isDecided("alone") || isDecided("given up"));
+  }
+
+  @Test
+  void aRejoiningMemberOfALongIdleNetworkAcceptsTransactions() {
+    network.start(0, 1, 2, 3);
+    network.decide(0);
+    network.run(Submitters.HANDOVER);
+    network.options = network.options.withStartMode(StartMode.REJOINING);
+    for (int member = 0; member < 4; member++) {
+      network.kill(member);
+      network.start(member);
+      network.decide(member);
+      network.run(Submitters.HANDOVER);
+    }
   }
 
   @Test

@@ -85,7 +85,7 @@ record StateSignatures(Chain chain, NodeGateway node) {
             forContracts(roster(genesis, FinalizedState.epochAfter(block))).hash());
     if (!node.maySignStates()) {
       throw ApiError.unavailable(
-          "not_running", "this node signs no state now: " + node.readiness().detail());
+          "not_running", "this node signs no state now; see its /readyz and /v0/status/l1");
     }
     if (!node.trustsBlockTree()) { // After the read: a snapshot withdraws the trust first.
       throw Lookups.cannotTell("database", "the members have not confirmed its block tree");

@@ -1,14 +1,9 @@
 package io.hotshot4j.settlement.internal.l1;
 
-import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeStatus;
-import io.hotshot4j.api.Role;
 import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
@@ -26,15 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds a node whose chain may lack settled blocks: after a forced rejoin, or if the first look at
- * a light client has shown a second chain. A {@link GuardRounds} does the looking. One instance
- * serves all runs of a node. Thread-safe.
+ * Holds a node after a forced rejoin. Any other node keeps voting, because no provider may stop
+ * blocks, but signs nothing for contracts while it seems to be on a second chain. A {@link
+ * GuardRounds} reads L1. One instance serves all runs of a node. Thread-safe.
  */
 public final class ChainGuard implements SigningHold {
   private static final Logger LOG = LoggerFactory.getLogger(ChainGuard.class);
   private static final String FILE = "light-clients";
   private static final String HELD =
       "this node signs nothing and accepts no transactions until L1's latest state is shown to be in its chain: ";
+  private static final String NO_STATES = "this node votes, but signs nothing for L1's contracts: ";
 
   private volatile KnownLightClients known = new KnownLightClients();
   private volatile boolean hasProvider;
@@ -42,7 +38,10 @@ public final class ChainGuard implements SigningHold {
   private volatile Map<BlockHeight, Hash> rootsAfterHold = Map.of();
   private volatile List<Block> locked = List.of();
   private volatile Optional<NodeRun> run = Optional.empty();
-  private volatile Optional<HotShotNode> engine = Optional.empty();
+  private volatile Optional<String> contradiction = Optional.empty();
+
+  /** Whether a forced engine has started before the node was known to read L1. */
+  private volatile boolean hasMissedHold;
 
   /** Reads the node's notes, before its engine starts. */
   public void open(NodeRun next) {
@@ -58,32 +57,13 @@ public final class ChainGuard implements SigningHold {
     }
   }
 
-  /** Receives the run's engine. */
-  public void attach(HotShotNode started) {
-    engine = Optional.of(started);
-  }
-
-  /**
-   * Returns a height that the network cannot have passed. A signing member that is in every quorum
-   * has voted for each decided block, and so knows the certificate of its parent.
-   */
-  long mostDecided() {
-    if (engine.isEmpty()) {
-      return Long.MAX_VALUE;
-    }
-    NodeStatus status = engine.orElseThrow().status();
-    Committee committee =
-        engine.orElseThrow().epochs().at(status.decidedHeight().next()).committee();
-    PublicKey self = run.orElseThrow().crypto().signer().publicKey();
-    boolean isNeeded =
-        status.role() == Role.MEMBER
-            && committee.indexOf(self).stream().anyMatch(committee::isInEveryQuorum);
-    return isNeeded ? status.certifiedHeight().value() + 1 : Long.MAX_VALUE;
-  }
-
   /** Durably records that the node reads L1, so that a start without a provider is held too. */
   public void connect() {
     try {
+      if (hasMissedHold && !known.exists()) {
+        known.setHeld(true);
+        explain("it is asking its providers");
+      }
       known.create();
       hasProvider = true;
     } catch (IOException e) {
@@ -103,6 +83,10 @@ public final class ChainGuard implements SigningHold {
   @Override
   public Optional<String> atStart(boolean isForced, BlockHeight decided) {
     locked = List.of();
+    hasMissedHold = isForced && !known.exists();
+    if (known.isSecondChain() && contradiction.isEmpty()) {
+      contradict("it has found that it is on a second chain, and no provider has shown otherwise");
+    }
     if (known.isHeld() || (isForced && known.exists())) {
       if (!hasProvider) {
         explain(
@@ -127,9 +111,13 @@ public final class ChainGuard implements SigningHold {
     return reason;
   }
 
-  /** Returns why the node is held. */
+  /** Returns why the node signs nothing for contracts. */
   public Optional<String> reason() {
-    return reason;
+    return reason.or(() -> contradiction);
+  }
+
+  boolean isHeld() {
+    return reason.isPresent();
   }
 
   /** Returns the node's notes. */
@@ -154,17 +142,38 @@ public final class ChainGuard implements SigningHold {
   }
 
   private synchronized void explain(String why) {
-    if (reason.filter(old -> Problems.isSame(old, HELD + why)).isEmpty()) {
+    if (isNew(reason, HELD + why)) {
       LOG.warn(HELD + "{}", why);
     }
     reason = Optional.of(HELD + why);
   }
 
-  /** Only an engine that starts can be held. */
-  void hold(String why) throws IOException {
-    known.setHeld(true);
-    explain(why);
-    run.orElseThrow().restart(HELD + why);
+  private synchronized void contradict(String why) {
+    if (isNew(contradiction, NO_STATES + why)) {
+      LOG.warn(NO_STATES + "{}", why);
+    }
+    contradiction = Optional.of(NO_STATES + why);
+  }
+
+  private static boolean isNew(Optional<String> before, String now) {
+    return before.filter(old -> Problems.isSame(old, now)).isEmpty();
+  }
+
+  /** Restarts an engine that has missed its hold, because only one that starts can be held. */
+  void onBlocksMissing() {
+    if (hasMissedHold) {
+      reason.ifPresent(run.orElseThrow()::restart);
+    }
+  }
+
+  void onSecondChain(String why) throws IOException {
+    contradict(why);
+    known.setSecondChain(true);
+  }
+
+  synchronized void onMatch() throws IOException {
+    known.setSecondChain(false);
+    contradiction = Optional.empty();
   }
 
   synchronized void release(Collection<Newest> states) throws IOException {
@@ -173,6 +182,7 @@ public final class ChainGuard implements SigningHold {
         .filter(it -> it.height() > 0)
         .forEach(it -> roots.put(new BlockHeight(it.height()), it.blocks()));
     rootsAfterHold = Collections.unmodifiableMap(roots);
+    onMatch();
     known.setHeld(false);
     reason = Optional.empty();
     LOG.info("L1's latest state is in this node's chain, so it signs again");

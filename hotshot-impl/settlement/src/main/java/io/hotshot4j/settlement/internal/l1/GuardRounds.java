@@ -73,15 +73,18 @@ public final class GuardRounds {
   /** Runs a round, and returns whether this run of the node needs another. */
   public boolean run() {
     try {
-      if (guard.reason().isPresent()) {
+      if (guard.isHeld()) {
         tryToRelease();
       } else if (!hasMatched) {
         lookForSecondChain();
       }
     } catch (IOException e) {
       guard.update(explain(e));
+      if (showsMissingBlocks(e)) {
+        guard.onBlocksMissing();
+      }
     }
-    return guard.reason().isPresent() || !hasMatched;
+    return guard.isHeld() || !hasMatched;
   }
 
   /** One current provider must show that nothing is missing, and none the opposite. */
@@ -91,10 +94,10 @@ public final class GuardRounds {
       try {
         requireNothingMissing(provider);
       } catch (IOException e) {
-        switch (L1Fault.of(e).kind()) {
-          case NODE_BEHIND, OTHER_HISTORY, PENDING -> throw e;
-          default -> failures.add(Problems.text(e));
+        if (showsMissingBlocks(e) || L1Fault.of(e).kind() == L1Fault.Kind.PENDING) {
+          throw e;
         }
+        failures.add(Problems.text(e));
       }
     }
     requireHighest();
@@ -200,19 +203,20 @@ public final class GuardRounds {
         .orElse(decided);
   }
 
-  /** The node signs meanwhile. It is held only on evidence that no provider disputes. */
+  /** The node signs states unless there is evidence that no provider disputes. */
   private void lookForSecondChain() throws IOException {
     Optional<IOException> evidence = Optional.empty();
     for (Rpc provider : l1.providers()) {
       try {
         for (EthereumAddress address : configured(provider)) {
           if (!guard.known().matched().contains(address)) {
-            if (!isUnopened(provider, address)) {
+            if (guard.known().isSecondChain() || !isUnopened(provider, address)) {
               match(open(provider, address));
             }
             guard.known().addMatch(address);
           }
         }
+        guard.onMatch();
         hasMatched = true;
         return;
       } catch (IOException e) {
@@ -220,7 +224,7 @@ public final class GuardRounds {
       }
     }
     if (evidence.isPresent()) {
-      guard.hold(explain(evidence.get()));
+      guard.onSecondChain(explain(evidence.get()));
     }
   }
 
@@ -233,14 +237,11 @@ public final class GuardRounds {
 
   private void match(LightClientContract contract) throws IOException {
     Newest state = contract.requireNewest("latest");
-    if (state.height() > guard.mostDecided()) {
-      throw new L1Fault(
-          L1Fault.Kind.OTHER_HISTORY,
-          ("the light client %s is at height %d, which this chain cannot have reached without this"
-                  + " member. Check the light client's address and compare with another provider")
-              .formatted(contract.address(), state.height()));
+    if (guard.known().isSecondChain()) {
+      node.comparison().requireBeforePosting(contract, state); // A provider that lags is no proof.
+    } else {
+      node.comparison().require(contract, state);
     }
-    node.comparison().require(contract, state);
   }
 
   /** The inbox is asked directly, because a backup may be older than the chain's first batch. */
@@ -257,6 +258,11 @@ public final class GuardRounds {
     LightClientContract contract = new LightClientContract(provider, address);
     contract.requireGenesis(node.chain().genesis());
     return contract;
+  }
+
+  private static boolean showsMissingBlocks(IOException failure) {
+    L1Fault.Kind kind = L1Fault.of(failure).kind();
+    return kind == L1Fault.Kind.NODE_BEHIND || kind == L1Fault.Kind.OTHER_HISTORY;
   }
 
   private static String explain(IOException failure) {

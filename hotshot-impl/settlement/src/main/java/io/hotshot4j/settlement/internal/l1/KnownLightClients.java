@@ -19,10 +19,18 @@ import java.util.stream.Stream;
  */
 public final class KnownLightClients {
   private static final String HELD = "held";
+  private static final String SECOND_CHAIN = "second-chain";
   private static final String ADDRESS = "0x\\p{XDigit}{40}";
   private static final Pattern LINE =
       Pattern.compile(
-          HELD + "|matched " + ADDRESS + "|conflict " + ADDRESS + " \\d+ \\d+ \\w+ \\d{1,18}");
+          HELD
+              + "|"
+              + SECOND_CHAIN
+              + "|matched "
+              + ADDRESS
+              + "|conflict "
+              + ADDRESS
+              + " \\d+ \\d+ \\w+ \\d{1,18}");
 
   private final Optional<Path> file;
   private List<String> lines = List.of();
@@ -53,7 +61,9 @@ public final class KnownLightClients {
     store(lines);
   }
 
-  /** Returns whether the node must start held, although it was not forced to rejoin. */
+  /**
+   * Returns whether the node must start held, although it may have voted since its forced rejoin.
+   */
   public synchronized boolean isHeld() {
     return lines.contains(HELD);
   }
@@ -61,6 +71,15 @@ public final class KnownLightClients {
   /** Changes {@link #isHeld}. */
   public void setHeld(boolean isHeld) throws IOException {
     replace(HELD, Optional.of("").filter(any -> isHeld));
+  }
+
+  /** Returns whether the first comparison has found a contradiction, and none has matched since. */
+  synchronized boolean isSecondChain() {
+    return lines.contains(SECOND_CHAIN);
+  }
+
+  void setSecondChain(boolean isSecond) throws IOException {
+    replace(SECOND_CHAIN, Optional.of("").filter(any -> isSecond));
   }
 
   /** Returns the light clients that this chain has agreed with at least once. */

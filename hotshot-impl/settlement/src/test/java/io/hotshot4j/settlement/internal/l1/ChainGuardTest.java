@@ -130,7 +130,7 @@ class ChainGuardTest implements SettledHeights.Source {
   }
 
   @Test
-  void aChainThatBeganAgainIsHeldButALaterLieHoldsNothing() {
+  void aChainThatBeganAgainSignsNoStatesButALaterLieChangesNothing() {
     assertReleased(start(false, true));
     first.latest = new Newest(1, 7, 1, OTHER);
     second.latest = first.latest;
@@ -139,9 +139,39 @@ class ChainGuardTest implements SettledHeights.Source {
     GuardRounds rounds = start(false, true);
     decided = 1;
     assertHeld(rounds, "second chain");
-    assertEquals(1, restarts);
     start(false, false);
     assertTrue(guard.reason().isPresent());
+  }
+
+  @Test
+  void aLieStopsNoVotesAndOneCurrentProviderEndsItsEffect() {
+    first.latest = new Newest(1, 3, 30, OTHER);
+    second.genesis = OTHER;
+    assertHeld(start(false, true), "second chain");
+    assertEquals(0, restarts);
+    GuardRounds rounds = start(false, true);
+    assertEquals(Optional.empty(), guard.atStart(false, new BlockHeight(decided)));
+    second.genesis = first.genesis;
+    second.lags = true;
+    assertHeld(rounds, "second chain");
+    second.lags = false;
+    second.latest = at(3);
+    assertReleased(rounds);
+    start(false, false);
+    assertEquals(Optional.empty(), guard.reason());
+  }
+
+  @Test
+  void aForcedNodeThatConnectsOnlyAfterItsStartIsHeldFromThen() {
+    GuardRounds rounds = start(true, false);
+    guard.connect();
+    assertTrue(guard.reason().isPresent());
+    first.latest = at(6);
+    assertHeld(rounds, "height 6");
+    assertEquals(1, restarts);
+    assertHeld(start(false, true), "height 6");
+    assertTrue(guard.reason(List.of()).isPresent());
+    assertEquals(1, restarts);
   }
 
   @Test
