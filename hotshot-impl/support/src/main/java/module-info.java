@@ -21,6 +21,7 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.node,
       io.hotshot4j.query,
+      io.hotshot4j.runtimesim,
       io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.storage,

@@ -222,7 +222,7 @@ public final class L1Follower implements L1Source {
   }
 
   /** Polls when the interval has passed or the position has moved, and asks for blocks. */
-  private final class Rounds implements Worker.Round {
+  private final class Rounds implements Scheduler.Round {
     private final HotShotNode engine;
     private final Signing run;
     private final Scheduler time;

@@ -1,5 +1,6 @@
 package io.hotshot4j.settlement;
 
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Bridge;
@@ -77,7 +78,7 @@ final class Settling implements NodeExtension {
     return followed.isPresent() && followed.equals(settings.inbox().map(EthereumAddress::bytes));
   }
 
-  private final class Rounds implements Worker.Round, AutoCloseable {
+  private final class Rounds implements Scheduler.Round, AutoCloseable {
     private final Settlement settlement;
     private final Optional<ChainKind> kind;
     private volatile Optional<LightClient> client = Optional.empty();

@@ -127,7 +127,7 @@ public final class StakedMembers implements NodeExtension {
       hasStarted = true;
     }
     LOG.info("taking the members from the stake table {}", table);
-    Worker.Round poll =
+    Scheduler.Round poll =
         () -> {
           reader.poll(
               l1,
@@ -166,7 +166,7 @@ public final class StakedMembers implements NodeExtension {
   }
 
   /** Runs the agreement for one engine, and logs what changes. */
-  private final class Rounds implements Worker.Round, Agreement.Host {
+  private final class Rounds implements Scheduler.Round, Agreement.Host {
     private final HotShotNode engine;
     private final SeatChannel transport;
     private final Optional<Settlement> settlement;

@@ -98,8 +98,12 @@ final class HostRules {
   private static boolean maySign(JavaClass type, String root) {
     String name = type.getName();
     return name.startsWith(root + ".runtime.internal.attest.")
-        // The spy in front of a simulated node's key, called by the attest lane.
+        // The spies in front of a simulated node's key, called by the attest lane.
         || name.startsWith(root + ".runtimesim.node.SimSigner")
+        || name.startsWith(root + ".runtimesim.host.KnownSignatures")
+        || name.startsWith(root + ".runtimesim.rollup.Probe")
+        // A simulated faulty member.
+        || name.equals(root + ".runtimesim.rollup.Liar")
         || name.startsWith(root + ".testkit.")
         // A request to a state machine counts nowhere in consensus.
         || name.equals(root + ".state.internal.wire.Envelope")

@@ -81,7 +81,7 @@ enum Part {
   SETTLEMENT(
       "hotshot-impl/settlement",
       "settlement..",
-      List.of(API, TRANSPORT, CRYPTO, LIGHT, NODE, L1, SUPPORT),
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, LIGHT, NODE, L1, SUPPORT),
       List.of("org.slf4j..")),
   STATE(
       "hotshot-impl/state",

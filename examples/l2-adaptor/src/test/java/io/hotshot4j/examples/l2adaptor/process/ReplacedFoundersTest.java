@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
@@ -189,7 +190,7 @@ class ReplacedFoundersTest {
 
   private Worker load() {
     Duration pause = Duration.ofMillis(200);
-    Worker.Round transfer =
+    Scheduler.Round transfer =
         () -> {
           try {
             String raw = "0x" + USER.transfer(sent.get()).encoded().toHex();

@@ -1,5 +1,6 @@
 package io.hotshot4j.support.internal.thread;
 
+import io.hotshot4j.support.internal.time.Scheduler.Round;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
 import java.util.function.Function;
@@ -12,13 +13,6 @@ public final class Worker implements AutoCloseable {
   private final String name;
   private volatile Scheduler.Task task = () -> {};
   private volatile boolean closed;
-
-  /** One round of work. */
-  @FunctionalInterface
-  public interface Round {
-    /** Runs the round and returns the delay before the next one. */
-    Duration run() throws InterruptedException;
-  }
 
   /**
    * Creates a worker with a thread of this name. {@code failed} receives any exception that a round

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.host;
 
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.StateBackend;
@@ -210,14 +211,14 @@ public final class SimHost {
     SimHosts.unchecked(
         () -> {
           ending.releaseFiles(losesPower);
-          Files.move(directory, aside);
+          DurableFiles.rename(directory, aside);
         });
     ending.kill(
         () -> {
           SimHosts.unchecked(
               () -> {
                 SimHosts.delete(directory);
-                Files.move(aside, directory);
+                DurableFiles.rename(aside, directory);
               });
           gone.complete(true);
         });

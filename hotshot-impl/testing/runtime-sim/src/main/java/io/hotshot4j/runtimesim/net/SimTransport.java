@@ -36,13 +36,15 @@ public final class SimTransport implements Transport {
   /** Sees every frame before it leaves. */
   public interface Outgoing {
     /** Lets every frame leave. */
-    Outgoing UNWATCHED = frame -> true;
+    Outgoing UNWATCHED = new Outgoing() { @Override public boolean leaves(ByteBuffer frame) { return true; }
+
+ @Override public void left() {} };
 
     /** False if the process dies before the frame is out. */
     boolean leaves(ByteBuffer frame);
 
     /** The frame is out. */
-    default void left() {}
+    void left();
 
     /** The node has given the transport the end of an epoch. */
     default void onEpochEnd(ByteBuffer end) {}

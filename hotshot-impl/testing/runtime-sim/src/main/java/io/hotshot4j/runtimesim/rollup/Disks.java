@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.rollup;
 
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
@@ -114,9 +115,9 @@ final class Disks {
 
   /** Returns the restored height. The tools refuse another node's backup while the key is there. */
   private long restoreOfAnyNode(Site site, Path backup) throws IOException {
-    Path aside = Files.move(site.host.home().keyFile(), world.hosts.file("key"));
+    Path aside = world.hosts.file("key"); DurableFiles.rename(site.host.home().keyFile(), aside);
     long height = site.tools().restore(backup).chain().last();
-    Files.move(aside, site.host.home().keyFile());
+    DurableFiles.rename(aside, site.host.home().keyFile());
     return height;
   }
 
