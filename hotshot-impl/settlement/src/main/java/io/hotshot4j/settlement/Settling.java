@@ -1,6 +1,5 @@
 package io.hotshot4j.settlement;
 
-import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Bridge;
@@ -12,6 +11,7 @@ import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

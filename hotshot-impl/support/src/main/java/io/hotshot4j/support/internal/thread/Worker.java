@@ -1,7 +1,7 @@
 package io.hotshot4j.support.internal.thread;
 
-import io.hotshot4j.support.internal.time.Scheduler.Round;
 import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.support.internal.time.Scheduler.Round;
 import java.time.Duration;
 import java.util.function.Function;
 

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtimesim.host;
 
-import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.StateBackend;
@@ -13,6 +12,7 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.http.Rpc;
 import java.io.IOException;
 import java.net.URI;

@@ -36,9 +36,16 @@ public final class SimTransport implements Transport {
   /** Sees every frame before it leaves. */
   public interface Outgoing {
     /** Lets every frame leave. */
-    Outgoing UNWATCHED = new Outgoing() { @Override public boolean leaves(ByteBuffer frame) { return true; }
+    Outgoing UNWATCHED =
+        new Outgoing() {
+          @Override
+          public boolean leaves(ByteBuffer frame) {
+            return true;
+          }
 
- @Override public void left() {} };
+          @Override
+          public void left() {}
+        };
 
     /** False if the process dies before the frame is out. */
     boolean leaves(ByteBuffer frame);

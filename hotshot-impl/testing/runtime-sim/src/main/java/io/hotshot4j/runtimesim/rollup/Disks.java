@@ -1,12 +1,11 @@
 package io.hotshot4j.runtimesim.rollup;
 
-import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.sim.kit.Violation;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -115,7 +114,8 @@ final class Disks {
 
   /** Returns the restored height. The tools refuse another node's backup while the key is there. */
   private long restoreOfAnyNode(Site site, Path backup) throws IOException {
-    Path aside = world.hosts.file("key"); DurableFiles.rename(site.host.home().keyFile(), aside);
+    Path aside = world.hosts.file("key");
+    DurableFiles.rename(site.host.home().keyFile(), aside);
     long height = site.tools().restore(backup).chain().last();
     DurableFiles.rename(aside, site.host.home().keyFile());
     return height;
