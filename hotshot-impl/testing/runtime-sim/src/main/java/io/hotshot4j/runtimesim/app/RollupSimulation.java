@@ -141,8 +141,8 @@ public final class RollupSimulation {
   /**
    * Runs the seeds in order and returns a result for each.
    *
-   * @throws IllegalStateException if {@link #withdrawals} is not set, or a machine has another
-   *     version than it was asked for
+   * @throws IllegalStateException if {@link #withdrawals} is not set, a machine has another version
+   *     than it was asked for, or the wallets got nothing but refunds in all seeds
    * @throws AssertionError at the first violation; the message has the seed, the last events and
    *     each node's problems
    */
@@ -161,17 +161,25 @@ public final class RollupSimulation {
     }
     String replay =
         "Replay it with .seed(%1$sL) or -D%2$s=%1$s; .log(System.out::println) shows each step.";
-    return seeds
-        .toRun()
-        .mapToObj(
-            seed ->
-                RollupRun.play(
-                    seed,
-                    new Settings(),
-                    log,
-                    replay.formatted(seed, ApplicationSimulation.SEED_PROPERTY)))
-        .map(run -> new Result(run.seed(), run.counts(), run.trace()))
-        .toList();
+    List<Result> results =
+        seeds
+            .toRun()
+            .mapToObj(
+                seed ->
+                    RollupRun.play(
+                        seed,
+                        new Settings(),
+                        log,
+                        replay.formatted(seed, ApplicationSimulation.SEED_PROPERTY)))
+            .map(run -> new Result(run.seed(), run.counts(), run.trace()))
+            .toList();
+    List<String> seen = results.stream().flatMap(it -> it.counts().keySet().stream()).toList();
+    if (seen.contains("refunds") && !seen.contains("withdrawals") && !seen.contains("halts")) {
+      throw new IllegalStateException(
+          "the wallets got only refunds, so no withdrawal was tested: the machine's onL1Message"
+              + " must accept the data that deposits() sets, by default the wallet's key");
+    }
+    return results;
   }
 
   private static Wallet wallet(Workload.Account account) {

@@ -131,6 +131,18 @@ final class Audit {
     }
   }
 
+  /** Checks a message that a node reports as stuck, because a refund would hide a wrong report. */
+  void checkIsBad(long index) {
+    Violation.unless(
+        world.l1.latest().messages(world.bridge).stream()
+            .anyMatch(
+                it ->
+                    it.index() == index
+                        && it.data().equals(world.workload.badDeposit().orElseThrow())),
+        "messages",
+        () -> "a node asks its operator to fail the good message " + index);
+  }
+
   List<DecidedBlock> blocksWith(Predicate<L1Message> message) {
     return chain.values().stream().filter(it -> messagesOf(it).stream().anyMatch(message)).toList();
   }

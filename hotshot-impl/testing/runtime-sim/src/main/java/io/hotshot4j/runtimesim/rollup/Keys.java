@@ -28,8 +28,6 @@ record Keys(World world, Bounds bounds, Operator operator, Changes changes) {
       world.count(Event.LOST_ETHEREUM_KEY);
       if (reportsAnotherKey(victim.get())) {
         changes.replace(victim.get());
-      } else {
-        bounds.impaired.remove(victim.get()); // Nobody can count a fault that nothing shows.
       }
     }
   }
@@ -56,15 +54,15 @@ record Keys(World world, Bounds bounds, Operator operator, Changes changes) {
     return site.ethereumKey.publicKey().equals(site.key());
   }
 
-  /** Restarts a node with another key, and returns whether it reports that. */
+  /** Restarts a node with another key, and returns whether it reports that, as a member must. */
   boolean reportsAnotherKey(Site site) throws InterruptedException {
     world.log(site + " gets another Ethereum key");
     site.ethereumKey = Ed25519.insecureKeyPair(1000 + world.sites.indexOf(site));
     site.stop();
     BooleanSupplier reports = () -> site.reports(Cause.WRONG_KEY);
     world.await(
-        site + " to restart",
-        () -> site.isReady() || reports.getAsBoolean() || !site.isInService());
+        site + " to report its wrong Ethereum key",
+        () -> reports.getAsBoolean() || !site.isInService() || !site.isMember() && site.isReady());
     return world.within(Duration.ofMinutes(1), reports);
   }
 }

@@ -185,6 +185,7 @@ final class Operator {
           .flatMap(it -> STUCK.matcher(it).results())
           .forEach(it -> named.add(Long.valueOf(it.group(1))));
       for (long index : List.copyOf(named)) {
+        world.audit.checkIsBad(index);
         atMembers(it -> it.state().failL1Message(index));
         if (world.hasDelivered(index)) {
           world.log("the operators have failed message " + index);

@@ -41,4 +41,9 @@ record Plan(long seed, List<Long> stakes, boolean isStaked, List<Event> events) 
     }
     return new Plan(seed, stakes, isStaked, events);
   }
+
+  /** Returns whether the members cast commit votes, if the protocol version has them. */
+  boolean hasCommitVotes() {
+    return seed % 3 != 0;
+  }
 }

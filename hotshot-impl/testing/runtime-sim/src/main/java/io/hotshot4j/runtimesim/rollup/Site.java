@@ -163,7 +163,8 @@ final class Site {
           it ->
               it.withSnapshotEvery(world.retainedBlocks).withRetainedBlocks(world.retainedBlocks));
     }
-    state.engine(it -> it.forceRejoin(isForced).changePatience(CHANGE_PATIENCE).commitVotes(true));
+    state.engine(it -> it.forceRejoin(isForced).changePatience(CHANGE_PATIENCE));
+    state.engine(it -> it.commitVotes(world.plan.hasCommitVotes()));
     state.engine(recovery);
     checkpoint
         .map(Membership::root)

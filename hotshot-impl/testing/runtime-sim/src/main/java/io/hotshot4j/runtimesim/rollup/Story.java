@@ -51,6 +51,7 @@ final class Story {
       world.within(World.PATIENCE, () -> end.isDone() || world.audit.lacksSettledBlocks());
       if (!world.within(HALT, () -> !world.audit.lacksSettledBlocks())) {
         world.audit.checkHalted();
+        users.forEach(it -> world.audit.checkPaid(it.account, false));
         world.count("halts");
         return;
       }
@@ -142,7 +143,6 @@ final class Story {
 
   private World.Script script(Event event) {
     Outages outages = new Outages(world);
-
     User user = world.dice.pick(users);
     return switch (event) {
       case CRASH, POWER_LOSS -> () -> outages.crash(event);

@@ -7,6 +7,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RollupSimulationTest {
@@ -18,6 +19,13 @@ class RollupSimulationTest {
                 RuntimeException.class, () -> use.accept(RollupSimulation.of(version -> MACHINE)))
             .toString();
     assertTrue(message.contains(why), message);
+  }
+
+  @Test
+  @Tag("slow")
+  void aMachineThatRefusesEveryDepositDoesNotPass() {
+    assertRefused(
+        "only refunds", it -> it.seed(19).withdrawals((wallet, state) -> Optional.empty()).run());
   }
 
   @Test
