@@ -14,6 +14,7 @@ import io.hotshot4j.node.internal.Ownership;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.chain.HomeNames;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.Mounts;
@@ -212,7 +213,7 @@ public final class NodeHome implements AutoCloseable {
   public Optional<String> unfinishedImport() {
     try {
       String mark = Files.readString(importMark()).strip();
-      if (mark.equals("restore")) {
+      if (mark.equals(HomeNames.RESTORE_MARK)) {
         return Optional.of(
             "a restore into %s has not finished: move away everything but key.pem and genesis.json, and restore again"
                 .formatted(directory));

@@ -3,6 +3,7 @@ package io.hotshot4j.node;
 import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.support.internal.chain.HomeNames;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.Optional;
 record UnsettledHold(NodeRun run) implements SigningHold {
   @Override
   public Optional<String> atStart(boolean isForced, BlockHeight decided) {
-    return run.file("light-clients")
+    return run.file(HomeNames.LIGHT_CLIENTS)
         .filter(file -> isForced && Files.exists(file))
         .flatMap(file -> reason(List.of()));
   }

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.support.internal.chain.HomeNames;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ final class ImportGuard {
       throws IOException {
     this.mark =
         kind == ChainFile.Kind.BACKUP
-            ? Optional.of("restore")
+            ? Optional.of(HomeNames.RESTORE_MARK)
             : checkpoint.map(Checkpoint::toString);
     this.home = home;
     this.checkpoint = checkpoint;

@@ -6,14 +6,12 @@ import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.start.ForcedRejoin;
 import java.util.Optional;
 
 /** Applies the host's {@link SigningHold} to the replica. */
 final class Holding {
   private static final long TICK_NANOS = 200_000_000L;
-
-  /** A forced rejoin leaves a floor of at least this, which no bootstrap reaches. */
-  private static final long LOWEST_FORCED_FLOOR = 1_000_000_000L;
 
   private final ReplicaLoop loop;
   private volatile Optional<String> reason;
@@ -40,7 +38,7 @@ final class Holding {
         && committee.indexOf(node.components().self()).stream().anyMatch(committee::isInEveryQuorum)
         && record.lastVote().isEmpty()
         && record.floor().isAfter(record.highQc().view().next())
-        && (record.floor().value() >= LOWEST_FORCED_FLOOR || node.components().forcesRejoin());
+        && (ForcedRejoin.mayHaveSet(record.floor()) || node.components().forcesRejoin());
   }
 
   private void poll(SigningHold hold) {

@@ -101,6 +101,20 @@ public record NodeComponents(
 
   /** Returns a copy with this application. */
   public NodeComponents withApplication(Application other) {
+    return copy(other, pacing, recovery);
+  }
+
+  /** Returns a copy with this pacing. */
+  public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
+    return copy(application, new Pacing(spacing, trailingBlock), recovery);
+  }
+
+  /** Returns a copy with this joint recovery. */
+  public NodeComponents withRecovery(Optional<RecoveryPlan> plan) {
+    return copy(application, pacing, plan);
+  }
+
+  private NodeComponents copy(Application other, Pacing pace, Optional<RecoveryPlan> plan) {
     return new NodeComponents(
         genesis,
         crypto,
@@ -112,41 +126,7 @@ public record NodeComponents(
         voting,
         forcesRejoin,
         epochSettings,
-        pacing,
-        recovery);
-  }
-
-  /** Returns a copy with this pacing. */
-  public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
-    return new NodeComponents(
-        genesis,
-        crypto,
-        transport,
-        storage,
-        application,
-        options,
-        custody,
-        voting,
-        forcesRejoin,
-        epochSettings,
-        new Pacing(spacing, trailingBlock),
-        recovery);
-  }
-
-  /** Returns a copy with this joint recovery. */
-  public NodeComponents withRecovery(Optional<RecoveryPlan> plan) {
-    return new NodeComponents(
-        genesis,
-        crypto,
-        transport,
-        storage,
-        application,
-        options,
-        custody,
-        voting,
-        forcesRejoin,
-        epochSettings,
-        pacing,
+        pace,
         plan);
   }
 

@@ -23,7 +23,7 @@ import java.util.Optional;
  * members are not a quorum. The record says that the member has timed out in a view far above any
  * that the network has used. The others follow it there (L7c).
  */
-record ForcedRejoin(NodeComponents components, Membership membership) {
+public record ForcedRejoin(NodeComponents components, Membership membership) {
   /** Covers the views since a backup was taken if the clock is behind. */
   private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
 
@@ -32,7 +32,7 @@ record ForcedRejoin(NodeComponents components, Membership membership) {
    *
    * @throws HotShotException if it may not
    */
-  ForcedRejoin {
+  public ForcedRejoin {
     Committee committee = membership.committee();
     if (committee.indexOf(components.self()).isEmpty()) {
       throw new HotShotException(
@@ -51,6 +51,11 @@ record ForcedRejoin(NodeComponents components, Membership membership) {
               + RecoveryPlan.ADVICE
               + "HEIGHT:LEAF, which a rejoining member's readiness shows");
     }
+  }
+
+  /** Returns whether a floor is as high as a forced rejoin leaves it. No bootstrap reaches that. */
+  public static boolean mayHaveSet(View floor) {
+    return floor.value() >= JUMP_WITHOUT_CLOCK;
   }
 
   /**

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
+import io.hotshot4j.support.internal.chain.HomeNames;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChainGuard implements SigningHold {
   private static final Logger LOG = LoggerFactory.getLogger(ChainGuard.class);
-  private static final String FILE = "light-clients";
   private static final String HELD =
       "this node signs nothing and accepts no transactions until L1's latest state is shown to be in its chain: ";
   private static final String NO_STATES = "this node votes, but signs nothing for L1's contracts: ";
@@ -47,7 +47,7 @@ public final class ChainGuard implements SigningHold {
   public void open(NodeRun next) {
     run = Optional.of(next);
     try {
-      Optional<Path> file = next.file(FILE);
+      Optional<Path> file = next.file(HomeNames.LIGHT_CLIENTS);
       known = file.isPresent() ? new KnownLightClients(file.get()) : known;
     } catch (IOException e) {
       throw unusable(e);
@@ -74,7 +74,7 @@ public final class ChainGuard implements SigningHold {
   private NodeException unusable(IOException cause) {
     return new NodeException(
         "cannot use "
-            + run.flatMap(it -> it.file(FILE)).orElseThrow()
+            + run.flatMap(it -> it.file(HomeNames.LIGHT_CLIENTS)).orElseThrow()
             + ": "
             + Problems.describe(cause),
         cause);

@@ -1,0 +1,12 @@
+package io.hotshot4j.support.internal.chain;
+
+/** Parts of the format of a node's home that several packages use. */
+public final class HomeNames {
+  /** The file that a node has once it has been connected to L1 for settlement. */
+  public static final String LIGHT_CLIENTS = "light-clients";
+
+  /** The content of {@code unfinished-import} during a restore. */
+  public static final String RESTORE_MARK = "restore";
+
+  private HomeNames() {}
+}
