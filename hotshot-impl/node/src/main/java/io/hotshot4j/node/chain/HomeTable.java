@@ -1,6 +1,7 @@
 package io.hotshot4j.node.chain;
 
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.support.internal.chain.HomeNames;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class HomeTable {
   private static final String EXITS_MARK = "exits/copied";
+  private static final String EXTENSIONS = "extensions/";
 
   /** How a restored node gets a file. A name that ends with a slash covers a whole directory. */
   enum Origin {
@@ -42,8 +44,8 @@ final class HomeTable {
         "tree-from-peer",
         "tree-confirmed",
         "end-signatures",
-        "light-clients",
-        "extensions/"),
+        HomeNames.LIGHT_CLIENTS,
+        EXTENSIONS),
 
     /** In the backup only on request. */
     KEY("key.pem"),
@@ -84,7 +86,7 @@ final class HomeTable {
 
   /** Looks up a relative name whose parts are separated by slashes. */
   static Optional<Origin> origin(String name) {
-    if (Stream.of(name.split("/", -1)).anyMatch(HomeTable::isScratch)) {
+    if (isScratch(name)) {
       return Optional.of(Origin.REBUILT);
     }
     return Stream.of(Origin.values())
@@ -92,8 +94,12 @@ final class HomeTable {
         .findFirst();
   }
 
-  private static boolean isScratch(String part) {
-    return part.startsWith(".") || part.endsWith(".new") || part.equals("lost+found");
+  /** Extensions choose their own names, so none of their files is taken for a draft. */
+  private static boolean isScratch(String name) {
+    List<String> parts = List.of(name.split("/", -1));
+    return parts.contains("lost+found")
+        || (!name.startsWith(EXTENSIONS)
+            && parts.stream().anyMatch(part -> part.startsWith(".") || part.endsWith(".new")));
   }
 
   private static boolean covers(String row, String name) {
@@ -104,7 +110,8 @@ final class HomeTable {
 
   /** Returns whether a backup may hold this name, which then leaves the home on no file system. */
   static boolean mayCopy(String name) {
-    return Stream.of(name.split("/", -1)).allMatch(part -> part.matches("[\\w.+=@-]{1,200}"))
+    return Stream.of(name.split("/", -1))
+            .allMatch(part -> part.matches("[\\w.+=@-]{1,200}") && !part.matches("\\.+"))
         && origin(name).equals(Optional.of(Origin.COPIED));
   }
 
@@ -122,7 +129,7 @@ final class HomeTable {
           name + "/",
           path,
           (inner, file) -> {
-            if (!inner.equals(EXITS_MARK) && !isScratch(String.valueOf(file.getFileName()))) {
+            if (!inner.equals(EXITS_MARK) && !isScratch(inner)) {
               walk(inner, file, visitor);
             }
           });

@@ -110,9 +110,9 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
         (name, content) -> {
           Path file = home.path().toAbsolutePath().resolve(name);
           DurableFiles.createDirectories(file.resolveSibling(""));
-          // One that was replaced during the backup may be listed twice.
-          Files.deleteIfExists(file);
-          NewFile.write(file, content);
+          // One that was replaced during the backup may be listed twice. The draft needs a unique
+          // name, because an extension may have a file NAME.new.
+          DurableFiles.write(file, content, DurableFiles.ownerOnly(file));
         };
     try (InputStream in = Files.newInputStream(backup)) {
       var unused =

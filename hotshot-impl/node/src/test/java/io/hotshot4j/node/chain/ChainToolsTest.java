@@ -225,6 +225,37 @@ class ChainToolsTest {
     assertRefused("is its disk mounted", () -> tools(home).backup(temporary.resolve("other")));
   }
 
+  @Test
+  void noFileOfAnExtensionIsTakenForADraft() throws IOException {
+    decideABlock();
+    List<String> names = List.of(".state", ".d/a", "a.new", "a", "b", "b.new", "c.new/a");
+    for (String name : names) {
+      put("extensions/" + name, name);
+    }
+    tools(home).backup(file);
+    tools(empty).restore(file);
+    for (String name : names) {
+      assertEquals(name, Files.readString(empty.path().resolve("extensions/" + name)));
+    }
+  }
+
+  @Test
+  void aBackupOfARunningNodeReachesItsDecidedHeight() throws IOException {
+    try (HotShotNode node =
+        start(home, new Counter(), NodeOptions.defaults().withStartMode(StartMode.FOUNDING))) {
+      for (int round = 0; round < 3; round++) {
+        add(node);
+        long decided = node.status().decidedHeight().value();
+        Path backup = temporary.resolve("backup" + round);
+        tools(home).backup(backup);
+        ChainTools restored = tools(NodeHome.of(temporary.resolve("home" + round)));
+        restored.restore(backup);
+        long last = restored.check(repair -> {}).last();
+        assertTrue(last > round && last >= decided, last + " of " + decided);
+      }
+    }
+  }
+
   /** Returns a copy of the backup with another record after the first one. */
   private Path with(byte type, Bytes data) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
@@ -249,6 +280,9 @@ class ChainToolsTest {
         List.of(
             "../out",
             "exits/../../out",
+            "extensions/../../out",
+            "extensions/../consensus/safety",
+            "extensions/./a",
             temporary.resolve("out").toString(),
             "exits/a\\..\\..\\b",
             "exits//a",

@@ -98,7 +98,8 @@ public final class DurableFiles {
     }
   }
 
-  static FileAttribute<?>[] ownerOnly(Path file) {
+  /** Returns the attributes of a file that only its owner can read. */
+  public static FileAttribute<?>[] ownerOnly(Path file) {
     var mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
     return isPosix(file) ? new FileAttribute<?>[] {mode} : new FileAttribute<?>[0];
   }
