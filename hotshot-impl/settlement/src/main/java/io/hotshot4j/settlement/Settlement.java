@@ -249,8 +249,8 @@ public final class Settlement implements NodeExtension {
   /**
    * Waits up to 5 s until the present members have signed the root in a peer's snapshot, for {@link
    * io.hotshot4j.api.app.SnapshotApplication#checkSnapshot}. It works while the node starts. It
-   * checks nothing if their addresses are unknown or not a quorum, so still {@link #confirm} the
-   * root before this node signs it.
+   * only logs a warning if their addresses are unknown or not a quorum, so still {@link #confirm}
+   * the root before this node signs it.
    *
    * @throws IOException if too few have signed that root
    */
@@ -270,6 +270,13 @@ public final class Settlement implements NodeExtension {
           present.committee().members().stream().map(it -> it.key().toPeerId()).toList();
       Objects.requireNonNull(rootCheck, "start the node with this Settlement first")
           .require(genesis.hash(), FinalizedState.at(block, root, next), peers, signers.get());
+    } else {
+      LOG.warn(
+          "the block tree of the snapshot at height {} is accepted unchecked, because {}",
+          block.height(),
+          signers.isEmpty()
+              ? "the members' Ethereum addresses are unknown"
+              : "the members with Ethereum addresses are not a quorum");
     }
   }
 
