@@ -49,6 +49,8 @@ record JoinedChunks(StreamingSnapshotApplication target) implements InvocationHa
         case "snapshot" ->
             CompletableFuture.completedStage(
                 join(target.openSnapshot((DecidedBlock) arguments[0])));
+        case "canSnapshot" -> true;
+        case "checkSnapshot" -> CompletableFuture.allOf(); // Restoring runs the verifier.
         case "restore" -> restore((Block) arguments[0], split((Bytes) arguments[1]));
         default -> method.invoke(target, arguments);
       };

@@ -75,15 +75,17 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
 
   @Override
   public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
-    return CompletableFuture.runAsync(
-        () -> {
-          try {
-            settlement.checkRoot(Objects.requireNonNull(epochs), at, tree(at, snapshot).root());
-          } catch (DecodeException | IOException | InterruptedException e) {
-            throw new CompletionException(e);
-          }
-        },
-        task -> DaemonThreads.named("sequencer-root-check").newThread(task).start());
+    return executor
+        .checkSnapshot(at, Bytes.EMPTY)
+        .thenRunAsync(
+            () -> {
+              try {
+                settlement.checkRoot(Objects.requireNonNull(epochs), at, tree(at, snapshot).root());
+              } catch (DecodeException | IOException | InterruptedException e) {
+                throw new CompletionException(e);
+              }
+            },
+            task -> DaemonThreads.named("sequencer-root-check").newThread(task).start());
   }
 
   private BlockTree tree(Block at, Bytes snapshot) throws DecodeException {

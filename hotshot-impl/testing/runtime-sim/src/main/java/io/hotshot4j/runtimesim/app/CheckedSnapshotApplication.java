@@ -20,9 +20,23 @@ final class CheckedSnapshotApplication extends CheckedApplication implements Sna
   }
 
   @Override
+  public boolean canSnapshot(Block at) {
+    return call("canSnapshot", at.height().value(), () -> application.canSnapshot(at));
+  }
+
+  @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
     return CompletableFuture.completedStage(
         result("snapshot", at.height().value(), () -> application.snapshot(at)));
+  }
+
+  @Override
+  public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
+    result(
+        "checkSnapshot",
+        at.height().value(),
+        () -> application.checkSnapshot(at, snapshot).thenApply(done -> true));
+    return CompletableFuture.allOf();
   }
 
   @Override

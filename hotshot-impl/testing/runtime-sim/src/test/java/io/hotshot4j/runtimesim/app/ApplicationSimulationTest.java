@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitCertificate;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -141,6 +143,22 @@ class ApplicationSimulationTest {
       assertTrue(result.restores() > 0, result::toString);
     }
     assertNotEquals(List.of(), seen);
+  }
+
+  @Test
+  void aCheckThatRefusesAGenuineSnapshotIsFound() {
+    class Refusing extends Counter.WithSnapshots {
+      Refusing() {
+        super(Defect.NONE);
+      }
+
+      @Override
+      public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
+        return CompletableFuture.failedStage(new IllegalStateException("refused"));
+      }
+    }
+    String report = failure(counting(Refusing::new).seeds(1, SEEDS));
+    assertTrue(report.contains("checkSnapshot failed"), report);
   }
 
   @Test
