@@ -71,7 +71,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     return frontend;
   }
 
-  /** Approves the switch to this version of the machine, under the second rules. */
+  /** Approves the switch to this version of the machine, under state rules version 2 or later. */
   public void approveUpgrade(int machineVersion) {
     declarations.approve(machineVersion);
   }
