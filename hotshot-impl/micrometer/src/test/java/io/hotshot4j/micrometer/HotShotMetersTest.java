@@ -16,7 +16,9 @@ import io.hotshot4j.crypto.Ed25519;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicReference;
@@ -54,6 +56,16 @@ class HotShotMetersTest {
         9,
         Optional.empty(),
         Optional.empty());
+  }
+
+  @Test
+  void aStateMachineReportsItsRulesAndWhatItTolerates() {
+    var values = new HashMap<>(Map.of("hotshot.state.rules", 2.0, "hotshot.state.tolerated", 0.0));
+    var own = new SimpleMeterRegistry();
+    HotShotMeters.ofState(() -> values).bindTo(own);
+    values.put("hotshot.state.tolerated", 5.0);
+    assertEquals(2, own.get("hotshot.state.rules").gauge().value());
+    assertEquals(5, own.get("hotshot.state.tolerated").functionCounter().count());
   }
 
   @Test

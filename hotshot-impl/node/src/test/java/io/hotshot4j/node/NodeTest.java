@@ -1,5 +1,6 @@
 package io.hotshot4j.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -8,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.ManagedApplication;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeState;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -19,7 +22,10 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +87,11 @@ class NodeTest {
   }
 
   private Node.Builder builder() {
-    return Node.builder(home)
+    return builder(home);
+  }
+
+  private Node.Builder builder(NodeHome at) {
+    return Node.builder(at)
         .application(run -> new AcceptAll())
         .transport(run -> MemoryNetwork.create().endpoint(run.id()))
         .disk(new Probe())
@@ -102,6 +112,52 @@ class NodeTest {
     assertFalse(home.isInUse());
     try (Node node = builder().start()) {
       decide(node, "second");
+    }
+  }
+
+  @Test
+  void onlyANewKeyInAnExistingNetworkIsWarnedOf() {
+    assertTrue(warnsOfANewKey("a", StartMode.EXISTING));
+    assertFalse(warnsOfANewKey("a", StartMode.EXISTING));
+    assertFalse(warnsOfANewKey("b", StartMode.JOINING));
+  }
+
+  private boolean warnsOfANewKey(String name, StartMode mode) {
+    PrintStream original = System.err;
+    var log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try {
+      builder(NodeHome.of(home.path().resolveSibling(name)))
+          .genesis(genesis)
+          .options(it -> it.withStartMode(mode))
+          .start()
+          .close();
+    } finally {
+      System.setErr(original);
+    }
+    return log.toString(UTF_8).contains("created the new key");
+  }
+
+  @Test
+  void aForcedMemberThatHasSettledIsHeldWithoutItsExtension() throws IOException {
+    Path settled = Files.createFile(home.path().resolve("light-clients"));
+    try (Node node = builder().genesis(genesis).start()) {
+      decide(node, "not forced");
+    }
+    Node.Builder forced =
+        builder()
+            .options(it -> it.withStartMode(StartMode.REJOINING))
+            .engine(it -> it.forceRejoin(true));
+    for (Node.Builder start : List.of(forced, builder())) {
+      try (Node node = start.start()) {
+        NodeReadiness readiness = node.engine().readiness();
+        assertEquals(NodeReadiness.Reason.HELD, readiness.reason());
+        assertTrue(readiness.detail().contains("start it with its L1 options"), readiness::detail);
+      }
+    }
+    Files.delete(settled);
+    try (Node node = builder().start()) {
+      decide(node, "never settled");
     }
   }
 

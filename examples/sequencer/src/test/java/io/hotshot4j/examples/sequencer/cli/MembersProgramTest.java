@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
@@ -24,6 +26,10 @@ import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,6 +58,7 @@ class MembersProgramTest {
   private static final String NOBODY = key(2).publicKey().toString();
 
   private final List<AutoCloseable> running = new ArrayList<>();
+  private final HttpClient http = HttpClient.newHttpClient();
   private Path directory = Path.of(".");
   private int cdnPort;
   private String founder = "";
@@ -199,6 +206,26 @@ class MembersProgramTest {
 
   @Test
   @Order(5)
+  void aWrongEthereumKeyHoldsBackTheChange() throws Exception {
+    String wrong = MemberAddress.of(key(1).publicKey(), key(2)::deriveSecret).encoded().toHex();
+    String entry =
+        "{\"key\": \"%s\", \"stake\": 1, \"ethereum\": \"0x%s\"}".formatted(NEWCOMER, wrong);
+    String change = approve(propose("held.json", "--add", write("wrong.json", entry)));
+    assertFails(
+        "may still take effect", run("submit", change, "--url", founder, "--timeout", "1s"));
+
+    awaitStatus(newcomer, "wrong key:        this node has a wrong Ethereum key");
+    awaitStatus(founder, "held back:        the next members");
+    JsonNode status = new ObjectMapper().readTree(get(founder + "/v0/members/status").body());
+    assertContains(NEWCOMER + " has a wrong Ethereum key", status.at("/node/key_problem").asText());
+    assertContains("--allow-uncertified-end", status.at("/due/held_back").asText());
+
+    assertContains("withdrawn", succeeded(submit(founder, approve(propose("released.json")))));
+    assertFalse(status(founder).contains("wrong key"));
+  }
+
+  @Test
+  @Order(6)
   void anObserverReplacesTheMemberWithoutARestart() throws IOException {
     String change =
         propose(
@@ -242,7 +269,7 @@ class MembersProgramTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void aNodeThatIsCutOffSaysSo() throws Exception {
     running.remove(0).close();
     awaitStatus(founder, "up to date:       no: it is not connected");
@@ -251,6 +278,23 @@ class MembersProgramTest {
     assertContains("an observer as far as it knows", status);
     assertContains("may leave:        no: it is not connected", status);
     assertProposalFails("may not know the current members", "--add", file("2.json"));
+  }
+
+  @Test
+  @Order(8)
+  void aHeldNodeSignsNoState() throws Exception {
+    String route = "/v0/state-signature/block/1";
+    assertEquals(200, get(founder + route).statusCode());
+    running.remove(0).close();
+    write("state-0/light-clients", "held\n");
+    HttpResponse<String> refusal = get(node(0) + route);
+    assertEquals(503, refusal.statusCode());
+    assertContains("signs no state now", refusal.body());
+  }
+
+  private HttpResponse<String> get(String url) throws IOException, InterruptedException {
+    return http.send(
+        HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
   }
 
   private void assertProposalFails(String reason, String... options) {

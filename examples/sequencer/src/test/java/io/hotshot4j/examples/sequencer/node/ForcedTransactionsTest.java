@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -159,7 +160,7 @@ class ForcedTransactionsTest {
             Optional.empty(),
             Optional.of(state),
             Optional.empty(),
-            false,
+            StartMode.JOINING,
             Retention.ALL,
             l1));
   }

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -50,23 +51,32 @@ class IdentityTest {
   @Test
   void anImportedChainGetsAKey() throws IOException {
     store(Optional.empty());
-    assertEquals(0, warningsOfAStart());
+    assertEquals(0, warningsOfAStart(StartMode.JOINING));
     assertEquals(start(false), start(false));
   }
 
   @Test
   void aDirectoryWithoutAChainMayBeThatOfAMember() {
     NodeHome.of(directory).store(GENESIS);
-    assertEquals(1, warningsOfAStart());
+    assertEquals(1, warningsOfAStart(StartMode.JOINING));
   }
 
-  private long warningsOfAStart() {
+  @Test
+  void aNewKeyInAnExistingNetworkIsWarnedOf() throws IOException {
+    assertEquals(1, warningsOfAStart(StartMode.EXISTING));
+    assertEquals(0, warningsOfAStart(StartMode.EXISTING));
+    Files.delete(directory.resolve("key.pem"));
+    store(Optional.empty());
+    assertEquals(1, warningsOfAStart(StartMode.EXISTING));
+  }
+
+  private long warningsOfAStart(StartMode mode) {
     Logger logger = (Logger) LoggerFactory.getLogger(Identity.class);
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);
     try {
-      start(false);
+      start(mode);
     } finally {
       logger.detachAppender(lines);
     }
@@ -129,6 +139,10 @@ class IdentityTest {
   }
 
   private PublicKey start(boolean rejoin) {
+    return start(rejoin ? StartMode.REJOINING : StartMode.JOINING);
+  }
+
+  private PublicKey start(StartMode mode) {
     SequencerSettings settings =
         SampleSettings.of(
             0,
@@ -136,8 +150,9 @@ class IdentityTest {
             Optional.empty(),
             Optional.of(directory),
             Optional.empty(),
-            rejoin,
-            Retention.ALL);
+            mode,
+            Retention.ALL,
+            Optional.empty());
     try (NodeHome state = NodeHome.of(directory).lock()) {
       return Identity.of(settings, Optional.of(state), false).key().publicKey();
     }

@@ -29,17 +29,18 @@ public final class SampleSettings {
       Optional<Path> genesis,
       boolean rejoin,
       Retention retention) {
-    return of(chainId, cdn, key, storage, genesis, rejoin, retention, Optional.empty());
+    StartMode mode = rejoin ? StartMode.REJOINING : StartMode.JOINING;
+    return of(chainId, cdn, key, storage, genesis, mode, retention, Optional.empty());
   }
 
-  /** The same, for a node that may read L1. */
+  /** The same, for any start mode and a node that may read L1. */
   static SequencerSettings of(
       long chainId,
       CdnAddress cdn,
       Optional<Path> key,
       Optional<Path> storage,
       Optional<Path> genesis,
-      boolean rejoin,
+      StartMode mode,
       Retention retention,
       Optional<Ethereum.Builder> l1) {
     return new SequencerSettings(
@@ -58,7 +59,7 @@ public final class SampleSettings {
         Optional.empty(),
         storage,
         genesis,
-        rejoin ? StartMode.REJOINING : StartMode.JOINING,
+        mode,
         false,
         true,
         Duration.ZERO,

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.internal.app;
 
 import static io.hotshot4j.state.internal.app.Driver.mentions;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -17,6 +18,8 @@ import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.wire.SwitchForm;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,28 @@ class RulesSwitchTest {
     node.next(node.request("name 3"));
     assertEquals(2, node.application.switches().tolerated());
     assertEquals(Optional.empty(), node.application.l1().problem());
+  }
+
+  @Test
+  void toleratedCallsAreLoggedAtPowersOfTwo() {
+    node.application.readHeadersWith(BlockHeader::application);
+    PrintStream original = System.err;
+    var log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try {
+      for (int i = 0; i < 5; i++) {
+        node.next(node.request("name " + (2 + i % 2)));
+      }
+    } finally {
+      System.setErr(original);
+    }
+    assertEquals(
+        List.of("1", "2", "4"),
+        log.toString(UTF_8)
+            .lines()
+            .filter(line -> line.contains("version 3 would refuse"))
+            .map(line -> line.replaceFirst(".*WARN.* (\\d+) so far.*approveRules.*", "$1"))
+            .toList());
   }
 
   @Test
