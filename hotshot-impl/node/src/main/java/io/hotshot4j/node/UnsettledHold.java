@@ -24,7 +24,6 @@ record UnsettledHold(NodeRun run) implements SigningHold {
   public Optional<String> reason(List<Block> locked) {
     return Optional.of(
         "this node was forced to rejoin and has settled before, so it signs nothing until L1's latest"
-            + " state is shown to be in its chain; start it with its L1 options (Rollup, or Settlement"
-            + " with Ethereum or LightClient)");
+            + " state is shown to be in its chain; start it with its L1 options");
   }
 }

@@ -162,6 +162,8 @@ class L1DeliveryTest {
   void onlyASequencerTakesTheSourceOfItsRun() {
     Map<String, Object> parts =
         Map.of(
+            "find",
+            Optional.empty(),
             "l1Source",
             inbox,
             "genesis",

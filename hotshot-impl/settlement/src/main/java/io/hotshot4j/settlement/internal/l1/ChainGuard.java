@@ -90,8 +90,7 @@ public final class ChainGuard implements SigningHold {
     if (known.isHeld() || (isForced && known.exists())) {
       if (!hasProvider) {
         explain(
-            "it has settled before, so start it with its L1 options (--l1-provider and the contracts;"
-                + " Rollup, Ethereum or LightClient)");
+            "it has settled before, so start it with its L1 options (--l1-provider and the contracts)");
       } else if (reason.isEmpty()) {
         explain("it is asking its providers");
       }

@@ -101,7 +101,7 @@ public final class KeyCheck {
         (member, why) ->
             why
                 + ". Start any member that is down. To go ahead although contracts may then never"
-                + " follow the chain again, set allowUncertifiedEnd (--allow-uncertified-end) on"
+                + " follow the chain again, allow an uncertified end (--allow-uncertified-end) on"
                 + " all current and next members");
     return addressed < roster.committee().quorum() ? Map.of() : unable;
   }
