@@ -22,8 +22,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -163,6 +165,12 @@ final class Audit {
     above.values().forEach(it -> destroyed.add(it.block().commitment()));
     above.clear();
     survived = height;
+  }
+
+  /** Returns a test of whether the chain still has all blocks that are decided now. */
+  BooleanSupplier survival() {
+    Optional<DecidedBlock> last = Optional.ofNullable(chain.get(height()));
+    return () -> last.stream().allMatch(it -> has(it.height().value(), it.block().commitment()));
   }
 
   /** Returns whether L1 has a state whose block no node has, so that the rollup must halt. */

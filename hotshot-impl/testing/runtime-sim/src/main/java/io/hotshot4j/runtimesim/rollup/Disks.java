@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Loses disks, and recovers from that by the guide. */
@@ -64,9 +65,15 @@ final class Disks {
       return;
     }
     Path backup = event == Event.RESTORE ? backUp(site) : copy(site);
+    BooleanSupplier isKept = world.audit.survival();
     world.sleep(0, 90);
     if (bounds.impair(it -> it.equals(site) && bounds.allowRejoin(it)).isPresent()) {
       wipe(site);
+      if (!isKept.getAsBoolean()) {
+        // By the guide, copies with blocks that a forced rejoin has given up are deleted.
+        recover(site, Event.LOST_DISK);
+        return;
+      }
       if (event == Event.RESTORE) {
         site.tools().restore(backup);
       } else {
@@ -88,6 +95,7 @@ final class Disks {
     world.some(world.members()).stream()
         .filter(Site::isReady)
         .forEach(it -> saved.put(it, backUp(it)));
+    BooleanSupplier areKept = world.audit.survival();
     world.sleep(0, world.dice.pick(List.of(0, 30)));
     // The steps by which a stake table changes the members are not known in advance.
     if (!world.within(
@@ -106,7 +114,9 @@ final class Disks {
     bounds.impaired.addAll(lost);
     for (Site site : lost) {
       wipe(site);
-      Optional.ofNullable(saved.get(site)).ifPresent(site.tools()::restore);
+      Optional.ofNullable(saved.get(site))
+          .filter(any -> areKept.getAsBoolean())
+          .ifPresent(site.tools()::restore);
     }
     operator.recoverJointly(lost);
     lost.forEach(bounds.impaired::remove);
