@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
@@ -56,6 +57,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -399,6 +401,27 @@ class StakeTableTest {
   private static void refused(String expected, Executable call) {
     String message = String.valueOf(assertThrows(IOException.class, call).getMessage());
     assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void aBlockThatIsMinedDuringTheCheckOfTheParentChainRefusesNoStake() throws Exception {
+    deploy(OPEN);
+    try (ProxyProvider provider = new ProxyProvider(l1);
+        StakeTable table = StakeTable.builder(address, provider.url()).payer(PAYER).connect()) {
+      AtomicBoolean hasRaced = new AtomicBoolean();
+      provider.set(
+          (request, next) -> {
+            if (ProxyProvider.method(request).equals("eth_call")
+                && !request.at("/params/0").has("to")
+                && !hasRaced.getAndSet(true)) {
+              ((ArrayNode) request.get("params")).set(1, "pending");
+            }
+            return next.answer(request);
+          });
+      table.register(KEYS.get(0), 10, "");
+      assertTrue(hasRaced.get());
+      assertEquals(10, balanceGwei());
+    }
   }
 
   @Test

@@ -50,6 +50,10 @@ public final class ParentChain {
     // The call names its block, so a server that lags fails instead of returning another number.
     long head = l1.head();
     Bytes seen = probe(l1, Json.quantity(head));
+    if (Contract.number(seen, 1) != head) {
+      // Anvil runs a call in the next block if it mines that block meanwhile.
+      seen = probe(l1, Json.quantity(head));
+    }
     requireSame("block number", Contract.number(seen, 1), head);
     requireSame("chain id", Contract.number(seen, 0), l1.call("eth_chainId").counter());
     try {
