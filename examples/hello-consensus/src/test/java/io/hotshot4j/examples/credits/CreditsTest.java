@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.l1.L1Message;
@@ -149,6 +150,8 @@ class CreditsTest {
       L1Position position = each.l1Status().position().orElseThrow();
       assertEquals(List.of(finalized, 21L), List.of(position.block().number(), position.next()));
     }
+    Eventually.until(
+        "the dead provider is reported", () -> nodes.get(3).l1Status().problem().isPresent());
     String problem = nodes.get(3).l1Status().problem().orElseThrow();
     assertFalse(problem.contains(FakeL1Provider.SECRET), problem);
   }

@@ -115,6 +115,7 @@ final class Replica implements AutoCloseable {
                   case "genesis" -> chain.genesis();
                   case "l1Source" -> L1Source.NONE;
                   case "crypto" -> crypto;
+                  case "find" -> Optional.empty();
                   case "storage" -> own(MemoryStorage.create());
                   case "own" -> own((AutoCloseable) arguments[0]);
                   default -> throw new UnsupportedOperationException(name);

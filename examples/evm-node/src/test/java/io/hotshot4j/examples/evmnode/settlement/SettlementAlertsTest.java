@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ObjectArrays;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
@@ -61,15 +62,16 @@ class SettlementAlertsTest {
       l1.mine(2);
       l1.call("evm_setIntervalMining", 1);
       Node node = chain.node(0);
-      node.start(
-          "--first-start",
-          "--block-period=500ms",
-          "--l1-provider=" + provider.url(),
-          "--l1-inbox=" + bridge,
-          "--stake-table=" + table,
-          "--light-client=0x" + deployed.lightClient().toHex(),
-          "--sequencer-mnemonic=" + Anvil.MNEMONIC,
-          "--batch-interval=1s");
+      String[] options = {
+        "--block-period=500ms",
+        "--l1-provider=" + provider.url(),
+        "--l1-inbox=" + bridge,
+        "--stake-table=" + table,
+        "--light-client=0x" + deployed.lightClient().toHex(),
+        "--sequencer-mnemonic=" + Anvil.MNEMONIC,
+        "--batch-interval=1s"
+      };
+      node.start(ObjectArrays.concat("--first-start", options));
 
       await(
           prometheus,
@@ -93,6 +95,11 @@ class SettlementAlertsTest {
       Eventually.until(
           "the bridge's first message is overdue",
           () -> prometheus.value("ALERTS{cause='bridge_overdue',alertstate='firing'}") == 1);
+
+      // A forced member is held while it cannot read the light client.
+      node.stop();
+      node.start(ObjectArrays.concat("--force-rejoin", options));
+      await(prometheus, node, "HotShotCannotSign");
       assertEquals(prometheus.names().get(GROUP), fired);
 
       provider.set(ProxyProvider.Fault.NONE);

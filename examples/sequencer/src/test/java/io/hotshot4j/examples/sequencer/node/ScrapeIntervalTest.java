@@ -61,6 +61,7 @@ class ScrapeIntervalTest {
       hotshot_l1_problem{cause="light_client_stale"} | _     | 1x40
       hotshot_l1_problem{cause="other_chain"}        | _     | 1x40
       hotshot_l1_problem{cause="stakes_failing"}     | _     | 1x40
+      hotshot_l1_problem{cause="wrong_key"}          | _     | 1x40
       hotshot_settlement_age_seconds                 | 60x40 | 60+60x40
       hotshot_settlement_finalized_height            | 7x40  | 7x40
       hotshot_settlement_writer_balance_ether        | 5x40  | 0x40
