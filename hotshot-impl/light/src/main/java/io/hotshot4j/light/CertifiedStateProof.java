@@ -23,9 +23,10 @@ import java.util.Optional;
  *
  * <p>It proves the state after {@link #block}, not that this block is recent: check its height or
  * timestamp. Keep the verifier, because former members cannot deceive one that has seen their epoch
- * end.
+ * end. Send its latest epoch with each request, and the node leaves out the ends that it has.
  *
- * @param ends the ends of all epochs that have ended, from the first
+ * @param ends the consecutive ends of epochs up to the last one, from the first that the verifier
+ *     lacks or earlier
  * @param block the block whose header commits to the state
  * @param finality the block's commit proof; present only if the block is above the last end
  * @param links otherwise the leaves between the block and the last end, in ascending order
@@ -81,7 +82,12 @@ public record CertifiedStateProof(
 
   private Optional<String> follow(FinalityVerifier verifier) {
     EpochFollower follower = verifier.follow();
-    Epoch next = Epoch.FIRST;
+    Epoch next = ends.isEmpty() ? block.leaf().epoch() : ends.get(0).epoch();
+    if (next.compareTo(follower.next()) > 0) {
+      return Optional.of(
+          "the end of epoch %s is missing; ask for a proof from that epoch"
+              .formatted(follower.next()));
+    }
     for (EpochEnd end : ends) {
       Optional<String> objection =
           end.epoch().equals(next)

@@ -88,7 +88,8 @@ class CertifiedStateProofTest {
   @Test
   void noAlteredEncodingVerifies() throws DecodeException {
     FinalityVerifier verifier = fresh();
-    for (CertifiedStateProof proof : List.of(genuine().get(0), genuine().get(3))) {
+    for (CertifiedStateProof proof :
+        List.of(genuine().get(0), genuine().get(3), signed(List.of(), recent, 2))) {
       proof.verify(verifier, "k");
       byte[] intact = proof.encoded().toByteArray();
       for (int i = 0; i <= intact.length; i++) {
@@ -121,11 +122,29 @@ class CertifiedStateProofTest {
     FinalityVerifier verifier = fresh();
     assertRefused("its epoch is missing", signed(List.of(first), second.block(), 1), verifier);
     signed(ends, recent, 2).verify(verifier, "k");
-    assertRefused("epoch 1 is missing", signed(List.of(second), recent, 2), verifier);
+    assertRefused("epoch 1 is missing", signed(List.of(second), recent, 2), fresh());
+    assertRefused("epoch 1 is missing", signed(List.of(), recent, 2), fresh());
     assertRefused("epoch 2 is missing", signed(List.of(first, first, second), recent, 2), verifier);
     assertRefused(
         "do not reach the checkpoint",
         new CertifiedStateProof(List.of(first), old, Optional.empty(), List.of(), STATE),
+        new FinalityVerifier(GENESIS, Ed25519.quorumScheme(), Checkpoint.of(second)));
+  }
+
+  @Test
+  void knownEndsMayBeLeftOutWithoutHelpingFormerMembers() throws DecodeException {
+    FinalityVerifier verifier = fresh();
+    signed(List.of(first), middle, 1).verify(verifier, "k");
+    assertRefused("epoch 2 is missing", signed(List.of(), recent, 2), verifier);
+    assertEquals(Optional.of(VALUE), signed(List.of(second), recent, 2).verify(verifier, "k"));
+    assertEquals(Optional.of(VALUE), signed(List.of(), recent, 2).verify(verifier, "k"));
+
+    assertRefused("epoch 2 has ended", signed(List.of(), middle, 1), verifier);
+    assertRefused("not from a quorum", signed(List.of(), recent, 1), verifier);
+    assertRefused("begins above", signed(List.of(), child(old, 3, HEADER), 2), verifier);
+    assertRefused(
+        "epoch 1 is missing",
+        signed(List.of(second), recent, 2),
         new FinalityVerifier(GENESIS, Ed25519.quorumScheme(), Checkpoint.of(second)));
   }
 

@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
@@ -167,6 +168,23 @@ public interface ReplicatedState<R> extends AutoCloseable {
   /** Like {@link #prove(Consistency, Bytes)}, for the UTF-8 encoding of a key. */
   default CompletableFuture<CertifiedStateProof> prove(Consistency consistency, String key) {
     return prove(consistency, Bytes.ofUtf8(key));
+  }
+
+  /**
+   * Like {@link #prove(Consistency, Bytes)}, for a wallet that keeps its verifier. The proof leaves
+   * out the ends of epochs that the verifier has, so its size does not grow with their number.
+   *
+   * @param known the wallet's {@code verifier.epochs().latest().epoch()}
+   */
+  default CompletableFuture<CertifiedStateProof> prove(
+      Consistency consistency, Bytes key, Epoch known) {
+    return prove(consistency, key);
+  }
+
+  /** Like {@link #prove(Consistency, Bytes, Epoch)}, for the UTF-8 encoding of a key. */
+  default CompletableFuture<CertifiedStateProof> prove(
+      Consistency consistency, String key, Epoch known) {
+    return prove(consistency, Bytes.ofUtf8(key), known);
   }
 
   /** Returns whether the node is fit to serve clients and, if not, why. */

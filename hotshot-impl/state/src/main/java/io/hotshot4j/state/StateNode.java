@@ -5,6 +5,7 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Status;
@@ -85,14 +86,21 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
 
   @Override
   public CompletableFuture<CertifiedStateProof> prove(Consistency consistency, Bytes key) {
+    return prove(consistency, key, Epoch.FIRST);
+  }
+
+  @Override
+  public CompletableFuture<CertifiedStateProof> prove(
+      Consistency consistency, Bytes key, Epoch known) {
     Objects.requireNonNull(key, "key");
+    Objects.requireNonNull(known, "known");
     Reads reads = frontend().reads();
     if (consistency.needsBarrier) {
-      return reads.proveLinearizable(key);
+      return reads.proveLinearizable(key, known);
     }
     return consistency.isExact
-        ? reads.proveAt(consistency.height, key)
-        : reads.proveAtLeast(consistency.height, key);
+        ? reads.proveAt(consistency.height, key, known)
+        : reads.proveAtLeast(consistency.height, key, known);
   }
 
   @Override

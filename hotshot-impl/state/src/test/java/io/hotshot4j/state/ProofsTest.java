@@ -14,12 +14,15 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.Script;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.storage.MemoryStorage;
@@ -42,7 +45,11 @@ class ProofsTest {
   private final MemoryNetwork network = MemoryNetwork.create();
 
   private StateBuilder<String> inMemory(int index) {
-    return ReplicatedState.builder(new Script(0), Backend.memory())
+    return inMemory(index, new Script(0));
+  }
+
+  private StateBuilder<String> inMemory(int index, StateMachine<String> machine) {
+    return ReplicatedState.builder(machine, Backend.memory())
         .genesis(GENESIS)
         .crypto(Ed25519.suite(Ed25519.insecureKeyPair(index)))
         .storage(MemoryStorage.create(0))
@@ -97,6 +104,39 @@ class ProofsTest {
         }
         assertEquals(Optional.of(1L), proven(node, Consistency.at(first), "a"));
         assertFalse(node.prove(Consistency.at(first), "a").join().links().isEmpty());
+      }
+    }
+  }
+
+  @Test
+  void aWalletGetsOnlyTheEndsThatItLacks() throws Exception {
+    StateMachine<String> restaking =
+        (state, call, block) -> {
+          long stake = 1 + state.add("changes", 1);
+          state.nameCommittee(
+              Committee.of(List.of(new Member(Driver.signer(0).publicKey(), stake))));
+          return Outcome.done("");
+        };
+    var verifier = new FinalityVerifier(GENESIS, Ed25519.quorumScheme());
+    try (ReplicatedState<String> node = inMemory(0, restaking).start()) {
+      CertifiedStateProof proof;
+      for (int ends = 1; ends <= 3; ends++) {
+        execute(node, "");
+        do {
+          Epoch known = verifier.epochs().latest().epoch();
+          proof = node.prove(Consistency.LINEARIZABLE, "changes", known).join();
+          assertTrue(proof.ends().size() <= 1);
+          assertEquals(Optional.of(Bytes.ofLong(ends)), proof.verify(verifier, "changes"));
+        } while (proof.block().leaf().epoch().value() <= ends);
+      }
+      long lastEnd = verifier.epochs().latest().root().height().value();
+      for (long height = 1; height <= lastEnd + 1; height++) {
+        for (int known = 0; known <= 5; known++) {
+          proof = node.prove(Consistency.at(new BlockHeight(height)), "a", new Epoch(known)).join();
+          assertEquals(
+              Math.max(height > lastEnd ? 0 : 1, Math.min(3, 4 - known)), proof.ends().size());
+          assertEquals(Optional.empty(), proof.verify(verifier, "a"));
+        }
       }
     }
   }

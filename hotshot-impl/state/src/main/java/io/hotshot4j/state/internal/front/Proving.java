@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.exec.KeyProofs;
@@ -29,15 +30,19 @@ record Proving(Versions.Pin pin, HotShotNode engine) {
     }
   }
 
-  CertifiedStateProof prove(Bytes key) {
+  /**
+   * Leaves out the ends below the epoch that the wallet knows, unless the block is linked to one.
+   */
+  CertifiedStateProof prove(Bytes key, Epoch known) {
     long height = pin.version().height().value();
     Decision decision = decision(height);
     // A node that is catching up knows ends to which it has no links yet.
+    Membership current = engine.epochs().at(pin.latest().height().next());
+    long lastEnd = current.root().height().value();
+    Epoch needed = height > lastEnd ? current.epoch() : current.root().leaf().epoch();
+    long from = Math.max(Epoch.FIRST.value(), Math.min(known.value(), needed.value()));
     List<EpochEnd> ends =
-        engine.epochs().ends(Epoch.FIRST, Integer.MAX_VALUE).stream()
-            .filter(end -> !end.block().height().isAfter(pin.latest().height()))
-            .toList();
-    long lastEnd = ends.isEmpty() ? 0 : ends.get(ends.size() - 1).block().height().value();
+        engine.epochs().ends(new Epoch(from), Math.toIntExact(current.epoch().value() - from));
     Optional<CommitProof> finality = Optional.of(decision.proof()).filter(any -> height > lastEnd);
     if (finality.isPresent() && !finality.get().fits(decision.block())) {
       throw new Unprovable("its block has no commit proof of its own");

@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.front;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.state.internal.exec.Reading;
 import io.hotshot4j.state.internal.exec.Regime;
@@ -70,18 +71,20 @@ public final class Reads {
   }
 
   /** Proves a key as {@link #linearizable} would read it. */
-  public CompletableFuture<CertifiedStateProof> proveLinearizable(Bytes key) {
-    return read(frontend::barrier, () -> prove(Optional.empty(), it -> it.prove(key)));
+  public CompletableFuture<CertifiedStateProof> proveLinearizable(Bytes key, Epoch known) {
+    return read(frontend::barrier, () -> prove(Optional.empty(), it -> it.prove(key, known)));
   }
 
   /** Proves a key as {@link #atLeast} would read it. */
-  public CompletableFuture<CertifiedStateProof> proveAtLeast(BlockHeight height, Bytes key) {
-    return read(() -> reach(height), () -> prove(Optional.empty(), it -> it.prove(key)));
+  public CompletableFuture<CertifiedStateProof> proveAtLeast(
+      BlockHeight height, Bytes key, Epoch known) {
+    return read(() -> reach(height), () -> prove(Optional.empty(), it -> it.prove(key, known)));
   }
 
   /** Proves a key as {@link #at} would read it. */
-  public CompletableFuture<CertifiedStateProof> proveAt(BlockHeight height, Bytes key) {
-    return exactly(height, () -> prove(Optional.of(height), it -> it.prove(key)));
+  public CompletableFuture<CertifiedStateProof> proveAt(
+      BlockHeight height, Bytes key, Epoch known) {
+    return exactly(height, () -> prove(Optional.of(height), it -> it.prove(key, known)));
   }
 
   /**

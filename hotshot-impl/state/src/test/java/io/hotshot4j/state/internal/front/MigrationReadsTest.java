@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.app.Driver;
@@ -90,8 +91,8 @@ class MigrationReadsTest {
     var unused = readAndBeginMigration();
     Bytes key = Bytes.ofUtf8("migrated");
     BlockHeight height = node.tip.height();
-    var latest = reads.proveAtLeast(height, key);
-    var exact = List.of(reads.proveAt(height, key), reads.at(height, state -> 0));
+    var latest = reads.proveAtLeast(height, key, Epoch.FIRST);
+    var exact = List.of(reads.proveAt(height, key, Epoch.FIRST), reads.at(height, state -> 0));
     engine.advance(0);
     exact.forEach(answer -> Driver.failure(answer, "half migrated"));
     while (node.application.regime().isMigrating()) {
@@ -107,7 +108,7 @@ class MigrationReadsTest {
 
   @Test
   void aProofOfTheInitialStateWaitsForABlock() {
-    var proof = reads.proveAtLeast(BlockHeight.GENESIS, Bytes.ofUtf8("initial"));
+    var proof = reads.proveAtLeast(BlockHeight.GENESIS, Bytes.ofUtf8("initial"), Epoch.FIRST);
     node.next(engine.sent());
     engine.advance(0);
     assertTrue(proof.isDone());
