@@ -10,10 +10,11 @@ import java.time.Duration;
  * @param pool the limits of the transaction pool
  * @param verifyThreads the number of signature verification threads, 0 to 64; 0 verifies on the
  *     replica thread, which is fastest on up to 4 cores
- * @param retainedBlocks the number of decided blocks to keep below the last applied one, or {@link
- *     #RETAIN_ALL}. With snapshots, all blocks above the latest snapshot are also kept
- * @param snapshotEvery the number of blocks between application snapshots; 0 disables snapshots. A
- *     large streamed state skips some
+ * @param retainedBlocks the number of decided blocks to keep below the last applied one, {@link
+ *     #RETAIN_ALL} or {@link #AUTOMATIC}. With snapshots, all blocks above the latest snapshot are
+ *     also kept
+ * @param snapshotEvery the number of blocks between application snapshots, or {@link #AUTOMATIC}; 0
+ *     disables snapshots. A large streamed state skips some
  * @param maxSnapshotBytes the size limit for snapshots taken or restored from a peer; the heap must
  *     be able to hold a few snapshots of this size. It does not apply to streamed snapshots
  * @param retrieval whether to fetch missing payloads of decided blocks from peers, if payloads are
@@ -30,6 +31,19 @@ public record NodeOptions(
     boolean retrieval) {
   /** The value of {@link #retainedBlocks} that keeps every decided block. */
   public static final long RETAIN_ALL = Long.MAX_VALUE;
+
+  /**
+   * The value of {@link #retainedBlocks} or {@link #snapshotEvery} that goes by time and bytes. It
+   * is the default of a state machine, and is not available with dispersed payloads.
+   *
+   * <p>The node retains the blocks of the last hour, up to 1 GiB or a quarter of the free disk
+   * space, and in any case the last 64 MiB. An application that starts without state is restored
+   * from the stored snapshot, even if all blocks are still there.
+   *
+   * <p>It takes a snapshot once the blocks since the last one have twice that snapshot's size, and
+   * otherwise hourly, but never for less than 8 MiB of blocks.
+   */
+  public static final long AUTOMATIC = Long.MAX_VALUE / 3;
 
   /** The largest allowed value of {@link #maxSnapshotBytes}: 1 GiB. */
   public static final int MOST_SNAPSHOT_BYTES = 1 << 30;

@@ -27,6 +27,16 @@ public interface StreamingSnapshotApplication extends Application {
   SnapshotChunks openSnapshot(DecidedBlock at) throws IOException;
 
   /**
+   * Estimates the size of a snapshot of the current state, in bytes, so that {@linkplain
+   * io.hotshot4j.api.NodeOptions#AUTOMATIC automatic} snapshots of a large state are rare from the
+   * start. The node assumes at least the size of its last snapshot. Called on the application
+   * thread after each block, so it must be fast.
+   */
+  default long snapshotBytes() {
+    return 0;
+  }
+
+  /**
    * Returns a new verifier for the chunks of the state with this commitment. Called on any thread,
    * possibly before {@link #onStart}. It must not use the application's state.
    */

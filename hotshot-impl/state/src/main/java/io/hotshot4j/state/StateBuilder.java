@@ -39,11 +39,9 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the type of the state machine's results
  */
 public final class StateBuilder<R> {
-  private static final long SNAPSHOT_BLOCKS = 10_000;
+
   private static final Duration SHORTEST_LIFETIME = Duration.ofSeconds(1);
   private static final Duration LONGEST_LIFETIME = Request.MAX_LIFETIME.dividedBy(2);
-
-  private static final long HISTORY_HEIGHTS = 1_000;
 
   private final StateMachine<R> machine;
   private final StateBackend backend;
@@ -61,10 +59,11 @@ public final class StateBuilder<R> {
     this.backend = Objects.requireNonNull(backend, "backend");
     long retained = backend instanceof JdbcBackend ? 256 << 20 : 16 << 20;
     retainedReceiptBytes(retained);
-    history(HISTORY_HEIGHTS, retained);
+    history(Long.MAX_VALUE, retained);
     node.own(new BackendCloser(backend))
         .own(() -> takeStorage().ifPresent(ConsensusStorage::close))
-        .options(it -> it.withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(SNAPSHOT_BLOCKS))
+        .options(it -> it.withSnapshotEvery(NodeOptions.AUTOMATIC))
+        .options(it -> it.withRetainedBlocks(NodeOptions.AUTOMATIC))
         .application(run -> runs.application())
         .with(runs);
   }
@@ -135,7 +134,7 @@ public final class StateBuilder<R> {
 
   /**
    * Changes the engine's options. They are the {@linkplain NodeOptions#defaults defaults}, except
-   * that the node takes a snapshot every 10,000 blocks and retains as many.
+   * that snapshots and the retention of blocks are {@linkplain NodeOptions#AUTOMATIC automatic}.
    */
   public StateBuilder<R> options(UnaryOperator<NodeOptions> change) {
     node.options(change);
@@ -253,7 +252,7 @@ public final class StateBuilder<R> {
    * drops the oldest as soon as either limit is exceeded. The history is stored in the backend, so
    * it survives a restart; it begins anew when the node restores a snapshot.
    *
-   * @param heights the most heights (default 1,000)
+   * @param heights the most heights (no limit by default)
    * @param bytes the most space that they may take in addition to the latest state, which is about
    *     what their blocks have written (default 256 MiB for {@link Backend#jdbc}, otherwise 16 MiB)
    * @throws IllegalArgumentException if a limit is negative

@@ -43,6 +43,11 @@ final class StreamingMembersApplication extends MembersApplication
   }
 
   @Override
+  public long snapshotBytes() {
+    return inner.snapshotBytes();
+  }
+
+  @Override
   public SnapshotVerifier snapshotVerifier(Hash stateCommitment) {
     return inner.snapshotVerifier(stateCommitment);
   }

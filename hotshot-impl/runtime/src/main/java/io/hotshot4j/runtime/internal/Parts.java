@@ -280,7 +280,7 @@ final class Parts {
 
   /** Returns the lowest height that the log must keep, for its retention, peers and application. */
   private static long keptFrom(NodeContext node, BlockHeight applied, Snapshots snapshots) {
-    long retained = Math.max(0, applied.value() - node.components().options().retainedBlocks());
+    long retained = snapshots.retainedFrom(applied);
     if (retained > 0) {
       Optional<BlockHeight> needed = node.components().application().oldestNeededBlock();
       retained = Math.min(retained, needed.orElse(applied).value());

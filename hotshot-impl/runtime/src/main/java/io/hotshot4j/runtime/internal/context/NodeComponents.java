@@ -204,7 +204,7 @@ public record NodeComponents(
     if (options.snapshotEvery() > 0 && !supportsSnapshots()) {
       throw new HotShotException(
           "NodeOptions.withSnapshotEvery is "
-              + options.snapshotEvery()
+              + snapshotInterval()
               + (application instanceof StreamingSnapshotApplication
                   ? ", but the storage cannot hold streamed snapshots. Use FileStorage, implement"
                       + " ConsensusStorage.snapshotStore, or use 0"
@@ -221,6 +221,11 @@ public record NodeComponents(
     }
   }
 
+  private String snapshotInterval() {
+    long every = options.snapshotEvery();
+    return every == NodeOptions.AUTOMATIC ? "AUTOMATIC" : Long.toString(every);
+  }
+
   private void checkDispersed() {
     if (!(application instanceof DispersedApplication)) {
       throw new HotShotException(
@@ -233,10 +238,16 @@ public record NodeComponents(
     if (options.snapshotEvery() > 0) {
       throw new HotShotException(
           "NodeOptions.withSnapshotEvery is "
-              + options.snapshotEvery()
+              + snapshotInterval()
               + ", but the genesis specifies availability "
               + genesis.availability()
               + ". Snapshots contain payloads, which not every member has in that mode. Use 0");
+    }
+    if (options.retainedBlocks() == NodeOptions.AUTOMATIC) {
+      throw new HotShotException(
+          "NodeOptions.withRetainedBlocks is AUTOMATIC, but the genesis specifies availability "
+              + genesis.availability()
+              + ". Use a number of blocks or RETAIN_ALL");
     }
   }
 }

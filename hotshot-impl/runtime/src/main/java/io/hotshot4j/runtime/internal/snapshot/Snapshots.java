@@ -4,8 +4,10 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
@@ -43,9 +45,13 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   private final ConsensusStorage storage;
   private final Application application;
   private final long every;
+  private final long retainedBlocks;
+  private final LogRetention retention = new LogRetention(this::freeBytes);
+  private final SnapshotSchedule schedule = new SnapshotSchedule();
   private final LongSupplier nanoTime;
 
   private volatile long keptHeight = NONE;
+  private volatile long keptBytes;
   private volatile boolean unreadable;
 
   /** Whether the stored snapshot cannot be offered, so that the next one is due at once. */
@@ -70,6 +76,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     this.storage = storage;
     this.application = application;
     this.every = options.snapshotEvery();
+    this.due = every == NodeOptions.AUTOMATIC ? Long.MAX_VALUE : 0;
+    this.retainedBlocks = options.retainedBlocks();
     this.chunkBytes = chunkBytes;
     this.nanoTime = nanoTime;
     this.trouble = trouble;
@@ -78,12 +86,59 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   /** Starts any background work, once the application is known to be at this height. */
   public void start(BlockHeight applied) {}
 
+  /** Takes the blocks up to this height into account for retention. Before any block is applied. */
+  public final void resumeRetention(BlockHeight applied, BlockLog log) {
+    if (retainedBlocks == NodeOptions.AUTOMATIC) {
+      retention.resume(
+          applied.value(),
+          height ->
+              log.readable(new BlockHeight(height))
+                  .map(it -> it.record().block().header().timestampMillis()));
+    }
+  }
+
+  /** Returns the lowest height that the configured retention keeps. Any thread. */
+  public final long retainedFrom(BlockHeight applied) {
+    return retainedBlocks == NodeOptions.AUTOMATIC
+        ? retention.keptFrom()
+        : Math.max(0, applied.value() - retainedBlocks);
+  }
+
+  /** A storage that reports no free space may be on the heap, so it counts as full. */
+  private long freeBytes() {
+    try {
+      Optional<SnapshotStore> store = storage.snapshotStore();
+      long free = store.isPresent() ? store.get().freeBytes() : 0;
+      return free == Long.MAX_VALUE ? 0 : free;
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
   /**
    * Takes a snapshot after an applied block, if one is due. On the application lane.
    *
    * @return a stage that the next block must wait for, and that never fails
    */
-  public abstract CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided);
+  public final CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided) {
+    long height = block.height().value();
+    BlockHeader header = block.block().header();
+    if (retainedBlocks == NodeOptions.AUTOMATIC) {
+      retention.onApplied(height, header.timestampMillis(), header.payloadLength());
+    }
+    if (every == NodeOptions.AUTOMATIC) {
+      long estimate =
+          application instanceof StreamingSnapshotApplication it ? it.snapshotBytes() : 0;
+      long bytes = Math.max(keptBytes, estimate);
+      schedule.onSnapshot(keptHeight);
+      if (schedule.onApplied(height, header.timestampMillis(), header.payloadLength(), bytes)) {
+        due = height;
+      }
+    }
+    return takeIfDue(block, decided);
+  }
+
+  abstract CompletionStage<Void> takeIfDue(DecidedBlock block, BlockHeight decided);
 
   /** Returns the answer to a peer. Any thread. */
   public abstract SnapshotResponse answer(SnapshotRequest request, BlockLog log);
@@ -119,6 +174,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
           requireFile(record.chunks().get());
         }
         loaded = Optional.of(record);
+        keptBytes = lengthOf(record);
       }
       onStored(loaded);
     } catch (IOException | DecodeException e) {
@@ -146,6 +202,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
 
   void keep(SnapshotRecord record, Bytes encoded) throws IOException {
     storage.keepSnapshot(encoded);
+    keptBytes = lengthOf(record);
     lost = false;
   }
 
@@ -188,6 +245,13 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     if (before.isPresent()) {
       keep(before.get()); // It has been on this disk before.
     }
+  }
+
+  private static long lengthOf(SnapshotRecord record) {
+    return record
+        .chunks()
+        .map(SnapshotRecord.Chunks::length)
+        .orElse((long) record.content().length());
   }
 
   private static long heightOf(Optional<SnapshotRecord> record) {
@@ -239,7 +303,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
    */
   final boolean claimDue(DecidedBlock block, BlockHeight decided, boolean urgent) {
     long height = block.height().value();
-    if (every == 0 || decided.value() - height >= every) {
+    long interval = every == NodeOptions.AUTOMATIC ? SnapshotSchedule.BLOCKS : every;
+    if (every == 0 || decided.value() - height >= interval) {
       return false;
     }
     if (due == 0) { // The first one since the start.
@@ -249,7 +314,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
       return false;
     }
     lost &= !urgent; // If this attempt fails, the next one waits for its height.
-    due = (height / every + 1) * every;
+    due = every == NodeOptions.AUTOMATIC ? Long.MAX_VALUE : (height / every + 1) * every;
     return true;
   }
 

@@ -182,7 +182,7 @@ public final class StreamedSnapshots extends Snapshots {
   }
 
   @Override
-  public CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided) {
+  CompletionStage<Void> takeIfDue(DecidedBlock block, BlockHeight decided) {
     applied = block.height().value();
     boolean urgent = isUrgent(block) && !isTaking();
     if (claimDue(block, decided, urgent) && block.height().value() > keptHeight()) {

@@ -133,7 +133,7 @@ public final class WholeSnapshots extends Snapshots {
   }
 
   @Override
-  public CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided) {
+  CompletionStage<Void> takeIfDue(DecidedBlock block, BlockHeight decided) {
     SnapshotApplication able = application;
     if (able == null
         || writing

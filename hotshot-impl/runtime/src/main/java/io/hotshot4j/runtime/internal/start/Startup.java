@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.start;
 import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
@@ -283,7 +284,7 @@ public final class Startup {
     return CommitmentCheck.of(components.application(), components.genesis(), components.custody());
   }
 
-  /** Returns the application's height, after restoring a snapshot if its next block is pruned. */
+  /** Returns the application's height, after restoring the stored snapshot if it needs that. */
   public BlockHeight startApplication(BlockLog log) {
     BlockHeight lastDecided = log.lastDecided();
     if (snapshots.load().isEmpty()
@@ -305,7 +306,12 @@ public final class Startup {
                   : ": they do not match. Restore the storage or reset the application"));
     }
     boolean isMissing = lastDecided.isAfter(kept) && !log.keeps(kept.next());
-    BlockHeight applied = isMissing ? restored(kept, lastDecided) : kept;
+    // Automatic retention keeps far more blocks than a start should replay.
+    boolean skipsReplay =
+        kept.equals(BlockHeight.GENESIS)
+            && components.options().retainedBlocks() == NodeOptions.AUTOMATIC;
+    BlockHeight applied = isMissing || skipsReplay ? restored(kept, lastDecided) : kept;
+    snapshots.resumeRetention(applied, log);
     snapshots.start(applied);
     return applied;
   }

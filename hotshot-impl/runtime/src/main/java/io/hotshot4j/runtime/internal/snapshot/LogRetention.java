@@ -1,0 +1,68 @@
+package io.hotshot4j.runtime.internal.snapshot;
+
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+
+/** Automatic retention of blocks, by their size and timestamps. On the application lane. */
+final class LogRetention {
+  /** What a block counts beside its payload: its header, certificate and commit proof. */
+  static final long BLOCK_BYTES = 1 << 10;
+
+  /** This much is kept whatever its age. */
+  private static final long LEAST_BYTES = 64 << 20;
+
+  private static final long MOST_BYTES = 1 << 30;
+  private static final long AGE_MILLIS = 3_600_000;
+
+  private static final long STEP_BYTES = 1 << 20;
+
+  /** A block up to which the log may be pruned, and the bytes counted up to it. */
+  private record Mark(long height, long millis, long position) {}
+
+  private final ArrayDeque<Mark> marks = new ArrayDeque<>();
+  private final LongSupplier freeBytes;
+  private long position;
+  private volatile long keptFrom;
+
+  LogRetention(LongSupplier freeBytes) {
+    this.freeBytes = freeBytes;
+  }
+
+  /**
+   * Samples the timestamps of the blocks that were applied before the start. They count as empty,
+   * because their sizes would take a scan of the log.
+   */
+  void resume(long applied, LongFunction<Optional<Long>> timestamps) {
+    for (long back = 0; back < applied; back = 2 * back + 1) {
+      Optional<Long> millis = timestamps.apply(applied - back);
+      if (millis.isPresent()) {
+        marks.addFirst(new Mark(applied - back, millis.get(), -back * BLOCK_BYTES));
+      }
+    }
+  }
+
+  void onApplied(long height, long millis, int payloadBytes) {
+    position += BLOCK_BYTES + payloadBytes;
+    if (!marks.isEmpty() && position - marks.getLast().position() < STEP_BYTES) {
+      return;
+    }
+    marks.add(new Mark(height, millis, position));
+    while (isExpired(marks.getFirst(), millis)) {
+      keptFrom = marks.removeFirst().height();
+    }
+  }
+
+  private boolean isExpired(Mark mark, long nowMillis) {
+    long above = position - mark.position();
+    return above >= LEAST_BYTES
+        && (nowMillis - mark.millis() >= AGE_MILLIS
+            || above >= Math.min(MOST_BYTES, freeBytes.getAsLong() / 4));
+  }
+
+  /** Returns the lowest height to keep. Any thread. */
+  long keptFrom() {
+    return keptFrom;
+  }
+}

@@ -1,0 +1,57 @@
+package io.hotshot4j.runtime.internal.snapshot;
+
+import java.util.Arrays;
+
+/**
+ * Chooses the heights of automatic snapshots. One is due when the blocks since the last one are
+ * twice its size, so snapshots take a fixed share of the work, whatever the size of the state.
+ *
+ * <p>A height that is divisible by 2^k counts only the last 2^k blocks. Members therefore tend to
+ * choose the same heights, whenever they started. On the application lane.
+ */
+final class SnapshotSchedule {
+  /** No snapshot is due before this much. */
+  private static final long LEAST_BYTES = 8 << 20;
+
+  /** The number of empty blocks that reach that size. */
+  static final long BLOCKS = LEAST_BYTES / LogRetention.BLOCK_BYTES;
+
+  /** The least size is enough for the first block of each hour, which limits a replay. */
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  /** Element k is the value of {@link #payloads} at the last height divisible by 2^k. */
+  private final long[] payloadsAt = new long[Long.SIZE];
+
+  private long payloads;
+  private long payloadsAtLast;
+  private long lastHeight;
+  private long hour = Long.MAX_VALUE;
+
+  /** Counts from a snapshot at this height, unless there has been a later one. */
+  void onSnapshot(long height) {
+    if (height > lastHeight) {
+      lastHeight = height;
+      payloadsAtLast = payloads;
+    }
+  }
+
+  /** Counts a block, and returns whether a snapshot of about this size is due after it. */
+  boolean onApplied(long height, long millis, int payloadBytes, long snapshotBytes) {
+    payloads += payloadBytes;
+    int level = Long.numberOfTrailingZeros(height);
+    long window = (1L << level) * LogRetention.BLOCK_BYTES + payloads - payloadsAt[level];
+    Arrays.fill(payloadsAt, 0, level + 1, payloads);
+    long sinceLast = (height - lastHeight) * LogRetention.BLOCK_BYTES + payloads - payloadsAtLast;
+    boolean beginsHour = millis / HOUR_MILLIS > hour;
+    hour = millis / HOUR_MILLIS;
+    long counted = Math.min(window, sinceLast);
+    boolean isDue =
+        beginsHour
+            ? sinceLast >= LEAST_BYTES
+            : counted >= LEAST_BYTES && counted / 2 >= snapshotBytes;
+    if (isDue) {
+      onSnapshot(height);
+    }
+    return isDue;
+  }
+}
