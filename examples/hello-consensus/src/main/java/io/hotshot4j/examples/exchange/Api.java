@@ -4,7 +4,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.receipt.ReceiptHandler;
@@ -38,12 +37,8 @@ record Api(ReplicatedState<String> node, UnaryOperator<String> bridge) {
           String result = done.hasResult() ? done.result() : "done";
           reply(http, 200, result + " at height " + done.height());
         }
-        case "proof" -> {
-          String epoch = http.getRequestURI().getQuery(); // The latest that the wallet knows.
-          Epoch known = epoch == null ? Epoch.FIRST : new Epoch(Long.parseLong(epoch));
-          var proof = node.prove(Consistency.LINEARIZABLE, rest, known).join();
-          reply(http, 200, proof.encoded().toHex());
-        }
+        case "proof" ->
+            reply(http, 200, node.prove(Consistency.LINEARIZABLE, rest).join().encoded().toHex());
         case "events" -> stream(http, new BlockHeight(Long.parseLong(rest)));
         case "status" -> {
           int version = node.summary().machineVersion();
