@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
       "Measures end-to-end throughput and latency on this machine. Only the mesh uses TLS.",
       "Environment: HOTSHOT_BENCH_JVM_OPTIONS sets the JVM flags of the replicas and the CDN"
           + " server with --processes, and HOTSHOT_BENCH_PEER_JVM_OPTIONS those of the replicas with"
-          + " --peer. BENCH_HEAP (default 2g) is the maximum heap of this JVM, which otherwise runs"
+          + " --peer; the value none means no flags."
+          + " BENCH_HEAP (default 2g) is the maximum heap of this JVM, which otherwise runs"
           + " all replicas."
     })
 final class Bench extends Program {

@@ -39,10 +39,15 @@ record Checkout(Path root) {
 
   /** Returns the command of its benchmark's {@code run}. */
   List<String> run() throws IOException {
-    if (!Files.isDirectory(bench().resolve("target/lib"))) {
+    if (!Files.isDirectory(jars())) {
       throw new IOException(root + " is not built; run mvn -DskipTests package there");
     }
     return List.of(bench().resolve("run").toString());
+  }
+
+  /** Returns the directory of the libraries that its benchmark runs on. */
+  Path jars() {
+    return bench().resolve("target/lib");
   }
 
   /** Before release 3, the benchmark was not below {@code testing}. */
@@ -61,7 +66,7 @@ record Checkout(Path root) {
 
   private boolean isUnbuilt(String source) {
     Path target = root.resolve(source.substring(0, source.indexOf("/src/main/")) + "/target");
-    Path used = target.startsWith(bench()) ? target : bench().resolve("target/lib");
+    Path used = target.startsWith(bench()) ? target : jars();
     long changed = root.resolve(source).toFile().lastModified();
     String[] jars = target.toFile().list((directory, name) -> name.endsWith(".jar"));
     return jars != null

@@ -91,6 +91,11 @@ final class Generator implements AutoCloseable {
     timetable = new Timetable(rate, true);
   }
 
+  /** Submits one transaction to a target. */
+  void submitOne(int target) {
+    lanes.get(target).submit(1, System.nanoTime());
+  }
+
   /** Whether decided transactions are replaced. */
   boolean isClosed() {
     return closedLoop;

@@ -1,5 +1,8 @@
 package io.hotshot4j.bench;
 
+import io.hotshot4j.bench.bank.Accounts;
+import io.hotshot4j.bench.bank.BankCluster;
+import io.hotshot4j.bench.bank.BankSettings;
 import io.hotshot4j.bench.http.Etcd;
 import io.hotshot4j.bench.http.Sequencers;
 import io.hotshot4j.support.internal.file.DurableFiles;
@@ -25,7 +28,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "headline",
     description = {
-      "Measures the engine, Aeron Cluster, the sequencers and etcd in interleaved rounds. Then"
+      "Measures the engine, Aeron Cluster, a state machine, the sequencers and etcd in"
+          + " interleaved rounds. Then"
           + " rewrites the figures in README.md and doc/reference/performance.md. Needs"
           + " etcd on the PATH.",
       "Each sample is saved at once. If a start fails, the other figures are still written, and"
@@ -44,6 +48,12 @@ final class Headline extends Series {
   int httpWarmup = 40;
 
   @Option(
+      names = "--state-warmup",
+      paramLabel = "S",
+      description = "Warm-up of the state machine, whose window is 8 times --seconds.")
+  int stateWarmup = 60;
+
+  @Option(
       names = "--starts",
       paramLabel = "NAME",
       split = ",",
@@ -54,7 +64,7 @@ final class Headline extends Series {
       names = "--minutes",
       paramLabel = "M",
       description = "Time limit. A start that would end later is skipped, and counts as failed.")
-  int minutes = 30;
+  int minutes = 60;
 
   @Option(
       names = "--render",
@@ -86,12 +96,13 @@ final class Headline extends Series {
   public Integer call() throws IOException, InterruptedException {
     checkTiming();
     requireAtLeast("--http-warmup", httpWarmup, 0);
+    requireAtLeast("--state-warmup", stateWarmup, 0);
     requireAtLeast("--minutes", minutes, 1);
     HeadlineReport report;
     try {
       report =
           new HeadlineReport(render == null ? samples : Samples.parse(Files.readString(render)));
-      report.documents(root); // A missing marker must not show only after half an hour.
+      report.documents(root); // A missing marker must not show only at the end.
     } catch (IOException | IllegalArgumentException e) {
       require(false, "cannot write the documents: " + e);
       throw e;
@@ -119,8 +130,8 @@ final class Headline extends Series {
     save("Machine", Environment.machine());
     save(
         "Command",
-        "`headline --repeat %s --warmup %s --http-warmup %s --seconds %s --windows %s`"
-            .formatted(repeat, warmup, httpWarmup, seconds, windows));
+        "`headline --repeat %s --warmup %s --http-warmup %s --state-warmup %s --seconds %s --windows %s`"
+            .formatted(repeat, warmup, httpWarmup, stateWarmup, seconds, windows));
     if (starts.contains(Start.etcd)) {
       try {
         save(Start.etcd.key(HeadlineReport.PROGRAM), Environment.etcd());
@@ -150,7 +161,7 @@ final class Headline extends Series {
     return Duration.ofNanos(System.nanoTime() - begin);
   }
 
-  private Duration expected(List<Start> some) {
+  Duration expected(List<Start> some) {
     return some.stream()
         .map(start -> durations.getOrDefault(start, Duration.ofSeconds(guessSeconds(start))))
         .reduce(Duration.ZERO, Duration::plus);
@@ -160,6 +171,7 @@ final class Headline extends Series {
     return switch (start) {
       case etcd -> 2L * seconds + 5;
       case defaults, noWait -> httpWarmup * 11L / 10 + 5L * seconds + 16;
+      case state -> stateWarmup + 10L * seconds + 30;
       default -> warmup + (long) windows * seconds + 9;
     };
   }
@@ -174,6 +186,7 @@ final class Headline extends Series {
     switch (start) {
       case etcd -> etcd(http);
       case defaults, noWait -> sequencers(start, http);
+      case state -> state();
       default -> engine(start);
     }
     durations.put(start, elapsed().minus(before));
@@ -182,7 +195,9 @@ final class Headline extends Series {
 
   private void engine(Start start) throws IOException, InterruptedException {
     List<String> run = new ArrayList<>(new Checkout(root).run());
-    if (System.getenv(PEER_FLAGS) == null) {
+    if (start == Start.noFlags) {
+      run.addAll(0, List.of("env", "HOTSHOT_BENCH_JVM_OPTIONS=none"));
+    } else if (System.getenv(PEER_FLAGS) == null) {
       run.addAll(0, List.of("env", PEER_FLAGS + "=" + heapOf(ProcessCluster.jvmOptions())));
     }
     Figures figures = saturate(run, start.options);
@@ -190,6 +205,20 @@ final class Headline extends Series {
         column -> save(start.key(column.getKey()), figures.number(column.getValue())));
     List<String> flags = List.of(figures.shown("jvmOptions").split(" ", -1));
     save(start.key(HeadlineReport.PROGRAM), Environment.jvm(figures.shown("jdk"), flags));
+  }
+
+  /** The network has the defaults of {@link Transfers}. */
+  private void state() throws IOException, InterruptedException {
+    BankSettings network = new BankSettings();
+    Accounts accounts = new Accounts(network.accounts, network.wallets);
+    BankCluster cluster =
+        new BankCluster(network, accounts, List.of(), 2 * guessSeconds(Start.state) + graceSeconds);
+    try (TransferRun run =
+        new TransferRun(
+            cluster, TransferRun.WINDOW, (name, value) -> save(Start.state.key(name), value))) {
+      run.saturate(stateWarmup, 8 * seconds);
+      run.lone(seconds);
+    }
   }
 
   /** Returns the flags that set the size of the whole heap. */

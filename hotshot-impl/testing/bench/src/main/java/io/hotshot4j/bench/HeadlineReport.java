@@ -8,7 +8,9 @@ import static io.hotshot4j.bench.Start.durable;
 import static io.hotshot4j.bench.Start.etcd;
 import static io.hotshot4j.bench.Start.memory;
 import static io.hotshot4j.bench.Start.mesh;
+import static io.hotshot4j.bench.Start.noFlags;
 import static io.hotshot4j.bench.Start.noWait;
+import static io.hotshot4j.bench.Start.state;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,6 +95,7 @@ record HeadlineReport(Samples samples) {
     MarkdownTable table = new MarkdownTable();
     summary(table, "Engine, in memory", memory.key(RATE), aeronMemory.key(RATE), NONE);
     summary(table, "Engine, synced to disk", durable.key(RATE), aeronDurable.key(RATE), NONE);
+    summary(table, "Engine, synced to disk, no JVM flags", noFlags.key(RATE), NONE, NONE);
     summary(table, "Sequencer over HTTP, in batches", defaults.key(BATCHES), NONE, NONE);
     summary(
         table,
@@ -102,6 +105,12 @@ record HeadlineReport(Samples samples) {
         etcd.key(SINGLE));
     summary(
         table, "Sequencer, latency on an idle network", defaults.key(IDLE), NONE, etcd.key(IDLE));
+    summary(
+        table,
+        "State machine: small signed transfers, SQLite, one JVM without flags",
+        state.key(TransferRun.RATE),
+        NONE,
+        NONE);
     return "%s\nMedians of interleaved starts (%s each) on %s.\n"
         .formatted(
             table,
@@ -133,7 +142,7 @@ record HeadlineReport(Samples samples) {
     if (otherLoad() > Series.TOLERATED_OTHER_LOAD) {
       text.append("**Other load on the machine disturbed at least one start.**\n\n");
     }
-    return text + String.join("\n", ratios(), engine(), http(), conditions());
+    return text + String.join("\n", ratios(), engine(), state(), http(), conditions());
   }
 
   private double otherLoad() {
@@ -153,6 +162,12 @@ record HeadlineReport(Samples samples) {
     ratio(table, "Engine in memory, tx/s", memory.key(RATE), aeron, aeronMemory.key(RATE));
     ratio(table, "Engine durable, tx/s", durable.key(RATE), aeron, aeronDurable.key(RATE));
     ratio(table, "Engine over the TLS mesh, tx/s", mesh.key(RATE), "The CDN", memory.key(RATE));
+    ratio(
+        table,
+        "Engine without JVM flags, tx/s",
+        noFlags.key(RATE),
+        "Tuned flags",
+        durable.key(RATE));
     ratio(table, "Batches, tx/s", defaults.key(BATCHES), "The durable engine", durable.key(RATE));
     ratio(table, "Batches, tx/s", defaults.key(BATCHES), zero, noWait.key(BATCHES));
     ratio(table, "A lone transaction, ms", defaults.key(IDLE), zero, noWait.key(IDLE));
@@ -171,10 +186,17 @@ record HeadlineReport(Samples samples) {
 
   private String engine() {
     MarkdownTable table = new MarkdownTable();
-    for (Start start : List.of(memory, mesh, aeronMemory, durable, aeronDurable)) {
+    for (Start start : List.of(memory, mesh, aeronMemory, durable, noFlags, aeronDurable)) {
       table.row().cell("At saturation", start.title);
       ENGINE_COLUMNS.forEach(column -> table.cell(column.getKey(), spread(start, column.getKey())));
     }
+    return table.toString();
+  }
+
+  private String state() {
+    MarkdownTable table =
+        new MarkdownTable().row().cell("State machine, costs per call and member", state.title);
+    TransferRun.HEADLINE.forEach(figure -> table.cell(figure, spread(state, figure)));
     return table.toString();
   }
 

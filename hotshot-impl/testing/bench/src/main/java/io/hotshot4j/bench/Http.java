@@ -11,12 +11,11 @@ import io.hotshot4j.bench.http.Template;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hotshot-impl/testing/bench/http}: the sequencer as its clients see it. */
@@ -83,8 +82,9 @@ final class Http extends Series {
   @Option(names = "--bin", paramLabel = "DIR", description = "The directory of the launchers.")
   Path bin = root.resolve("examples/bin");
 
-  private final Map<String, List<Double>> figures = new LinkedHashMap<>();
+  @Mixin private final Comparison comparison = new Comparison();
 
+  private Comparison.Side side = comparison.sides(1).get(0);
   private @Nullable Sequencers running;
 
   Http() {
@@ -103,23 +103,30 @@ final class Http extends Series {
     checkTiming();
     requireAtLeast("--pause", pause, 0);
     requireRange("--rate", rate, 1, 1_000);
+    comparison.check(this);
     for (int round = 1; round <= repeat; round++) {
-      for (Part part : parts) {
-        attempt(part.name(), round, () -> measure(part));
-        if (!oneStart) {
-          stop();
-        }
+      for (Comparison.Side next : comparison.sides(round)) {
+        side = next;
+        measureParts(round);
       }
-      stop();
     }
-    if (!figures.isEmpty()) {
-      MarkdownTable table = new MarkdownTable();
-      figures.forEach(
-          (name, values) ->
-              table.row().cell("figure", name).cell("result", MarkdownTable.spread(values)));
-      System.out.print(table);
-    }
+    System.out.print(comparison.table());
     return report();
+  }
+
+  /** Of another checkout, only the sequencers are measured. */
+  private void measureParts(int round) throws InterruptedException {
+    for (Part part : parts) {
+      if (side.other().isEmpty()) {
+        attempt(part.name(), round, () -> measure(part));
+      } else if (part != Part.engine && part != Part.etcd) {
+        attempt(part + " of the base", round, () -> measure(part));
+      }
+      if (!oneStart) {
+        stop();
+      }
+    }
+    stop();
   }
 
   private void measure(Part part) throws IOException, InterruptedException {
@@ -138,7 +145,8 @@ final class Http extends Series {
 
   private Sequencers network() throws IOException, InterruptedException {
     if (running == null) {
-      running = new Sequencers(bin, minProposeTime);
+      Path launchers = side.other().map(other -> other.root().resolve("examples/bin")).orElse(bin);
+      running = new Sequencers(launchers, minProposeTime);
     }
     return running;
   }
@@ -151,21 +159,23 @@ final class Http extends Series {
   }
 
   private HttpParts loads() {
-    return new HttpParts(
-        bytes,
-        window,
-        (name, value) -> figures.computeIfAbsent(name, any -> new ArrayList<>()).add(value));
+    return new HttpParts(bytes, window, side.figures());
   }
 
   private void engine() throws IOException, InterruptedException {
-    for (Figures each : measure("--processes --storage durable --window 8192 --payload " + bytes)) {
-      record("engine", new Rate(each.number("txPerSecond"), each.number("cpuSecondsPer10k")));
-    }
+    Figures medians =
+        Figures.medians(measure("--processes --storage durable --window 8192 --payload " + bytes));
+    record("engine", new Rate(medians.number("txPerSecond"), medians.number("cpuSecondsPer10k")));
   }
 
   /** etcd is compiled ahead of time, so a short warm-up is enough. */
   private void etcd() throws IOException, InterruptedException {
     try (Etcd etcd = new Etcd()) {
+      if (parts.contains(Part.idle)) {
+        Trips.Trip trip = number -> etcd.trip(number, bytes);
+        Trips.oneAtATime(trip, 1, 0);
+        loads().record("etcd, idle", Trips.oneAtATime(trip, seconds, pause));
+      }
       loads().puts(etcd, "etcd", Math.min(warmup, 5), seconds);
     }
   }

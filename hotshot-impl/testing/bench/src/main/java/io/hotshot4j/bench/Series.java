@@ -111,7 +111,7 @@ abstract class Series extends Program {
   private static double otherCpuSeconds() {
     return OperatingSystem.machineCpuSeconds()
         + OperatingSystem.stolenCpuSeconds()
-        - OperatingSystem.ownCpuSeconds();
+        - OperatingSystem.treeCpuSeconds(ProcessHandle.current());
   }
 
   /** Says below the table which figures are missing; the exit code. */

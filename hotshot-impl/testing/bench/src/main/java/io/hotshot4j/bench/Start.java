@@ -7,13 +7,15 @@ enum Start {
   mesh("Engine over the TLS mesh, in memory", "--processes --transport mesh --storage memory"),
   aeronDurable("Aeron Cluster, durable", "--peer aeron --storage durable"),
   durable("Engine over the CDN, durable", "--processes --storage durable"),
+  noFlags("Engine over the CDN, durable, no JVM flags", "--processes --storage durable"),
+  state("Wallet-signed transfers, SQLite", ""),
   defaults("Sequencers, default settings", ""),
   noWait("Sequencers, `--min-propose-time 0s`", ""),
   etcd("etcd", "");
 
   final String title;
 
-  /** The options of {@code run}. Empty if the load comes over HTTP. */
+  /** The options of {@code run}. Empty if it has another load. */
   final String options;
 
   Start(String title, String options) {

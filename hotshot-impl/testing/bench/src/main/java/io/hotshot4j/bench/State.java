@@ -1,9 +1,6 @@
 package io.hotshot4j.bench;
 
-import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.bench.load.Workspace;
-import io.hotshot4j.state.Backend;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -13,28 +10,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "state",
     description =
-        "Compares a replicated counter with the bare engine on four nodes in one JVM, and measures"
-            + " the cost of a block as the state grows and that of a wallet-signed call."
-            + " Rounds are interleaved. Prints Markdown tables.")
+        "Compares a replicated counter with the bare engine on four nodes in one JVM."
+            + " Rounds are interleaved. Prints a Markdown table.")
 public final class State extends Program {
-  enum Part {
-    counter,
-    blocks,
-    wallets
-  }
-
-  enum BackendKind {
-    memory,
-    sqlite
-  }
-
-  @Option(
-      names = "--parts",
-      split = ",",
-      paramLabel = "PART",
-      description = "What to measure: ${COMPLETION-CANDIDATES}.")
-  private List<Part> parts = List.of(Part.values());
-
   @Option(names = "--repeat", paramLabel = "K", description = "Number of rounds.")
   private int repeat = 5;
 
@@ -42,66 +20,27 @@ public final class State extends Program {
       names = "--payload",
       split = ",",
       paramLabel = "BYTES",
-      description = "Counter: bytes per transaction, excluding its 8-byte id.")
+      description = "Bytes per transaction, excluding its 8-byte id.")
   private List<Integer> payloads = List.of(8, 1024);
 
-  @Option(
-      names = "--window",
-      paramLabel = "W",
-      description = "Counter and wallets: total transactions in flight.")
+  @Option(names = "--window", paramLabel = "W", description = "Total transactions in flight.")
   private int window = 1024;
 
-  @Option(
-      names = "--seconds",
-      paramLabel = "S",
-      description = "Counter: length of each measurement.")
+  @Option(names = "--seconds", paramLabel = "S", description = "Length of each measurement.")
   private int seconds = 3;
 
   @Option(
       names = "--warmup",
       paramLabel = "S",
-      description = "Counter: warm-up of each side, for each payload.")
+      description = "Warm-up of each side, for each payload.")
   private int warmup = 15;
 
   @Option(
       names = "--storage",
       paramLabel = "KIND",
       description =
-          "Counter: the consensus storage, memory or durable. With memory, both sides retain 16 blocks and take no snapshots.")
+          "The consensus storage, memory or durable. With memory, both sides retain 16 blocks and take no snapshots.")
   private Settings.StorageKind storage = Settings.StorageKind.memory;
-
-  @Option(
-      names = "--keys",
-      split = ",",
-      paramLabel = "N",
-      description = "Blocks: sizes of the state, in keys of 8 bytes with values of 32.")
-  private List<Integer> keys = List.of(10_000, 100_000, 1_000_000);
-
-  @Option(
-      names = "--writes",
-      paramLabel = "N",
-      description = "Blocks: random writes in each block.")
-  private int writes = 500;
-
-  @Option(names = "--blocks", paramLabel = "N", description = "Blocks: blocks in each round.")
-  private int blocks = 100;
-
-  @Option(
-      names = "--backend",
-      paramLabel = "KIND",
-      description = "Blocks: memory, or sqlite in WAL mode.")
-  private BackendKind backend = BackendKind.memory;
-
-  @Option(
-      names = "--wallets",
-      split = ",",
-      paramLabel = "N",
-      description =
-          "Wallets: numbers of keys that sign in rotation; 0 for a new key in each request.")
-  private List<Integer> wallets = List.of(10_000, 0);
-
-  @Option(names = "--requests", paramLabel = "N", description = "Wallets: requests in each round.")
-  private int requests = 10_000;
 
   /** Runs the program. */
   public static void main(String[] arguments) {
@@ -111,41 +50,12 @@ public final class State extends Program {
   @Override
   public Integer call() throws Exception {
     payloads.forEach(payload -> settings(payload).check(this));
-    keys.forEach(count -> requireRange("--keys", count, 1, 1_000_000_000));
-    requireRange("--writes", writes, 1, 10_000);
-    requireAtLeast("--blocks", blocks, 1);
-    wallets.forEach(count -> requireRange("--wallets", count, 0, 1_000_000));
-    requireRange("--requests", requests, 1, 50_000);
-    if (parts.contains(Part.counter)) {
-      MarkdownTable table = new MarkdownTable();
-      for (int payload : payloads) {
-        compare(settings(payload), table);
-      }
-      System.out.println(table);
-    }
-    if (parts.contains(Part.blocks)) {
-      try (Workspace workspace = new Workspace()) {
-        System.out.println(blockCosts(workspace));
-      }
-    }
-    if (parts.contains(Part.wallets)) {
-      System.out.println(walletCosts());
-    }
-    return 0;
-  }
-
-  private MarkdownTable walletCosts() throws IOException, InterruptedException {
     MarkdownTable table = new MarkdownTable();
-    for (int count : wallets) {
-      try (WalletCost cost = new WalletCost(count)) {
-        // The first half is the warm-up.
-        for (int round = 1; round <= 2 * repeat; round++) {
-          cost.round(requests, window, round > repeat);
-        }
-        cost.addRow(table);
-      }
+    for (int payload : payloads) {
+      compare(settings(payload), table);
     }
-    return table;
+    System.out.print(table);
+    return 0;
   }
 
   private Settings settings(int payload) {
@@ -219,35 +129,5 @@ public final class State extends Program {
           .cell("Counter p50 ms", MarkdownTable.median(counter.rounds, "latencyP50Millis"))
           .cell("Verified count", counter.measurement.generator().decidedCount());
     }
-  }
-
-  private MarkdownTable blockCosts(Workspace workspace) throws IOException {
-    List<BlockCost> sizes = new ArrayList<>();
-    try {
-      for (int count : keys) {
-        Measurement.progress("adding " + count + " keys");
-        BlockCost size = new BlockCost(count, writes, open(workspace, sizes.size()));
-        sizes.add(size);
-        size.prepare(2 * blocks);
-      }
-      for (int round = 1; round <= repeat; round++) {
-        Measurement.progress("blocks, round " + round);
-        sizes.forEach(size -> size.measure(blocks));
-      }
-      MarkdownTable table = new MarkdownTable();
-      sizes.forEach(size -> size.addRow(table));
-      return table;
-    } finally {
-      sizes.forEach(BlockCost::close);
-    }
-  }
-
-  private StateBackend open(Workspace workspace, int index) throws IOException {
-    return backend == BackendKind.memory
-        ? Backend.memory()
-        : Backend.jdbc(
-            "jdbc:sqlite:"
-                + workspace.directory(index)
-                + ".db?journal_mode=WAL&synchronous=NORMAL");
   }
 }

@@ -72,16 +72,12 @@ class BenchTest {
 
   @Test
   @Tag("slow")
-  void stateComparesTheCounterAndTheSizes() {
-    String arguments =
-        "--payload 8 --warmup 0 --seconds 1 --repeat 1 --keys 1000,10000 --blocks 2 --backend sqlite"
-            + " --wallets 5 --requests 20";
+  void stateComparesTheCounterWithTheEngine() {
+    String arguments = "--payload 8 --warmup 0 --seconds 1 --repeat 1";
     Outcome outcome = run(new State(), arguments.split(" "));
     assertEquals(0, outcome.exitCode());
     assertTrue(outcome.lines().get(2).matches("\\| 8 \\|.* [1-9]\\d* \\|"), outcome::toString);
-    assertTrue(outcome.lines().get(7).startsWith("| 10,000 |"), outcome::toString);
-    assertTrue(outcome.lines().get(11).startsWith("| 5 |"), outcome::toString);
-    assertEquals(2, run(new State(), "--keys", "0").exitCode());
+    assertEquals(2, run(new State(), "--window", "0").exitCode());
   }
 
   @Test

@@ -39,6 +39,8 @@ class HeadlineTest {
     rounds("aeronMemory: tx/s", 100_000, 50_000, 80_000);
     rounds("mesh: tx/s", 81_000, 90_000, 108_000);
     rounds("durable: tx/s", 60_000, 60_000, 60_000);
+    rounds("noFlags: tx/s", 45_000, 45_000, 45_000);
+    rounds("state: calls/s", 2_000, 2_500, 4_000);
     rounds("aeronDurable: tx/s", 75_000, 75_000, 75_000);
     rounds("defaults: batches, tx/s", 30_000, 30_000, 30_000);
     rounds("noWait: batches, tx/s", 40_000, 40_000, 40_000);
@@ -58,7 +60,7 @@ class HeadlineTest {
   }
 
   @Test
-  void theReadmeGetsFiveMediansBetweenItsMarkers() throws IOException {
+  void theReadmeGetsTheMediansBetweenItsMarkers() throws IOException {
     threeRounds();
     String expected =
         """
@@ -68,9 +70,11 @@ class HeadlineTest {
         |---|---|---|---|
         | Engine, in memory | 100,000 tx/s | 80,000 tx/s |  |
         | Engine, synced to disk | 60,000 tx/s | 75,000 tx/s |  |
+        | Engine, synced to disk, no JVM flags | 45,000 tx/s |  |  |
         | Sequencer over HTTP, in batches | 30,000 tx/s |  |  |
         | Sequencer, one transaction per request | 9,000 tx/s |  | 3,000 tx/s |
         | Sequencer, latency on an idle network | 12.0 ms |  | 3.00 ms |
+        | State machine: small signed transfers, SQLite, one JVM without flags | 2,500 calls/s |  |  |
 
         Medians of interleaved starts (3 each) on a laptop.
 
@@ -93,12 +97,14 @@ class HeadlineTest {
         | Engine in memory, tx/s | Aeron Cluster | 1.25 (0.900–2.00) |
         | Engine durable, tx/s | Aeron Cluster | 0.800 (0.800–0.800) |
         | Engine over the TLS mesh, tx/s | The CDN | 0.900 (0.900–0.900) |
+        | Engine without JVM flags, tx/s | Tuned flags | 0.750 (0.750–0.750) |
         | Batches, tx/s | The durable engine | 0.500 (0.500–0.500) |
         | Batches, tx/s | `--min-propose-time 0s` | 0.750 (0.750–0.750) |
         | A lone transaction, ms | `--min-propose-time 0s` | 1.20 (1.20–1.20) |
         | Single requests, tx/s | etcd | 3.00 (3.00–3.00) |
         | A lone transaction, ms | etcd | 4.00 (4.00–4.00) |
         """);
+    assertContains(read(RESULTS), "| Wallet-signed transfers, SQLite | 2,500 (2,000–4,000) |");
     assertFalse(read(RESULTS).contains("**"), "no warning");
     rounds("mesh: other load, %", 0, 6, 0);
     render();
@@ -149,6 +155,22 @@ class HeadlineTest {
   void aStartThatWouldEndTooLateIsSkipped() {
     Outcome outcome = headline("--repeat=1", "--starts=memory", "--minutes=1", "--warmup=60");
     assertContains(outcome.toString(), "memory in round 1: skipped");
+  }
+
+  @Test
+  void theDefaultTimeLimitFitsAllRoundsWithAQuarterToSpare() {
+    Headline headline = new Headline();
+    long minutes = headline.expected(headline.starts).multipliedBy(headline.repeat).toMinutes();
+    assertTrue(minutes * 5 / 4 <= headline.minutes, minutes + " minutes");
+  }
+
+  @Test
+  void oneEngineStartsWithoutFlags() throws IOException {
+    Programs.bench(
+        root.resolve("hotshot-impl/testing/bench"),
+        "case $HOTSHOT_BENCH_JVM_OPTIONS in none) rate=1000 ;; *) rate=4000 ;; esac");
+    headline("--repeat=1", "--starts=durable,noFlags");
+    assertContains(read(RESULTS), "| Tuned flags | 0.250 |");
   }
 
   @Test

@@ -188,7 +188,7 @@ public final class Sequencers implements AutoCloseable {
 
   /** Returns the executable and the arguments of a member's JVM, as its launcher chose them. */
   public ProcessHandle.Info jvm() {
-    return processes.get(0).info();
+    return processes.get(0).handle().info();
   }
 
   /** Returns the CPU time of all processes. */

@@ -82,10 +82,13 @@ public final class Child implements AutoCloseable {
 
   /**
    * Flags of a child's JVM: those of an environment variable or, if it is not set, others. Every
-   * system gets huge pages.
+   * system gets huge pages, unless the variable is {@code none}.
    */
   public static List<String> jvmOptions(String variable, String otherwise) {
     String chosen = System.getenv(variable);
+    if ("none".equals(chosen)) {
+      return List.of();
+    }
     List<String> options = new ArrayList<>(OperatingSystem.hugePageOptions());
     options.addAll(
         List.of((chosen == null || chosen.isBlank() ? otherwise : chosen).trim().split("\\s+")));
@@ -110,9 +113,9 @@ public final class Child implements AutoCloseable {
     CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS).execute(this::end);
   }
 
-  /** Returns its executable and arguments. */
-  public ProcessHandle.Info info() {
-    return process.info();
+  /** Returns its handle. */
+  public ProcessHandle handle() {
+    return process.toHandle();
   }
 
   /** The next line it prints. */

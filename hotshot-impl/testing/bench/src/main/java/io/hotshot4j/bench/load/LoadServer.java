@@ -2,10 +2,13 @@ package io.hotshot4j.bench.load;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.EOFException;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 
 /** Where a replica in a process of its own takes load: says its port, then serves one generator. */
 public final class LoadServer implements AutoCloseable {
@@ -18,7 +21,8 @@ public final class LoadServer implements AutoCloseable {
   public LoadServer() throws IOException {
     server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     server.setSoTimeout(PATIENCE_MILLIS);
-    announcements = System.out;
+    announcements =
+        new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     System.setOut(System.err);
   }
 
@@ -38,6 +42,8 @@ public final class LoadServer implements AutoCloseable {
             wire.readLongs();
             wire.writeLongs(Wire.ROLE, replica.takesLoad() ? 1 : 0);
           }
+          case Wire.ASK_NUMBER ->
+              wire.writeLongs(Wire.NUMBER, replica.number((int) wire.readLongs()[0]));
           default -> throw new IOException("unknown request from the load generator");
         }
       }

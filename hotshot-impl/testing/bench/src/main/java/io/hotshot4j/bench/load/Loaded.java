@@ -11,6 +11,11 @@ public interface Loaded {
   /** What it counted so far. */
   Counters counters();
 
+  /** Returns a number that only this kind of replica has. */
+  default long number(int index) {
+    throw new UnsupportedOperationException("number " + index);
+  }
+
   /** Whether it takes load now; among replicas with a leader only that one does. */
   default boolean takesLoad() {
     return true;

@@ -5,7 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The operating system's own accounting, from {@code /proc}. */
 public final class OperatingSystem {
@@ -18,18 +22,50 @@ public final class OperatingSystem {
     return processSeconds(pid, List.of(11, 12));
   }
 
-  /** User and system time of this process, and of its descendants, living or ended. */
-  public static double ownCpuSeconds() {
-    ProcessHandle self = ProcessHandle.current();
+  /** User and system time of a process, and of its descendants, living or ended. */
+  public static double treeCpuSeconds(ProcessHandle root) {
     long living =
-        self.descendants()
+        root.descendants()
             .mapToLong(each -> each.info().totalCpuDuration().orElse(Duration.ZERO).toMillis())
             .sum();
-    return living / 1e3 + processSeconds(self.pid(), List.of(11, 12, 13, 14));
+    return living / 1e3 + processSeconds(root.pid(), List.of(11, 12, 13, 14));
+  }
+
+  /** Returns the CPU time of each JIT compiler thread of a JVM, by thread id. */
+  public static Map<Long, Double> compilerSeconds(long pid) {
+    Map<Long, Double> seconds = new HashMap<>();
+    Path threads = Path.of("/proc", Long.toString(pid), "task");
+    for (String id : Objects.requireNonNullElse(threads.toFile().list(), new String[0])) {
+      String stat = readUnlessEnded(threads.resolve(id).resolve("stat"));
+      if (stat.contains(" CompilerThre")) {
+        seconds.put(Long.valueOf(id), seconds(stat, List.of(11, 12)));
+      }
+    }
+    return seconds;
+  }
+
+  /** Returns the bytes of the file pages that a process and its descendants have dirtied. */
+  public static long treeWrittenBytes(ProcessHandle root) {
+    return Stream.concat(Stream.of(root), root.descendants())
+        .flatMap(each -> readUnlessEnded(Path.of("/proc", Long.toString(each.pid()), "io")).lines())
+        .filter(line -> line.startsWith("write_bytes:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
+        .sum();
+  }
+
+  private static String readUnlessEnded(Path path) {
+    try {
+      return Files.readString(path);
+    } catch (IOException e) {
+      return "";
+    }
   }
 
   private static double processSeconds(long pid, List<Integer> columns) {
-    String stat = read(Path.of("/proc", Long.toString(pid), "stat"));
+    return seconds(read(Path.of("/proc", Long.toString(pid), "stat")), columns);
+  }
+
+  private static double seconds(String stat, List<Integer> columns) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     return columns.stream().mapToLong(i -> Long.parseLong(fields[i])).sum() / TICKS_PER_SECOND;
   }

@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,15 +20,23 @@ public final class SocketTarget implements Target {
 
   private final String name;
   private final Wire wire;
-  private final int payload;
+  private final Function<long[], byte[]> packer;
+  private final int perFrame;
   private final BlockingQueue<long[]> answers = new LinkedBlockingQueue<>();
   private volatile boolean closed;
   private volatile @Nullable Outcomes results;
 
   /** Connects to a replica's {@link LoadServer}. */
   public SocketTarget(String name, int port, int payload) throws IOException {
+    this(name, port, ids -> LoadTransaction.pack(ids, payload), Integer.MAX_VALUE);
+  }
+
+  /** Connects with another source of transactions, and sends at most so many in a frame. */
+  public SocketTarget(String name, int port, Function<long[], byte[]> packer, int perFrame)
+      throws IOException {
     this.name = name;
-    this.payload = payload;
+    this.packer = packer;
+    this.perFrame = perFrame;
     this.wire = new Wire(new Socket(InetAddress.getLoopbackAddress(), port));
     DaemonThreads.start("bench-reader", this::read);
   }
@@ -36,7 +46,7 @@ public final class SocketTarget implements Target {
       while (true) {
         int kind = wire.readKind();
         long[] values = wire.readLongs();
-        if (kind == Wire.COUNTERS || kind == Wire.ROLE) {
+        if (kind == Wire.COUNTERS || kind == Wire.ROLE || kind == Wire.NUMBER) {
           answers.add(values);
         } else {
           report(kind, values);
@@ -64,7 +74,10 @@ public final class SocketTarget implements Target {
   @Override
   public void submit(long[] ids) {
     try {
-      wire.writeTransactions(LoadTransaction.pack(ids, payload), ids.length);
+      for (int from = 0; from < ids.length; from += perFrame) {
+        long[] some = Arrays.copyOfRange(ids, from, Math.min(ids.length, from + perFrame));
+        wire.writeTransactions(packer.apply(some), some.length);
+      }
     } catch (IOException e) {
       complain("does not accept transactions", e);
     }
@@ -80,9 +93,14 @@ public final class SocketTarget implements Target {
     return ask(Wire.ASK_ROLE)[0] == 1;
   }
 
-  private synchronized long[] ask(int question) {
+  /** Returns the result of {@link Loaded#number}. */
+  public long number(int index) {
+    return ask(Wire.ASK_NUMBER, index)[0];
+  }
+
+  private synchronized long[] ask(int question, long... arguments) {
     try {
-      wire.writeLongs(question);
+      wire.writeLongs(question, arguments);
       long[] answer = answers.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
       if (answer == null) {
         throw new IllegalStateException(name + " did not answer within " + ANSWER_SECONDS + " s");

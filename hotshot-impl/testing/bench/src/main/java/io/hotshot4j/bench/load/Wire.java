@@ -19,6 +19,8 @@ final class Wire implements AutoCloseable {
   static final int FULL = 6;
   static final int ASK_ROLE = 7;
   static final int ROLE = 8;
+  static final int ASK_NUMBER = 9;
+  static final int NUMBER = 10;
 
   private static final int BUFFER = 1 << 18;
 
