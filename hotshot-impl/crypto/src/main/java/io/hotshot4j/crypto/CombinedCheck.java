@@ -56,8 +56,8 @@ final class CombinedCheck {
   }
 
   private static @Nullable Part part(KeyCache keys, Batch.Signed signed) {
-    if (signed.signature().length() != Ed25519Verifier.SIGNATURE_LENGTH
-        || keys.find(signed.key()) == null) {
+    EdwardsSum key = keys.clients.find(signed.key());
+    if (key == null || signed.signature().length() != Ed25519Verifier.SIGNATURE_LENGTH) {
       return null;
     }
     byte[] signature = signed.signature().toByteArray();
@@ -65,11 +65,10 @@ final class CombinedCheck {
     if (r == null || !Scalars.isReduced(Scalars.read(signature, 32))) {
       return null;
     }
-    Bytes key = signed.key().encoded();
     return new Part(
-        Edwards25519.decode(Scalars.read(key.toByteArray(), 0)),
+        key,
         r,
-        KeyTable.challenge(signature, key, signed.message()),
+        KeyTable.challenge(signature, signed.key().encoded(), signed.message()),
         Arrays.copyOfRange(signature, 32, 64));
   }
 

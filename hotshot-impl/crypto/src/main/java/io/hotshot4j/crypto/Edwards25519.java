@@ -18,6 +18,17 @@ final class Edwards25519 {
   static final FieldElement TWO_D =
       new FieldElement().setProduct(new FieldElement().setSum(D, D), ONE);
 
+  /** The A of the Montgomery form v^2 = u^3 + A u^2 + u. */
+  private static final int MONTGOMERY_A = 486_662;
+
+  /** A root of -(A + 2): v = SCALE u / x. */
+  private static final FieldElement SCALE =
+      number(0x0f26edf460a006bbL, 0xd27b08dc03fc4f7eL, 0xc5a1d3d14b7d1a82L, 0xcc6e04aaff457e06L);
+
+  /** A root of A + 2, less 2: the slope of the tangent in {@link #hasPrimeOrder}. */
+  private static final FieldElement SLOPE =
+      number(0x6be4f497f9a9c2afL, 0xc21fa77ad7f4a6efL, 0x635a11c7284a9363L, 0xe9a248ef9c884413L);
+
   private static final long[] BASE = {
     0x6666666666666658L, 0x6666666666666666L, 0x6666666666666666L, 0x6666666666666666L
   };
@@ -60,6 +71,38 @@ final class Edwards25519 {
     return isOnCurve && Arrays.equals(point.encoded(ONE), encoded) ? point : null;
   }
 
+  /**
+   * Returns whether a decoded point has order L, with two powers in place of a multiplication by L.
+   *
+   * <p>The group is Z8 x ZL. Its doubles are the points whose u = (1 + y) / (1 - y) is a square
+   * w^2. They are the images of the 2-isogenous curve Y^2 = X (X - A - 2) (X - A + 2), whose group
+   * is Z2 x Z4 x ZL, and up to its sign a preimage is X = A + 2u + 2v / w, Y = 2wX. The Tate
+   * pairing with a point of order 4 there is ((Y - SLOPE e)^2 / e)^((p - 1) / 4), where e = X - A -
+   * 2. It is a homomorphism to the fourth roots of 1, so it depends only on the part of small
+   * order, and SLOPE selects the point for which it is 1 just on the isogeny's kernel. Its zeros
+   * and poles have small order, and give 0 here.
+   */
+  static boolean hasPrimeOrder(EdwardsSum point) {
+    FieldElement above = new FieldElement().setSum(ONE, point.y);
+    FieldElement below = new FieldElement().setDifference(ONE, point.y);
+    FieldElement w = root(above.setProduct(above, ONE), below);
+    FieldElement u = new FieldElement().setSquare(w);
+    if (!below.setProduct(below, u).isSame(above)) {
+      return false;
+    }
+    // X, e and the line are multiplied by x, and fourth powers do not count, which avoids division.
+    FieldElement twoW = new FieldElement().setSum(w, w);
+    FieldElement e = new FieldElement().setDifference(u, ONE);
+    e.setSum(e, e).setProduct(e, point.x).setSum(e, new FieldElement().setProduct(SCALE, twoW));
+    FieldElement line = new FieldElement().setSmall(MONTGOMERY_A + 2);
+    line.setProduct(line, point.x).setSum(line, e).setProduct(line, twoW);
+    line.setDifference(line, new FieldElement().setProduct(SLOPE, e));
+    e.setProduct(e, point.x);
+    FieldElement base = line.setProduct(line, e).setSquare(line).setProduct(line, e);
+    FieldElement pairing = new FieldElement().setRootPower(base);
+    return pairing.setSquare(pairing).setProduct(pairing, base).isSame(ONE);
+  }
+
   /** The negative of a product. */
   static FieldElement minus(FieldElement a) {
     FieldElement minus = new FieldElement().setDifference(new FieldElement(), a);
@@ -71,7 +114,11 @@ final class Edwards25519 {
     FieldElement u = new FieldElement().setSquare(y);
     FieldElement v = new FieldElement().setProduct(u, D);
     u.setDifference(u, ONE).setProduct(u, ONE);
-    v.setSum(v, ONE);
+    return root(u, v.setSum(v, ONE));
+  }
+
+  /** A root of u/v if there is one; u is a product. */
+  private static FieldElement root(FieldElement u, FieldElement v) {
     // u v^3 (u v^7)^((p - 5) / 8) is the root, or the root of -1 times it is.
     FieldElement v3 = new FieldElement().setSquare(v);
     v3.setProduct(v3, v);

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class KeyCache {
   static final int CAPACITY = 8192;
 
-  static final int CLIENT_CAPACITY = 32_768;
-
   /** A larger committee verifies the signatures of the others more slowly. */
   static final int MOST_TABLES = 512;
 
@@ -36,6 +34,7 @@ final class KeyCache {
   private int small;
 
   final boolean isForClients;
+  final ClientKeys clients;
 
   KeyCache() {
     this(false);
@@ -43,11 +42,12 @@ final class KeyCache {
 
   private KeyCache(boolean isForClients) {
     this.isForClients = isForClients;
+    this.clients = new ClientKeys(isForClients ? ClientKeys.BUCKETS : 1);
   }
 
   /**
    * Returns a cache that holds more keys in less memory, 35 MB at most: it remembers no signatures,
-   * and its tables are small.
+   * its tables are small, and a key whose signatures come in batches is only in {@link ClientKeys}.
    */
   static KeyCache forClients() {
     return new KeyCache(true);
@@ -63,7 +63,7 @@ final class KeyCache {
     if (point == null) {
       return null;
     }
-    if (keys.size() >= (isForClients ? CLIENT_CAPACITY : CAPACITY)) {
+    if (keys.size() >= CAPACITY) {
       // In this order, as a table that another thread makes meanwhile is counted or dropped.
       forgetTables();
       keys.clear();
@@ -116,7 +116,12 @@ final class KeyCache {
     return keys.size();
   }
 
-  private static @Nullable PublicPoint decode(PublicKey key) {
+  private @Nullable PublicPoint decode(PublicKey key) {
+    if (isForClients) {
+      return clients.find(key) == null
+          ? null
+          : Ed25519.validatePublicKeyPartialExport(key.encoded().toByteArray(), 0);
+    }
     if (key.encoded().length() != Ed25519.PUBLIC_KEY_SIZE) {
       return null;
     }
