@@ -28,8 +28,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds this node's blocks: fixes the timestamp, asks the application for a draft, and keeps an
- * empty block ready in case the draft is late or fails.
+ * Builds this node's blocks: fixes the timestamp, asks the application for a draft, and proposes an
+ * empty block if the draft is late or fails.
  *
  * <p>That empty block and the draft of the default {@code build} repeat the parent's state
  * commitment, although the block may change the state. The builder corrects such a header with the
@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * state commitment and header may depend on its payload in ways that validation cannot check.
  */
 final class BlockBuilder {
+  /** After a build has held the lane past its deadline, so many have their empty block ready. */
+  static final int GUARDED_BUILDS = 64;
+
   private final ApplicationContext context;
   private final Optional<Screening> screening;
   private final Validation validation;
@@ -51,6 +54,9 @@ final class BlockBuilder {
   private final BlockMaker maker;
   private final EpochRules epochs;
   private final StateChanges changes = new StateChanges();
+
+  /** Nothing is known about the speed of the first build. On the lane. */
+  private int guardedBuilds = 1;
 
   /** Validates a block as {@link Execution#validate} does. */
   @FunctionalInterface
@@ -102,6 +108,11 @@ final class BlockBuilder {
     private @Nullable BlockHeader emptyHeader;
     private boolean emptyWanted;
 
+    /** Finds the empty block's header on the lane. Null unless that has been put off. */
+    private @Nullable Runnable deferred;
+
+    private boolean hasDeferred;
+
     /** The application's block while it is being validated, unless it is expected to be wrong. */
     private volatile @Nullable Arrival uncorrected;
 
@@ -135,8 +146,7 @@ final class BlockBuilder {
                   effect.view(), effect.parent().commitment(), maxTransactions, maxPayloadBytes);
       BlockHeader empty = maker.emptyHeader(timestamp(), parentState);
       substitute = allowsPayload ? null : end.map(empty::ending).orElse(empty);
-      // The empty block comes first, because a slow build may occupy the lane past the deadline.
-      correct(empty, Payload.EMPTY, parent, this::onEmptyHeader);
+      prepareEmpty(empty, parent);
       BuildContext building =
           new BuildContext(
               effect.view(),
@@ -148,6 +158,7 @@ final class BlockBuilder {
               Duration.ofNanos(Math.max(0, effect.budgetNanos() - scheduling.nanoTime() + began)));
       BlockStamp stamp =
           BlockStamp.of(empty.timestampMillis(), membership.leader(effect.view()), end);
+      long called = scheduling.nanoTime();
       reads.call(
           () -> context.application().build(building, stamp),
           (draft, failure) -> {
@@ -161,6 +172,29 @@ final class BlockBuilder {
             onDraft.run();
           },
           this::answerEmpty);
+      boolean heldLane = scheduling.nanoTime() - called >= effect.budgetNanos();
+      guardedBuilds = heldLane ? GUARDED_BUILDS : Math.max(0, guardedBuilds - 1);
+    }
+
+    /** Validation runs the application's hooks, so it waits until the empty block is needed. */
+    private void prepareEmpty(BlockHeader empty, States.State parent) {
+      long generation = reads.generation();
+      Runnable prepare =
+          () -> {
+            if (generation == reads.generation()) {
+              correct(empty, Payload.EMPTY, parent, this::onEmptyHeader);
+            } else {
+              onEmptyHeader(empty); // A restore has replaced the parent's state.
+            }
+          };
+      synchronized (this) {
+        if (guardedBuilds == 0 && !emptyWanted && changes.mayChange(empty, parentState)) {
+          deferred = prepare;
+          hasDeferred = true;
+          return;
+        }
+      }
+      prepare.run();
     }
 
     private void finish(
@@ -261,15 +295,15 @@ final class BlockBuilder {
       if (asBuilt != null) {
         answer.accept(asBuilt);
       } else if (changes.needsCorrection(unchanged)
-          || changes.mayChange(unchanged, parentState) && hasEmptyHeader()) {
+          || changes.mayChange(unchanged, parentState) && expectsEmptyHeader()) {
         answerEmpty();
       } else {
         answer.accept(maker.built(effect, unchanged, Payload.EMPTY));
       }
     }
 
-    private synchronized boolean hasEmptyHeader() {
-      return emptyHeader != null;
+    private synchronized boolean expectsEmptyHeader() {
+      return emptyHeader != null || hasDeferred;
     }
 
     private synchronized void onEmptyHeader(BlockHeader header) {
@@ -284,6 +318,9 @@ final class BlockBuilder {
       emptyWanted = true;
       if (emptyHeader != null) {
         answer.accept(maker.built(effect, emptyHeader, Payload.EMPTY));
+      } else if (deferred != null) {
+        context.lane().execute(deferred);
+        deferred = null;
       }
     }
 

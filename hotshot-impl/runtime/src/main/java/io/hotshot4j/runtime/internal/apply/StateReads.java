@@ -50,6 +50,11 @@ final class StateReads {
         });
   }
 
+  /** Returns a number that changes with each {@link #discard}. */
+  long generation() {
+    return generation;
+  }
+
   /** Discards the results of all running calls, and completes the future when they have ended. */
   void discard(CompletableFuture<Void> ended) {
     generation++;

@@ -294,6 +294,54 @@ class BlockBuilderTest {
     answers.forEach(header -> assertEquals(end, header.end()));
   }
 
+  @Test
+  void theEmptyBlockIsValidatedInAdvanceOnlyAfterABuildHasHeldTheLaneTooLong() {
+    assertEquals(1, validationsOfBuilds(10, 999));
+    assertEquals(0, validationsOfBuilds(1, 1_000));
+    assertEquals(BlockBuilder.GUARDED_BUILDS, validationsOfBuilds(100, 0));
+  }
+
+  @Test
+  void aLateOrFailedBuildAfterTimelyOnesStillGivesTheRightEmptyBlock() {
+    validationsOfBuilds(2, 0);
+    build = (context, stamp) -> new CompletableFuture<>();
+    BlockBuilder.Job job = job();
+    start(job);
+    job.onLate();
+    lane.run();
+    assertAnswer(0, START, stateAt(START));
+    answers.clear();
+    build = (context, stamp) -> CompletableFuture.failedStage(new IllegalStateException("none"));
+    start(job());
+    assertAnswer(0, START, stateAt(START));
+  }
+
+  @Test
+  void theEmptyBlockIsNotValidatedOnceARestoreHasBegun() {
+    validationsOfBuilds(2, 0);
+    build = (context, stamp) -> new CompletableFuture<>();
+    BlockBuilder.Job job = job();
+    start(job);
+    reads.discard(new CompletableFuture<>());
+    job.onLate();
+    lane.run();
+    assertAnswer(0, START, INITIAL);
+  }
+
+  private int validationsOfBuilds(int count, long millisEach) {
+    build =
+        (context, stamp) -> {
+          now += millisEach;
+          return completedStage(new BlockDraft(Payload.EMPTY, stateAt(7), Bytes.EMPTY));
+        };
+    validated.clear();
+    for (int i = 0; i < count; i++) {
+      start(job());
+    }
+    answers.clear();
+    return validated.size();
+  }
+
   private void pauseAndIgnoreTheLimit() {
     attempts.onSent(new View(1));
     attempts.onViewEntered(new View(2), false);
