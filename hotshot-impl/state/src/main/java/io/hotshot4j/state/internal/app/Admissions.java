@@ -27,11 +27,17 @@ import java.util.function.Predicate;
  * validity of a block. Any thread except the replica's.
  */
 public final class Admissions implements Screening {
+  /** A sender that limits its delay has no copy wait this long. */
+  private static final long STALE_NANOS = 20_000_000_000L;
+
   private final StateMachine<?> machine;
   private final Versions versions;
   private final Signatures signatures;
   private final Function<Transaction, Optional<String>> objections;
   private final boolean isChecking;
+
+  /** Set before the start. */
+  Predicate<PublicKey> heavyClients = any -> false;
 
   private record Checked(Envelope request, long priority) {}
 
@@ -69,6 +75,11 @@ public final class Admissions implements Screening {
   /** Returns whether the machine has a check of its own. */
   public boolean isChecking() {
     return isChecking;
+  }
+
+  /** Returns whether this leader keeps a client's requests out of the blocks of others. */
+  public boolean isHeavy(PublicKey client) {
+    return heavyClients.test(client);
   }
 
   /** Returns the answer for each call. Throws if the backend fails. */
@@ -122,6 +133,8 @@ public final class Admissions implements Screening {
     for (Checked each : accepted) {
       if (objections.apply(each.request().encoded()).isEmpty()) {
         prioritize(each.request(), each.priority());
+        Optional.ofNullable(signatures.standing(each.request().encoded()))
+            .ifPresent(it -> it.isCopy = true);
         admitted.add(each.request().encoded());
       }
     }
@@ -150,20 +163,36 @@ public final class Admissions implements Screening {
   }
 
   /**
-   * Returns new requests, then postponed ones, each by last known priority and age. Those with a
-   * refused call come last, because a request that skips a call ends its block.
+   * Returns new requests, then postponed ones and stale copies, each by last known priority and
+   * age. Those with a refused call come last, because a request that skips a call ends its block.
    */
-  List<Transaction> inOrder(List<Transaction> pending, Predicate<Transaction> isNew) {
+  List<Transaction> inOrder(
+      List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew) {
     List<Ranked> all = new ArrayList<>(pending.size());
     for (Transaction each : pending) {
       long priority = priority(each);
       all.add(
-          new Ranked(each, priority == Long.MIN_VALUE ? 2 : isNew.test(each) ? 0 : 1, priority));
+          new Ranked(
+              each,
+              priority == Long.MIN_VALUE ? 2 : isNew.test(each) && !isStale(each, nowNanos) ? 0 : 1,
+              priority));
     }
     all.sort(
         Comparator.comparingInt(Ranked::group)
             .thenComparing(Comparator.comparingLong(Ranked::priority).reversed()));
     return all.stream().map(Ranked::request).toList();
+  }
+
+  /** A peer that forwards more than the network can run must not make all other calls late. */
+  private boolean isStale(Transaction pending, long nowNanos) {
+    Signatures.Standing standing = signatures.standing(pending);
+    if (standing == null || !standing.isCopy) {
+      return false;
+    }
+    if (standing.offeredNanos == 0) {
+      standing.offeredNanos = nowNanos;
+    }
+    return nowNanos - standing.offeredNanos > STALE_NANOS;
   }
 
   /** Returns whether a leader must skip a call, because it is refused by now. */

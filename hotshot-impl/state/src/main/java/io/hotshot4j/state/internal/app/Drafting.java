@@ -105,7 +105,9 @@ final class Drafting<R> {
   /** Returns the requests in order of preference, which also holds within each group. */
   private List<Envelope> inOrder(List<Transaction> pending) throws DecodeException {
     List<Envelope> requests = new ArrayList<>(pending.size());
-    for (Transaction each : admissions.inOrder(pending, it -> passedOver.get(it.hash()) == null)) {
+    for (Transaction each :
+        admissions.inOrder(
+            pending, nanoTime.getAsLong(), it -> passedOver.get(it.hash()) == null)) {
       requests.add(signatures.open(each));
     }
     return requests;

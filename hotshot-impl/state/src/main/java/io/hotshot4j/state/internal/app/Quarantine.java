@@ -145,10 +145,16 @@ final class Quarantine {
       return new Group(Lane.SUSPECT, 1, true);
     }
     int limit = standing == null ? MOST_REQUESTS : standing.limit;
-    Long since = heavySince.get(request.client());
-    boolean isHeavy = since != null && nanoTime.getAsLong() - since < HEAVY_NANOS;
     return new Group(
-        isHeavy ? Lane.HEAVY : limit < MOST_REQUESTS ? Lane.SUSPECT : Lane.FRESH, limit, false);
+        isHeavy(request.client()) ? Lane.HEAVY : limit < MOST_REQUESTS ? Lane.SUSPECT : Lane.FRESH,
+        limit,
+        false);
+  }
+
+  /** Any thread. */
+  boolean isHeavy(PublicKey client) {
+    Long since = heavySince.get(client);
+    return since != null && nanoTime.getAsLong() - since < HEAVY_NANOS;
   }
 
   boolean isExcluded(Envelope request) {

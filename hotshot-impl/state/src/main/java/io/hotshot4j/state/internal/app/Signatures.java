@@ -40,6 +40,12 @@ public final class Signatures {
     volatile long priority;
     volatile boolean isPostponed;
 
+    /** Whether another node has forwarded it. */
+    volatile boolean isCopy;
+
+    /** When this node first had a copy to choose from as a leader, or 0. */
+    long offeredNanos;
+
     Standing(Hash id) {
       this.id = id;
     }

@@ -67,6 +67,7 @@ final class Speculation<R> {
     this.versions = versions;
     this.signatures = signatures;
     this.quarantine = new Quarantine(nanoTime);
+    admissions.heavyClients = quarantine::isHeavy;
     this.drafting = new Drafting<>(signatures, admissions, quarantine, nanoTime);
   }
 

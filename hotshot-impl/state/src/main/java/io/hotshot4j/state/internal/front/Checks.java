@@ -25,11 +25,12 @@ final class Checks<R> {
   private final Setting<R> node;
   private final Admissions admissions;
   private final Flights<R> flights;
+  private final Places<R> places;
 
   // Separate queues, so that a flood of one kind does not delay the others.
-  private final Backlog calls = new Backlog(1);
-  private final Backlog requests = new Backlog(JOBS_PER_TASK);
-  private final Backlog rechecks = new Backlog(JOBS_PER_TASK);
+  private final Backlog calls;
+  private final Backlog requests;
+  private final Backlog rechecks;
 
   private BlockHeight rechecked = BlockHeight.GENESIS;
 
@@ -41,11 +42,29 @@ final class Checks<R> {
   /** Jobs that are passed to the checking threads a few at a time. */
   private final class Backlog {
     private final ArrayDeque<Job> jobs = new ArrayDeque<>();
+    private final QueueDelay delay = new QueueDelay(node.scheduler()::nanoTime);
     private final int perTask;
     private int tasks;
 
     Backlog(int perTask) {
       this.perTask = perTask;
+    }
+
+    /** Refuses new calls while the checks themselves are overloaded. */
+    void offer(Flight<R> flight, Runnable onEnd, Job job) {
+      if (flight.position == null && delay.refuses(node.nextDueNanos())) {
+        onEnd.run();
+        flights.fail(flight, QueueDelay.busy(flight.isShared));
+      } else {
+        Runnable onServed = delay.enter(flight.calls.size());
+        add(
+            flight,
+            () -> {
+              onServed.run();
+              onEnd.run();
+            },
+            job);
+      }
     }
 
     void add(Flight<R> flight, Runnable onEnd, Job job) {
@@ -109,10 +128,14 @@ final class Checks<R> {
     }
   }
 
-  Checks(Setting<R> node, Flights<R> flights) {
+  Checks(Setting<R> node, Flights<R> flights, Places<R> places) {
     this.node = node;
     this.admissions = node.application().admissions();
     this.flights = flights;
+    this.places = places;
+    this.calls = new Backlog(1);
+    this.requests = new Backlog(JOBS_PER_TASK);
+    this.rechecks = new Backlog(JOBS_PER_TASK);
   }
 
   /**
@@ -121,7 +144,7 @@ final class Checks<R> {
    * @param onEnd run on any thread once they are no longer queued
    */
   void addCalls(Flight<R> flight, Runnable onEnd) {
-    calls.add(
+    calls.offer(
         flight,
         onEnd,
         none ->
@@ -151,7 +174,7 @@ final class Checks<R> {
 
   /** Queues a request that its caller has signed, until {@link #startRequests}. */
   void addRequest(Flight<R> flight, Envelope request, Runnable onEnd) {
-    requests.add(flight, onEnd, toVerify -> examine(flight, request, toVerify));
+    requests.offer(flight, onEnd, toVerify -> examine(flight, request, toVerify));
   }
 
   void startRequests() {
@@ -162,6 +185,10 @@ final class Checks<R> {
     List<Admission> answers = admissions.check(request.client(), request.calls());
     if (isRefused(request, answers)) {
       return () -> () -> flights.fail(flight, refusal(answers.get(0), true));
+    }
+    if (places.lineOf(request.client()).refuses(Admissions.priority(answers), flight.dueNanos)
+        && mayRun(request)) {
+      return () -> () -> flights.fail(flight, QueueDelay.busy(true));
     }
     toVerify.add(request);
     return () -> verify(flight, request, answers);
@@ -181,9 +208,10 @@ final class Checks<R> {
 
   /** The state is looked up after the check, which may have refused a request because it ran. */
   private boolean isRefused(Envelope request, List<Admission> answers) {
-    if (!Admissions.isRefused(answers)) {
-      return false;
-    }
+    return Admissions.isRefused(answers) && mayRun(request);
+  }
+
+  private boolean mayRun(Envelope request) {
     DecidedState.Trace<R> trace = node.application().decided().trace(request);
     return trace.executed().isEmpty() && !trace.isExpired();
   }

@@ -33,6 +33,9 @@ final class Flight<R> {
   /** The order in which it got its place. */
   long number;
 
+  /** Where its calls are in a line, or last were. Null if they are new. */
+  Line.@Nullable Position<R> position;
+
   /** When it was submitted, on the monotonic clock and as the last applied height. */
   long submittedNanos;
 

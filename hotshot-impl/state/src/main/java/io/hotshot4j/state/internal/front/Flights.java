@@ -51,7 +51,7 @@ final class Flights<R> {
   private final SigningDomain domain;
   private final Admissions admissions;
   private final Checks<R> checks;
-  private final Places<R> places = new Places<>();
+  private final Places<R> places;
   private final Set<Flight<R>> open = new LinkedHashSet<>();
   private final Map<Hash, Set<Flight<R>>> byRequest = new HashMap<>();
 
@@ -67,7 +67,8 @@ final class Flights<R> {
     this.node = node;
     this.domain = node.genesis().domain();
     this.admissions = node.application().admissions();
-    this.checks = new Checks<>(node, this);
+    this.places = new Places<>(node);
+    this.checks = new Checks<>(node, this, places);
     this.seen = node.genesis().block();
     this.idleSince = node.scheduler().nanoTime();
   }
@@ -104,7 +105,11 @@ final class Flights<R> {
   void sendPart(Flight<R> checked, List<Call<R>> calls, long priority) {
     Flight<R> flight = new Flight<>(calls, checked.expiry, checked.dueNanos);
     flight.rank = Rank.of(flight, checked.rank.isPostponed(), priority);
-    if (place(flight)) {
+    flight.position = checked.position;
+    if (flight.position == null
+        && places.lineOf(node.signer().publicKey()).refuses(priority, flight.dueNanos)) {
+      fail(calls, QueueDelay.busy(false));
+    } else if (places.add(flight, this::evict)) {
       sign(flight, flight.transactions());
     } else {
       fail(calls, Capacity.busy(false));
@@ -115,19 +120,8 @@ final class Flights<R> {
   private void resend(Flight<R> settled, List<Call<R>> postponed) {
     Flight<R> next = new Flight<>(postponed, settled.expiry, settled.dueNanos);
     next.rank = settled.rank;
+    next.position = settled.position;
     check(next, () -> {});
-  }
-
-  /** Gives a flight a place, if necessary that of less deserving ones. */
-  private boolean place(Flight<R> flight) {
-    while (!places.tryAdd(flight)) {
-      Optional<Flight<R>> victim = places.below(flight.rank, false);
-      if (victim.isEmpty()) {
-        return false;
-      }
-      evict(victim.get());
-    }
-    return true;
   }
 
   /** Submits a barrier that nobody waits for. Any thread. */
@@ -218,7 +212,7 @@ final class Flights<R> {
     lookUp(flight, request, Long.MAX_VALUE);
     if (flight.isUnobserved) {
       expire(flight);
-    } else if (open.contains(flight) && place(flight)) {
+    } else if (open.contains(flight) && places.add(flight, this::evict)) {
       submit(flight, request);
     } else {
       fail(flight, Capacity.busy(true));
@@ -313,6 +307,7 @@ final class Flights<R> {
   void onApplied(Block block, List<Executed<R>> executed) {
     seen = block;
     idleSince = node.scheduler().nanoTime();
+    places.onBlock();
     for (Executed<R> each : executed) {
       for (Flight<R> flight : List.copyOf(byRequest.getOrDefault(each.request(), Set.of()))) {
         settle(flight, each);
@@ -331,7 +326,6 @@ final class Flights<R> {
 
   /** Postponed calls go into a new request, since this one will not run again. */
   private void settle(Flight<R> flight, Executed<R> executed) {
-    close(flight);
     List<Call<R>> calls = flight.calls;
     List<CallResult<R>> results =
         executed.results().isEmpty()
@@ -343,6 +337,8 @@ final class Flights<R> {
         postponed.add(calls.get(i));
       }
     }
+    places.onServed(flight, calls.size() - postponed.size());
+    close(flight);
     answerEach(calls, i -> calls.get(i).settle(executed.height(), results.get(i)));
     // Leaders run only one call of a batch whose blocks fail. Halving it isolates the cause.
     int half = postponed.size() == calls.size() - 1 ? postponed.size() / 2 : 0;
@@ -379,10 +375,12 @@ final class Flights<R> {
 
   /** An observer never tries a request itself, so it goes by the time. */
   private void demote(Flight<R> flight, Envelope request, long now) {
+    boolean isPostponed = admissions.isPostponed(request);
+    places.review(flight, isPostponed);
     if (flight.calls.stream().allMatch(call -> call.answer().isDone())) {
       places.rerank(flight, Rank.LAST);
     } else if (!flight.rank.isPostponed()
-        && (admissions.isPostponed(request)
+        && (isPostponed
             || now - flight.submittedNanos >= OVERDUE_NANOS
                 && seen.height().value() - flight.submittedHeight >= OVERDUE_BLOCKS)) {
       places.rerank(flight, Rank.of(flight, true, flight.rank.priority()));

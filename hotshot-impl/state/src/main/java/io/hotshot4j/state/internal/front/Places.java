@@ -1,8 +1,10 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.api.types.PublicKey;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** The admitted requests of this node's callers, by rank. Barriers need no place. */
 final class Places<R> {
@@ -10,24 +12,89 @@ final class Places<R> {
       new TreeSet<>(
           Comparator.comparing((Flight<R> flight) -> flight.rank)
               .thenComparingLong(flight -> flight.number));
+  private final Setting<R> node;
+
+  // Leaders serve heavy clients in turn with the others, so each kind has its own delay.
+  private final Line<R> ordinary;
+  private final Line<R> heavy;
+
   private long bytes;
   private long count;
+
+  Places(Setting<R> node) {
+    this.node = node;
+    this.ordinary = new Line<>(node.scheduler());
+    this.heavy = new Line<>(node.scheduler());
+  }
+
+  /** Any thread. */
+  Line<R> lineOf(PublicKey client) {
+    return node.application().admissions().isHeavy(client) ? heavy : ordinary;
+  }
+
+  private Line<R> lineOf(Flight<R> flight) {
+    return lineOf(flight.request == null ? node.signer().publicKey() : flight.request.client());
+  }
+
+  /** Gives a flight a place, if necessary that of less deserving ones. */
+  boolean add(Flight<R> flight, Consumer<Flight<R>> evict) {
+    while (bytes + weight(flight) > Capacity.BYTES) {
+      Optional<Flight<R>> victim = below(flight.rank, false);
+      if (victim.isEmpty()) {
+        return false;
+      }
+      evict.accept(victim.get());
+    }
+    Line<R> line = lineOf(flight);
+    // Not the flight's own time: a short expiry must not let it evict others sooner.
+    long dueNanos = node.nextDueNanos();
+    for (int left = flight.position == null ? flight.calls.size() : 0; left > 0; ) {
+      Optional<Flight<R>> victim = line.displacedBy(flight.rank.priority(), dueNanos);
+      victim.ifPresent(evict);
+      left -= victim.map(it -> it.calls.size()).orElse(left);
+    }
+    bytes += weight(flight);
+    flight.number = ++count;
+    if (!flight.rank.equals(Rank.LAST)) {
+      line.add(flight);
+    }
+    return taken.add(flight);
+  }
+
+  void onBlock() {
+    ordinary.onBlock();
+    heavy.onBlock();
+  }
+
+  void onServed(Flight<R> flight, int calls) {
+    if (flight.position != null) {
+      flight.position.line().onServed(flight, calls);
+    }
+  }
+
+  /**
+   * Moves a request to the line and priority that it has by now, or out if leaders pass it over.
+   */
+  void review(Flight<R> flight, boolean isPostponed) {
+    Line.Position<R> at = flight.position;
+    Line<R> line = lineOf(flight);
+    boolean leaves = isPostponed || line.isOvertaken(flight);
+    if (at != null
+        && (leaves || at.line() != line || at.priority() != flight.rank.priority())
+        && at.line().remove(flight)
+        && !leaves) {
+      line.add(flight);
+    }
+  }
 
   private static long weight(Flight<?> flight) {
     return flight.length() + (long) Capacity.OVERHEAD * flight.calls.size();
   }
 
-  /** Adds a request, and returns false if there is no space for it. */
-  boolean tryAdd(Flight<R> flight) {
-    if (bytes + weight(flight) > Capacity.BYTES) {
-      return false;
-    }
-    bytes += weight(flight);
-    flight.number = ++count;
-    return taken.add(flight);
-  }
-
   void remove(Flight<R> flight) {
+    if (flight.position != null) {
+      flight.position.line().remove(flight);
+    }
     if (taken.remove(flight)) {
       bytes -= weight(flight);
     }

@@ -31,6 +31,10 @@ public record Setting<R>(
     return now() + lifetime.toMillis();
   }
 
+  long nextDueNanos() {
+    return scheduler.nanoTime() + lifetime.toNanos();
+  }
+
   /** Returns the space in a request for its length-prefixed transactions. */
   int maxCallBytes() {
     return Math.min(pool.transactionBytes(), genesis.maxBlockBytes() - 8) - Envelope.OVERHEAD;

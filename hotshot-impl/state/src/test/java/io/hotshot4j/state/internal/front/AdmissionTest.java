@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.app.Screening;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
@@ -282,6 +283,58 @@ class AdmissionTest {
         node.request(Stream.generate(() -> "add slow 1").limit(50).toArray(String[]::new));
     assertEquals(List.of(), node.build(node.tip, batch).transactions());
     assertEquals(7, node.machine.executions.get());
+  }
+
+  /** Offers 3 calls a second and runs 1, and returns the answers. */
+  private List<CompletableFuture<Applied<String>>> overload() {
+    List<CompletableFuture<Applied<String>>> answers = new ArrayList<>();
+    for (int second = 0; second < 12; second++) {
+      IntStream.range(0, 3).forEach(i -> answers.add(wallet("add fee 2")));
+      engine.advance(900);
+      node.next(engine.pool.remove(0));
+    }
+    return answers;
+  }
+
+  @Test
+  void anOverloadedNodeAdmitsOnlyHigherPrioritiesRetriesAndReads() {
+    Request retried = sign("add a 1");
+    front.execute(retried);
+    decide();
+    var waiting = overload().stream().filter(each -> !each.isDone()).toList();
+    requireFailed(wallet("add fee 2"), Reason.BUSY, true, "overloaded");
+    requireFailed(call("add fee 2"), Reason.BUSY, false, "overloaded");
+    assertEquals("1", result(front.execute(retried)));
+    var urgent = wallet("add fee 3");
+    requireFailed(waiting.get(waiting.size() - 1), Reason.BUSY, true, "evicted");
+    var read = front.reads().linearizable(StateView::height);
+    decide();
+    result(urgent);
+    result(waiting.get(waiting.size() - 2));
+    assertTrue(read.isDone() && !read.isCompletedExceptionally());
+  }
+
+  @Test
+  void postponedCallsAreNoOverloadEvenAtANodeThatNeverTriesThem() {
+    IntStream.range(0, 30).forEach(i -> wallet("await b"));
+    for (int i = 0; i < 8; i++) {
+      engine.advance(2_000);
+      engine.pool.clear();
+      var ordinary = wallet("add a 1");
+      decide();
+      assertEquals(String.valueOf(i + 1), result(ordinary));
+    }
+  }
+
+  @Test
+  void slowChecksAndQueriesAreAnOverloadToo() {
+    engine.millisPerJob = 1_000;
+    for (int i = 0; i < 60; i++) {
+      call("add spam 1");
+      front.reads().atLeast(BlockHeight.GENESIS, StateView::height);
+      engine.advance(200);
+    }
+    requireFailed(call("add a 1"), Reason.BUSY, false, "overloaded");
   }
 
   @Test

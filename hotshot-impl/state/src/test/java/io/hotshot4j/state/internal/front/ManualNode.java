@@ -32,6 +32,9 @@ final class ManualNode implements HotShotNode, Scheduler {
   boolean wantsBlock;
   boolean runsChecks = true;
 
+  /** How long each check and each query takes. Each kind has one thread. */
+  long millisPerJob;
+
   /** Sees each transaction that enters the pool. */
   Consumer<Transaction> application = any -> {};
 
@@ -42,6 +45,8 @@ final class ManualNode implements HotShotNode, Scheduler {
       new PriorityQueue<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::number));
   private long millis;
   private long counter;
+  private long checksEnd;
+  private long queriesEnd;
 
   private record Task(long due, long number, Runnable action) {}
 
@@ -108,8 +113,15 @@ final class ManualNode implements HotShotNode, Scheduler {
   @Override
   public void check(Runnable task) {
     if (runsChecks) {
-      execute(task);
+      checksEnd = Math.max(checksEnd, millis) + millisPerJob;
+      schedule(checksEnd - millis, task);
     }
+  }
+
+  @Override
+  public void query(Runnable task) {
+    queriesEnd = Math.max(queriesEnd, millis) + millisPerJob;
+    schedule(queriesEnd - millis, task);
   }
 
   @Override

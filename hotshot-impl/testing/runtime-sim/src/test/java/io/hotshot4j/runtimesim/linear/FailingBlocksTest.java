@@ -1,33 +1,14 @@
 package io.hotshot4j.runtimesim.linear;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.crypto.CryptoSuite;
-import io.hotshot4j.api.crypto.Signer;
-import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.runtimesim.kit.FakeSigner;
-import io.hotshot4j.runtimesim.kit.NodeClock;
-import io.hotshot4j.runtimesim.kit.Universe;
-import io.hotshot4j.runtimesim.net.SimNet;
-import io.hotshot4j.sim.kit.Dice;
-import io.hotshot4j.sim.kit.FakeCrypto;
-import io.hotshot4j.sim.kit.VirtualTime;
-import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.wire.Envelope;
-import io.hotshot4j.state.request.Applied;
-import io.hotshot4j.state.request.Request;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,70 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long ordinary calls wait beside a faulty leader, and beside calls whose blocks fail. */
-class FailingBlocksTest {
-  private static final long MILLI = VirtualTime.MILLI;
-  private static final long SEED = Long.getLong("rtsim.seed", 1);
-
-  private final Dice dice = Dice.of(SEED);
-  private final Universe universe = new Universe(dice.split(), null);
-  private final FakeCrypto crypto = new FakeCrypto();
-  private final List<TimedNode> nodes = new ArrayList<>();
-  private final List<PublicKey> keys =
-      IntStream.range(0, 4).mapToObj(i -> crypto.createKey(i, dice)).toList();
+class FailingBlocksTest extends TimedNetwork {
   private final List<CompletableFuture<Long>> waits = new ArrayList<>();
-  private Genesis genesis = Genesis.of(Committee.ofEqualStake(keys));
-  private Signer wallet = newWallet(4);
-  private long sequence;
-
-  private Signer newWallet(int index) {
-    return new FakeSigner(crypto, crypto.createKey(index, dice));
-  }
-
-  private void start(int protocol, int rules) {
-    genesis = (rules == 1 ? genesis : StateRules.second(genesis)).withProtocolVersion(protocol);
-    universe.faults.only(List.of(), dice);
-    SimNet net =
-        new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
-    for (PublicKey key : keys) {
-      CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);
-      nodes.add(new TimedNode(universe, dice.split(), net, nodes.size(), genesis, suite));
-    }
-    pass(3_000);
-  }
-
-  @AfterEach
-  void stop() {
-    nodes.forEach(node -> node.process.kill());
-  }
-
-  private void pass(long millis) {
-    long end = universe.time.nowNanos() + millis * MILLI;
-    universe.time.at(end, () -> {});
-    while (universe.time.nowNanos() < end && universe.time.runNext()) {
-      assertEquals(Optional.empty(), universe.violation(), "seed " + SEED);
-    }
-  }
-
-  private long expiry() {
-    return NodeClock.EPOCH_MILLIS + universe.time.nowNanos() / MILLI + 600_000;
-  }
-
-  private CompletableFuture<Applied<Long>> call(int node, String text) {
-    return nodes.get(node).frontend().execute(Transaction.ofUtf8(text));
-  }
-
-  private void callAsWallet(int node, String text) {
-    nodes
-        .get(node)
-        .frontend()
-        .execute(
-            Request.sign(
-                genesis,
-                wallet,
-                sequence++,
-                Instant.ofEpochMilli(expiry()),
-                Transaction.ofUtf8(text)));
-  }
 
   private void ordinaryCall(int node) {
     timedCall(node, "plain");

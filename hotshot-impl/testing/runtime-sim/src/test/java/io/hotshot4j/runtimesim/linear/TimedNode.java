@@ -50,6 +50,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
   private final VirtualTime time;
   private final StateApplication<Long> real;
   private @Nullable Frontend<Long> frontend;
+  private @Nullable HotShotNode engine;
   private long spentNanos;
   private long busyUntilNanos;
   private View led = View.GENESIS;
@@ -88,8 +89,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
     process.scheduling.onHostThread(
         "start-" + index,
         () -> {
-          HotShotNode engine =
-              process.start(genesis, crypto, application, options, genesis.protocolVersion());
+          engine = process.start(genesis, crypto, application, options, genesis.protocolVersion());
           frontend =
               Frontend.start(
                   new Setting<>(
@@ -101,6 +101,10 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
                       Duration.ofSeconds(30),
                       options.pool()));
         });
+  }
+
+  HotShotNode engine() {
+    return Objects.requireNonNull(engine);
   }
 
   Frontend<Long> frontend() {
@@ -117,6 +121,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
         state.putLong("version", index / 3);
       }
       case "costly" -> spentNanos += index == 0 ? 0 : 20 * VirtualTime.MILLI;
+      case "work" -> spentNanos += Long.parseLong(words.get(1)) * VirtualTime.MILLI;
       case "disputed" -> state.putLong("version", index / 2);
       case "wrong" -> state.putLong("version", index);
       case "heavy" -> spin(state, WorkLimits.DEFAULT.perCall() / 1_000);

@@ -1,0 +1,96 @@
+package io.hotshot4j.state.internal.front;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Admitted requests that wait only for space in a block, unlike postponed ones. Any thread. */
+final class Line<R> {
+  /** A call that is served within this time has not stood in a long queue. */
+  private static final long QUICK_NANOS = 1_000_000_000L;
+
+  private final Scheduler scheduler;
+  private final QueueDelay delay;
+
+  /** The one that leaders take last comes first. */
+  private final TreeMap<Position<R>, Flight<R>> flights =
+      new TreeMap<>(
+          Comparator.comparingLong((Position<R> it) -> it.priority)
+              .thenComparingLong(it -> -it.number));
+
+  // Of the last request that was served quickly.
+  private long quickSubmittedNanos;
+  private long quickPriority;
+
+  record Position<R>(Line<R> line, long ticket, long priority, long number) {}
+
+  Line(Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.quickSubmittedNanos = scheduler.nanoTime();
+    this.delay = new QueueDelay(scheduler::nanoTime);
+  }
+
+  /** Adds a request that is in no line. Calls that were in one before keep their age. */
+  synchronized void add(Flight<R> flight) {
+    Position<R> old = flight.position;
+    long age = old == null ? 0 : old.line.delay.ticket() - old.ticket;
+    long ticket = delay.ticket() - age;
+    flight.position = new Position<>(this, ticket, flight.rank.priority(), flight.number);
+    flights.put(flight.position, flight);
+    delay.add(ticket, flight.calls.size());
+  }
+
+  /** Removes a request, and returns whether it was in this line. */
+  synchronized boolean remove(Flight<R> flight) {
+    Position<R> at = flight.position;
+    if (at == null || !flights.remove(at, flight)) {
+      return false;
+    }
+    delay.remove(at.ticket, flight.calls.size());
+    return true;
+  }
+
+  void onBlock() {
+    delay.onProgress();
+  }
+
+  /** Notes that a block has run so many calls of a request. */
+  synchronized void onServed(Flight<R> flight, int calls) {
+    Position<R> at = flight.position;
+    if (at != null && remove(flight)) {
+      delay.onServed(calls);
+      if (calls == flight.calls.size()
+          && scheduler.nanoTime() - flight.submittedNanos < QUICK_NANOS) {
+        quickSubmittedNanos = flight.submittedNanos;
+        quickPriority = at.priority;
+      }
+    }
+  }
+
+  /** Returns whether a much later request, of no higher priority, has been served quickly. */
+  synchronized boolean isOvertaken(Flight<R> flight) {
+    return quickSubmittedNanos - flight.submittedNanos > 2 * QUICK_NANOS
+        && quickPriority <= flight.rank.priority();
+  }
+
+  /** Returns whether a new request would wait too long, and can take the place of no other. */
+  synchronized boolean refuses(long priority, long dueNanos) {
+    return !hasBelow(priority) && isTooLong(priority, dueNanos);
+  }
+
+  /** Returns a request of lower priority that has to give way, because it would wait too long. */
+  synchronized Optional<Flight<R>> displacedBy(long priority, long dueNanos) {
+    return hasBelow(priority) && isTooLong(flights.firstKey().priority, dueNanos)
+        ? Optional.of(flights.firstEntry().getValue())
+        : Optional.empty();
+  }
+
+  private boolean isTooLong(long priority, long dueNanos) {
+    return (priority < quickPriority || scheduler.nanoTime() - quickSubmittedNanos > QUICK_NANOS)
+        && delay.refuses(dueNanos);
+  }
+
+  private boolean hasBelow(long priority) {
+    return !flights.isEmpty() && flights.firstKey().priority < priority;
+  }
+}

@@ -1,0 +1,107 @@
+package io.hotshot4j.state.internal.front;
+
+import io.hotshot4j.state.request.RequestException;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Estimates a queue's delay from its length and its recent rate, and decides whether it is
+ * overloaded. Any thread.
+ *
+ * <p>It counts <em>service time</em>, in which a pause without progress is at most a second. A
+ * failed view or a pause of the JVM therefore hardly counts.
+ */
+final class QueueDelay {
+  private static final long MOST_DELAY_NANOS = 10_000_000_000L;
+  private static final long MOST_STEP_NANOS = 1_000_000_000L;
+
+  /** The time constant of the rate's moving average. */
+  private static final double AVERAGE_NANOS = 10e9;
+
+  private final LongSupplier nanoTime;
+
+  /** How many wait with each ticket. */
+  private final TreeMap<Long, Integer> tickets = new TreeMap<>();
+
+  private int waiting;
+  private long serviceNanos;
+  private long unservedNanos;
+  private long lastStepNanos;
+  private long refusingUntilNanos;
+  private double recentCount;
+  private double recentNanos;
+
+  QueueDelay(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.refusingUntilNanos = nanoTime.getAsLong();
+  }
+
+  /** Returns the ticket of what arrives now, which is the service time. */
+  synchronized long ticket() {
+    return serviceNanos + (waiting == 0 ? 0 : unservedNanos);
+  }
+
+  synchronized void add(long ticket, int count) {
+    if (waiting == 0) {
+      lastStepNanos = nanoTime.getAsLong();
+      unservedNanos = 0;
+    }
+    waiting += count;
+    tickets.merge(ticket, count, Integer::sum);
+  }
+
+  synchronized void remove(long ticket, int count) {
+    waiting -= count;
+    tickets.computeIfPresent(ticket, (same, all) -> all == count ? null : all - count);
+  }
+
+  /** Notes that the server is working, though perhaps for other queues. */
+  synchronized void onProgress() {
+    long now = nanoTime.getAsLong();
+    unservedNanos += Math.min(MOST_STEP_NANOS, now - lastStepNanos);
+    lastStepNanos = now;
+  }
+
+  synchronized void onServed(int count) {
+    onProgress();
+    double kept = AVERAGE_NANOS / (AVERAGE_NANOS + unservedNanos);
+    recentCount = recentCount * kept + count;
+    recentNanos = recentNanos * kept + unservedNanos;
+    serviceNanos += unservedNanos;
+    unservedNanos = 0;
+  }
+
+  /** Adds new entries, and returns what to run once they are served. */
+  Runnable enter(int count) {
+    long ticket = ticket();
+    add(ticket, count);
+    return () -> {
+      onServed(count);
+      remove(ticket, count);
+    };
+  }
+
+  /**
+   * Returns whether an arrival would wait for over a third of the time until it is due, or 10 s.
+   * The rate of a short queue says little about the capacity, so refusals begin only once something
+   * has really waited for half of that.
+   */
+  synchronized boolean refuses(long dueNanos) {
+    long now = nanoTime.getAsLong();
+    long limit = Math.min(MOST_DELAY_NANOS, (dueNanos - now) / 3);
+    if (waiting == 0
+        || waiting * recentNanos <= limit * recentCount
+        || serviceNanos - tickets.firstKey() <= limit / 2 && now - refusingUntilNanos >= 0) {
+      return false;
+    }
+    refusingUntilNanos = now + limit / 2;
+    return true;
+  }
+
+  static RequestException busy(boolean inDoubt) {
+    return new RequestException(
+        RequestException.Reason.BUSY,
+        inDoubt,
+        "this node is overloaded, and the request would wait too long; try again later");
+  }
+}

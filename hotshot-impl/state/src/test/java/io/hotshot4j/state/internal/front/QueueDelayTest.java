@@ -1,0 +1,69 @@
+package io.hotshot4j.state.internal.front;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayDeque;
+import org.junit.jupiter.api.Test;
+
+/** One queue, which is served twice a second. */
+class QueueDelayTest {
+  private static final long SECOND = 1_000_000_000;
+
+  private long now = -5 * SECOND;
+  private final QueueDelay delay = new QueueDelay(() -> now);
+  private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
+  private long lifetime = 30 * SECOND;
+  private int refused;
+  private int longest;
+
+  private void run(int steps, int offered, int capacity) {
+    for (int step = 0; step < steps; step++) {
+      for (int i = 0; i < offered; i++) {
+        if (delay.refuses(now + lifetime)) {
+          refused++;
+        } else {
+          queue.add(delay.enter(1));
+        }
+      }
+      longest = Math.max(longest, queue.size());
+      now += SECOND / 2;
+      for (int i = 0; i < capacity && !queue.isEmpty(); i++) {
+        queue.remove().run();
+      }
+    }
+  }
+
+  @Test
+  void anOverloadLeavesAQueueOfAThirdOfTheLifetime() {
+    run(100, 300, 100);
+    assertTrue(longest <= 3_400, "at most 17 s: " + longest);
+    assertEquals(1_900, queue.size(), 10);
+    lifetime = 6 * SECOND;
+    run(100, 300, 100);
+    assertEquals(300, queue.size(), 10);
+  }
+
+  @Test
+  void aBurstAfterALightLoadIsAdmitted() {
+    run(100, 1, 1_000);
+    run(4, 10_000, 1_000);
+    assertEquals(0, refused);
+  }
+
+  @Test
+  void aFailedViewCausesNoRefusal() {
+    run(100, 50, 100);
+    run(20, 50, 0);
+    run(100, 50, 100);
+    assertEquals(0, refused);
+  }
+
+  @Test
+  void norDoesAClosedLoopOnAColdNode() {
+    for (int capacity = 10; capacity < 1_000; capacity += 20) {
+      run(1, 2_048 - queue.size(), capacity);
+    }
+    assertEquals(0, refused);
+  }
+}

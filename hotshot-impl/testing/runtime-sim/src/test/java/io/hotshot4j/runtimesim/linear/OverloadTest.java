@@ -1,0 +1,75 @@
+package io.hotshot4j.runtimesim.linear;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.request.RequestException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A call takes 40 ms at the leader and again at the voters, so about 11 run in a second. */
+@Tag("slow")
+class OverloadTest extends TimedNetwork {
+  private static final String CALL = "work 40";
+  private static final int CAPACITY = 11;
+
+  private final Map<String, Integer> answers = new TreeMap<>();
+
+  private void offer(int seconds, int perSecond, int entries, String clients) {
+    for (int i = 0; i < seconds * perSecond; i++) {
+      wallet = clients.equals("wallets") ? newWallet(5 + (int) sequence) : wallet;
+      var unused =
+          (clients.equals("nodes") ? call(i % entries, CALL) : callAsWallet(i % entries, CALL))
+              .whenComplete(
+                  (done, failure) ->
+                      answers.merge(
+                          failure == null ? "done" : ((RequestException) failure).reason().name(),
+                          1,
+                          Integer::sum));
+      pass(1_000 / perSecond);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, wallets", "1, wallets", "4, nodes", "1, one wallet"})
+  void theExcessIsRefusedAndTheRestSucceeds(int entries, String clients) {
+    start(1, 2);
+    offer(60, 3 * CAPACITY, entries, clients);
+    assertEquals(Set.of("done", "BUSY"), answers.keySet(), "seed " + SEED + ": " + answers);
+    assertTrue(
+        answers.getOrDefault("done", 0) > 0.9 * 60 * CAPACITY, "seed " + SEED + ": " + answers);
+    pass(20_000);
+    answers.clear();
+    offer(1, 10 * CAPACITY, entries, clients);
+    pass(20_000);
+    assertEquals(Map.of("done", 10 * CAPACITY), answers, "a burst, seed " + SEED);
+  }
+
+  @Test
+  void aPeerThatForwardsWithoutALimitMakesNoCallTimeOut() {
+    start(1, 2);
+    for (int second = 0; second < 50; second++) {
+      for (int i = 0; i < 3 * CAPACITY; i++) {
+        Envelope.sign(
+                genesis.domain(),
+                newWallet(5 + (int) sequence),
+                sequence++,
+                expiry(),
+                List.of(Transaction.ofUtf8(CALL)))
+            .thenAccept(request -> nodes.get(3).engine().submit(request.encoded()));
+      }
+      offer(1, 1, 1, "wallets");
+    }
+    pass(41_000);
+    answers.remove("BUSY");
+    assertEquals(Set.of("done"), answers.keySet(), "seed " + SEED + ": " + answers);
+  }
+}
