@@ -150,7 +150,22 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
         .or(runs.latest().application()::objectionToReads)
         .filter(why -> !isClosed.get())
         .map(why -> NodeReadiness.of(NodeReadiness.Reason.STATE_UNCONFIRMED, why))
-        .orElseGet(node::readiness);
+        .orElseGet(this::readinessOfEngine);
+  }
+
+  /**
+   * The engine tolerates a small lag, but checks must see every call that this node has answered.
+   */
+  private NodeReadiness readinessOfEngine() {
+    NodeReadiness engine = node.readiness();
+    var state = runs.latest().application().decided();
+    BlockHeight height = state.height();
+    BlockHeight needed = state.notBeforeStart(height);
+    return engine.isReady() && needed.isAfter(height)
+        ? NodeReadiness.of(
+            NodeReadiness.Reason.CATCHING_UP,
+            "catching up: at height %s of %s".formatted(height, needed))
+        : engine;
   }
 
   private String describe(Throwable failure) {

@@ -18,6 +18,7 @@ import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
@@ -25,6 +26,7 @@ import io.hotshot4j.state.internal.app.GenesisCheck;
 import io.hotshot4j.state.internal.app.L1Entries;
 import io.hotshot4j.state.internal.app.SettlingApplication;
 import io.hotshot4j.state.internal.app.StateApplication;
+import io.hotshot4j.state.internal.backend.JdbcBackend;
 import io.hotshot4j.state.internal.backend.Outage;
 import io.hotshot4j.state.internal.backend.PatientBackend;
 import io.hotshot4j.state.internal.bridge.BridgeReads;
@@ -34,6 +36,8 @@ import io.hotshot4j.state.internal.front.Scheduler;
 import io.hotshot4j.state.internal.front.Setting;
 import io.hotshot4j.state.internal.front.SystemScheduler;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
+import io.hotshot4j.state.internal.store.Batching;
+import io.hotshot4j.state.internal.store.Checkpointer;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateMachine;
@@ -160,6 +164,19 @@ final class StateRuns<R> implements NodeExtension {
     run.find(Members.class)
         .ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
     patient.onOpened();
+    run.own(
+        Checkpointer.start(
+            application.decided().versions(),
+            backend instanceof JdbcBackend ? Batching.DATABASE : Batching.SMALL,
+            time.orElse(io.hotshot4j.support.internal.time.Scheduler.SYSTEM),
+            failure -> {
+              if (!waiter.isOver()) {
+                run.fail(
+                    new NodeException(
+                        "Cannot write a checkpoint of the state: " + failure.getMessage(),
+                        failure));
+              }
+            }));
     Scheduler scheduler =
         run.find(Scheduler.Source.class)
             .map(it -> it.open(run))

@@ -87,6 +87,22 @@ class DatabaseOutageTest {
     }
   }
 
+  /** Waits until the head table shows the node's height. */
+  private static void awaitCheckpoint(ReplicatedState<Long> node, Connection host)
+      throws SQLException {
+    while (!hasHeight(host, node.summary().height().value())) {
+      LockSupport.parkNanos(20_000_000);
+    }
+  }
+
+  private static boolean hasHeight(Connection host, long height) throws SQLException {
+    try (Statement select = host.createStatement();
+        var rows =
+            select.executeQuery("SELECT 1 FROM hotshot_state_head WHERE height = " + height)) {
+      return rows.next();
+    }
+  }
+
   private static void execute(Connection connection, String... statements) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       for (String sql : statements) {
@@ -125,16 +141,18 @@ class DatabaseOutageTest {
   void aNodeThatWaitsForItsDatabaseCanBeClosed() throws SQLException {
     try (Connection host = DriverManager.getConnection(sqlite)) {
       ReplicatedState<Long> node = builder(Backend.jdbc(sqlite + "&busy_timeout=200")).start();
-      CompletableFuture<Long> waiting;
       try (node) {
         assertEquals(1, tick(node).join());
         execute(host, "BEGIN IMMEDIATE");
-        waiting = tick(node);
+        assertEquals(2, tick(node).join());
         mentions(awaitOutage(node), "SQLITE_BUSY");
       }
-      assertThrows(CompletionException.class, waiting::join);
       assertEquals(NodeReadiness.Reason.NOT_RUNNING, node.readiness().reason());
       node.ended().toCompletableFuture().join();
+    }
+    // The second call is only in the log.
+    try (ReplicatedState<Long> node = builder(Backend.jdbc(sqlite)).start()) {
+      assertEquals(2, node.read(Consistency.LOCAL, state -> state.getLong("n")).join());
     }
   }
 
@@ -143,6 +161,7 @@ class DatabaseOutageTest {
     try (Connection host = DriverManager.getConnection(sqlite);
         ReplicatedState<Long> node = builder(Backend.jdbc(sqlite)).start()) {
       assertEquals(1, tick(node).join());
+      awaitCheckpoint(node, host);
       execute(
           host,
           "BEGIN IMMEDIATE",
@@ -151,6 +170,7 @@ class DatabaseOutageTest {
           "COMMIT");
       assertEquals(2, tick(node).join());
       HotShotNode engine = node.engine();
+      awaitCheckpoint(node, host);
       execute(
           host,
           "BEGIN IMMEDIATE",

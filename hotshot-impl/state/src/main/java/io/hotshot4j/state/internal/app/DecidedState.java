@@ -31,6 +31,8 @@ public final class DecidedState<R> {
   private final Lru<Hash, SoftReference<Executed<R>>> results =
       new Lru<>(REMEMBERED_RESULTS, any -> 1);
 
+  private volatile BlockHeight decidedAtStart = BlockHeight.GENESIS;
+
   /**
    * What one version of the state knows about a request.
    *
@@ -55,6 +57,20 @@ public final class DecidedState<R> {
   /** Returns the latest version, whose entries must not be read. */
   public Version version() {
     return versions.current();
+  }
+
+  /** Returns the store, for the code that writes its checkpoints. */
+  public Versions versions() {
+    return versions;
+  }
+
+  void resumeAt(BlockHeight lastDecided) {
+    decidedAtStart = lastDecided;
+  }
+
+  /** Raises a height to the last that a read may have seen before this start. */
+  public BlockHeight notBeforeStart(BlockHeight height) {
+    return decidedAtStart.isAfter(height) ? decidedAtStart : height;
   }
 
   /** Retains past versions. Call it before the start. */

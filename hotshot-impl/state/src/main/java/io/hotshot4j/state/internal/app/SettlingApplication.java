@@ -11,7 +11,6 @@ import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
@@ -49,11 +48,6 @@ public final class SettlingApplication extends ForwardingApplication
   @Override
   public Optional<String> unreadyReason() {
     return state.outdated().map(Throwable::getMessage).or(state::unreadyReason);
-  }
-
-  @Override
-  public Optional<BlockHeight> oldestNeededBlock() {
-    return state.outdated().map(any -> state.decided().height()).or(state::oldestNeededBlock);
   }
 
   @Override

@@ -120,7 +120,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
     this.genesisCheck = new GenesisCheck(genesis, machine.machineVersion());
-    this.receipts = new ReceiptLog(backend, decided.height());
+    this.receipts = new ReceiptLog(versions.records(), decided.height());
     this.nanoTime = nanoTime;
     if (decided.height().equals(BlockHeight.GENESIS)) {
       Trie initial = initialState(machine, genesis);
@@ -243,8 +243,14 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         decided.height(),
         lastDecided);
     isAhead = decided.height().isAfter(lastDecided);
+    decided.resumeAt(lastDecided);
     l1().onDecided(versions.current().trie(), regime);
     return isAhead ? lastDecided : decided.height();
+  }
+
+  @Override
+  public Optional<BlockHeight> oldestNeededBlock() {
+    return Optional.of(versions.storedHeight());
   }
 
   @Override
@@ -415,7 +421,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     receipts.append(
         decision.payload(),
         layer,
-        records -> versions.commit(decision, layer.trie(), layer.replaced(), records));
+        records ->
+            versions.commit(decision, layer.trie(), layer.replaced(), layer.writes(), records));
     speculation.prune();
     if (layer.delivery().isPresent() || !layer.regime().equals(regime) || l1().awaitsOperators()) {
       enter(layer.regime());
@@ -444,6 +451,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     if (isAhead) {
       throw new IOException("the stored state is already at height " + decided.height());
     }
+    versions.beginCheckpoint(); // The log is pruned only up to both.
     return decided.openSnapshot();
   }
 

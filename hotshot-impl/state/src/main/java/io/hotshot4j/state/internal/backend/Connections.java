@@ -24,7 +24,6 @@ final class Connections {
           "org.h2.jdbc.JdbcConnection",
           "org.postgresql.jdbc.PgConnection");
 
-  private static final int SERVER_CONNECTIONS = 4;
   private static final int SILENCE_MILLIS = 60_000;
 
   interface Source {
@@ -38,7 +37,7 @@ final class Connections {
   private final Source source;
   private final Deque<Connection> idle = new ArrayDeque<>();
 
-  /** SQLite and H2 get one call at a time, so that readers cannot lock the writer out. */
+  /** One call runs at a time until the database is known. */
   private final Semaphore turns = new Semaphore(1, true);
 
   private volatile String name;
@@ -142,10 +141,9 @@ final class Connections {
                           product
                               + " is not supported. Use SQLite, H2 or PostgreSQL, or implement StateBackend"));
       name = JdbcUrls.display(Objects.requireNonNullElse(database.getURL(), product));
+      int connections = dialect.connections(connection);
       identified = dialect;
-      if (dialect == Dialect.POSTGRESQL) {
-        turns.release(SERVER_CONNECTIONS - 1);
-      }
+      turns.release(connections - 1);
     }
     return dialect;
   }

@@ -46,6 +46,17 @@ enum Dialect {
     this.beforeWrite = beforeWrite;
   }
 
+  /** Returns how many calls may run at once, without readers locking the writer out. */
+  int connections(Connection connection) throws SQLException {
+    if (this != SQLITE) {
+      return this == POSTGRESQL ? 4 : 1;
+    }
+    try (Statement pragma = connection.createStatement();
+        ResultSet mode = pragma.executeQuery("PRAGMA journal_mode")) {
+      return mode.next() && "wal".equals(mode.getString(1)) ? 2 : 1;
+    }
+  }
+
   /** H2's background writer can save a table without the matching undo log. */
   boolean savesPartialTransactions(Connection connection) throws SQLException {
     if (this != H2) {

@@ -9,6 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,14 @@ import java.util.StringJoiner;
  * The SQL for the two tables. The head table has one row, which is empty before the first write.
  */
 final class Tables {
-  private static final int ROWS_PER_BATCH = 1_000;
-  private static final int BYTES_PER_BATCH = 4 << 20;
+  private static final int ROWS_PER_INSERT = 128;
+  private static final int IDS_PER_DELETE = 1_000;
+  private static final int RANGES_PER_BATCH = 1_000;
+
+  /** A shorter range is deleted by listing its ids, together with those of others. */
+  private static final int SHORT_RANGE = 16;
+
+  private static final int BYTES_PER_INSERT = 4 << 20;
 
   private final String head;
   private final String records;
@@ -124,12 +131,10 @@ final class Tables {
 
   /** The ids are literals, so that PostgreSQL plans for the current size of the table. */
   Map<Long, Bytes> read(Connection connection, List<Long> ids) throws SQLException {
-    StringJoiner sql =
-        new StringJoiner(",", "SELECT id, content FROM " + records + " WHERE id IN (", ")");
-    ids.forEach(id -> sql.add(id.toString()));
+    String sql = "SELECT id, content" + among(ids);
     Map<Long, Bytes> found = new HashMap<>();
     try (Statement select = connection.createStatement();
-        ResultSet rows = select.executeQuery(sql.toString())) {
+        ResultSet rows = select.executeQuery(sql)) {
       while (rows.next()) {
         found.put(rows.getLong(1), Bytes.wrap(rows.getBytes(2)));
       }
@@ -137,8 +142,37 @@ final class Tables {
     return found;
   }
 
-  /** Splits large ranges, which limits the time and memory of each statement. */
+  private String among(List<Long> ids) {
+    StringJoiner sql = new StringJoiner(",", " FROM " + records + " WHERE id IN (", ")");
+    ids.forEach(id -> sql.add(id.toString()));
+    return sql.toString();
+  }
+
   void remove(Connection connection, List<Range> ranges, int rowsPerDelete) throws SQLException {
+    List<Long> ids = new ArrayList<>();
+    List<Range> large = new ArrayList<>();
+    for (Range range : ranges) {
+      if (Long.compareUnsigned(range.last() - range.first(), SHORT_RANGE) >= 0) {
+        large.add(range);
+        continue;
+      }
+      for (long i = 0; i <= range.last() - range.first(); i++) {
+        ids.add(range.first() + i);
+        if (ids.size() == Math.min(IDS_PER_DELETE, rowsPerDelete)) {
+          execute(connection, List.of("DELETE" + among(ids)));
+          ids.clear();
+        }
+      }
+    }
+    if (!ids.isEmpty()) {
+      execute(connection, List.of("DELETE" + among(ids)));
+    }
+    removeLarge(connection, large, rowsPerDelete);
+  }
+
+  /** Splits large ranges, which limits the time and memory of each statement. */
+  private void removeLarge(Connection connection, List<Range> ranges, int rowsPerDelete)
+      throws SQLException {
     String within = " FROM " + records + " WHERE id BETWEEN ? AND ?";
     try (PreparedStatement delete = connection.prepareStatement("DELETE" + within);
         PreparedStatement split =
@@ -154,7 +188,7 @@ final class Tables {
           delete.setLong(1, first);
           delete.setLong(2, last);
           delete.addBatch();
-          if (!isSmall || ++batched % ROWS_PER_BATCH == 0) {
+          if (!isSmall || ++batched % RANGES_PER_BATCH == 0) {
             delete.executeBatch();
           }
           first = last + 1;
@@ -173,22 +207,38 @@ final class Tables {
     }
   }
 
+  /** Uses only two forms of statement, because drivers and servers cache each. */
   void add(Connection connection, Map<Long, Bytes> added) throws SQLException {
-    try (PreparedStatement insert =
-        connection.prepareStatement("INSERT INTO " + records + " (id, content) VALUES (?, ?)")) {
-      int rows = 0;
-      int bytes = 0;
-      for (Map.Entry<Long, Bytes> record : added.entrySet()) {
-        insert.setLong(1, record.getKey());
-        insert.setBytes(2, record.getValue().toByteArray());
-        insert.addBatch();
-        bytes += record.getValue().length();
-        if (++rows % ROWS_PER_BATCH == 0 || bytes >= BYTES_PER_BATCH) {
-          insert.executeBatch();
-          bytes = 0;
+    String sql = "INSERT INTO " + records + " (id, content) VALUES (?, ?)";
+    List<Map.Entry<Long, Bytes>> rows = new ArrayList<>(added.entrySet());
+    try (PreparedStatement one = connection.prepareStatement(sql);
+        PreparedStatement many =
+            connection.prepareStatement(sql + ", (?, ?)".repeat(ROWS_PER_INSERT - 1))) {
+      for (int from = 0, until = 0; from < rows.size(); from = until) {
+        for (int bytes = 0;
+            until < Math.min(rows.size(), from + ROWS_PER_INSERT) && bytes < BYTES_PER_INSERT;
+            until++) {
+          bytes += rows.get(until).getValue().length();
+        }
+        if (until - from == ROWS_PER_INSERT) {
+          bind(many, rows.subList(from, until)).executeUpdate();
+        } else {
+          for (int i = from; i < until; i++) {
+            bind(one, rows.subList(i, i + 1)).addBatch();
+          }
+          one.executeBatch();
         }
       }
-      insert.executeBatch();
     }
+  }
+
+  private static PreparedStatement bind(PreparedStatement insert, List<Map.Entry<Long, Bytes>> rows)
+      throws SQLException {
+    int parameter = 0;
+    for (Map.Entry<Long, Bytes> row : rows) {
+      insert.setLong(++parameter, row.getKey());
+      insert.setBytes(++parameter, row.getValue().toByteArray());
+    }
+    return insert;
   }
 }

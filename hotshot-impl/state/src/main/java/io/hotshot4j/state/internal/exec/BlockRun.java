@@ -391,6 +391,7 @@ public final class BlockRun<R> {
         slot,
         state.finish(replaced::add),
         replaced,
+        state.writes(),
         executed,
         first,
         delivery,

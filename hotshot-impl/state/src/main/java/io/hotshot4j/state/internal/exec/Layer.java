@@ -1,11 +1,13 @@
 package io.hotshot4j.state.internal.exec;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.machine.Event;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * The state after a block that is not applied yet.
@@ -19,6 +21,7 @@ public record Layer<R>(
     Slot slot,
     Trie trie,
     List<Ref> replaced,
+    SortedMap<Bytes, Optional<Bytes>> writes,
     List<Executed<R>> executed,
     List<Event> beginEvents,
     Optional<Delivery> delivery,

@@ -2,12 +2,14 @@ package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.internal.trie.Cursor;
+import io.hotshot4j.state.internal.trie.Paths;
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
@@ -23,6 +25,7 @@ final class Overlay {
   private static final int WRITE_OVERHEAD = 128;
 
   private final Trie base;
+  private final Paths paths;
   private final TreeMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
   private final List<Undo> undo = new ArrayList<>();
   private final Gaps gaps = new Gaps();
@@ -37,6 +40,7 @@ final class Overlay {
 
   Overlay(Trie base) {
     this.base = base;
+    this.paths = new Paths(base);
   }
 
   Optional<Bytes> get(Bytes key) {
@@ -48,11 +52,19 @@ final class Overlay {
   /** Sets a key, or deletes it if the value is empty. */
   void set(Bytes key, Optional<Bytes> value) {
     requireOpen();
-    undo.add(new Undo(key, writes.put(key, value)));
+    Optional<Bytes> before = writes.put(key, value);
+    undo.add(new Undo(key, before));
     if (value.isPresent()) {
       gaps.remove(key);
     }
     bytesWritten += WRITE_OVERHEAD + key.length() + value.orElse(Bytes.EMPTY).length();
+    if (before == null) {
+      fromBase(
+          () -> {
+            paths.add(key);
+            return key;
+          });
+    }
   }
 
   /**
@@ -148,7 +160,11 @@ final class Overlay {
   /** Closes this overlay, and returns the trie with its writes. */
   Trie finish(Consumer<Ref> replaced) {
     close();
-    return base.with(writes, replaced);
+    return paths.with(writes, replaced);
+  }
+
+  SortedMap<Bytes, Optional<Bytes>> writes() {
+    return writes;
   }
 
   void requireOpen() {

@@ -137,7 +137,12 @@ public final class Reads {
         });
   }
 
-  private CompletableFuture<Void> reach(BlockHeight height) {
+  private CompletableFuture<Void> reach(BlockHeight wanted) {
+    // No read goes back in time while blocks are replayed. An outdated node replays none.
+    BlockHeight height =
+        node.application().outdated().isPresent()
+            ? wanted
+            : node.application().decided().notBeforeStart(wanted);
     CompletableFuture<Void> reached = new CompletableFuture<>();
     // The lock puts the wait before the task with which a stopping frontend fails all waits.
     synchronized (frontend) {

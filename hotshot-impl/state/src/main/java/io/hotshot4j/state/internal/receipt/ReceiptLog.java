@@ -1,6 +1,5 @@
 package io.hotshot4j.state.internal.receipt;
 
-import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.storage.StateBackend.Range;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -9,6 +8,7 @@ import io.hotshot4j.state.internal.backend.PermanentFailure;
 import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.RecordChanges;
+import io.hotshot4j.state.internal.store.Records;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ public final class ReceiptLog {
   /** The most ids that a backend reads at once. */
   static final int BATCH = 32;
 
-  final StateBackend backend;
+  final Records backend;
 
   /** The oldest entries, read ahead for pruning. */
   private final Map<Long, Optional<Entry>> ahead = new HashMap<>();
@@ -44,7 +44,7 @@ public final class ReceiptLog {
   private boolean mayHaveLeftovers = true;
 
   /** Returns a log for the state at this height, which keeps nothing until it is opened. */
-  public ReceiptLog(StateBackend backend, BlockHeight height) {
+  public ReceiptLog(Records backend, BlockHeight height) {
     this.backend = backend;
     this.latest = Entry.empty(height.value());
     this.oldest = latest.oldest();
@@ -69,7 +69,7 @@ public final class ReceiptLog {
   }
 
   /**
-   * Adds the next block's receipt. If the write throws, this can be repeated.
+   * Adds the next block's receipt.
    *
    * @param write stores the block's state together with these changes
    */

@@ -7,7 +7,10 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.state.internal.trie.Trie;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +23,9 @@ import org.slf4j.LoggerFactory;
  * The retained versions, which are consecutive and end just below the latest. The caller
  * synchronizes everything except {@link #decision}.
  *
- * <p>The write that supersedes a version adds a record for it, and puts that record first in its
- * {@link Stale} lists. The record therefore exists exactly as long as the version is complete, and
- * a release without history deletes it like any other.
+ * <p>A checkpoint adds a record for each version that it supersedes, and the {@link Writes} of
+ * those that were no checkpoints. It puts them first in its {@link Stale} lists, so they exist
+ * exactly as long as the versions can be rebuilt.
  */
 final class History {
   private static final Logger LOG = LoggerFactory.getLogger(History.class);
@@ -30,8 +33,14 @@ final class History {
   /** The record of height h has this id minus h, far below the lists of stale records. */
   private static final long FIRST_ID = -(1L << 60);
 
-  /** What a record costs in a map or table beside its content. */
-  private static final int RECORD_OVERHEAD = 128;
+  /** The same for the writes of the block at height h. */
+  private static final long FIRST_WRITES_ID = -(3L << 59);
+
+  /**
+   * The record of a version between checkpoints has -1 here, where that of a checkpoint has its
+   * height.
+   */
+  private static final int MARK_OFFSET = 48;
 
   /** What a version costs beside its decision: its entry, its record and its list. */
   private static final int VERSION_OVERHEAD = 1024;
@@ -41,14 +50,29 @@ final class History {
   private Retention limits = Retention.NONE;
   private long bytes;
 
+  /** The latest entries' own tries, which most reads of the past ask for. */
+  private final TreeMap<Long, Recent> recent = new TreeMap<>();
+
+  private long recentBytes;
+
+  private record Recent(Trie trie, long bytes) {}
+
   /**
    * A retained version.
    *
+   * @param version with the trie of its checkpoint
+   * @param checkpoint the height of the last checkpoint that is not above it
    * @param firstList the first list of stale records that it needs
-   * @param bytes the space that it takes in addition to its successor
+   * @param bytes the most space that it takes in addition to its successor
    * @param leaf that of its decision, since one proof may need the leaves of all versions
    */
-  record Entry(Version version, long firstList, long bytes, Optional<Leaf> leaf) {}
+  record Entry(
+      Version version,
+      long checkpoint,
+      Hash commitment,
+      long firstList,
+      long bytes,
+      Optional<Leaf> leaf) {}
 
   private record Stored(Entry entry, Optional<Decision> decision) {}
 
@@ -87,39 +111,83 @@ final class History {
     return Optional.ofNullable(entries.firstEntry()).map(Map.Entry::getValue);
   }
 
-  /** Retains the head's version as the limits allow, by extending the write that supersedes it. */
-  void supersede(Head head, Version next, Map<Long, Bytes> added, List<Range> stale) {
-    Version old = head.version();
+  Optional<Trie> recentTrie(long height) {
+    return Optional.ofNullable(recent.get(height)).map(Recent::trie);
+  }
+
+  /** Lets go of the oldest tries, until the others have at most this size. */
+  void limitRecent(long most) {
+    while (recentBytes > most || recent.size() > entries.size()) {
+      recentBytes -= recent.pollFirstEntry().getValue().bytes();
+    }
+  }
+
+  boolean isKept() {
+    return limits.allows(1, VERSION_OVERHEAD);
+  }
+
+  static long writesId(long height) {
+    return FIRST_WRITES_ID - height;
+  }
+
+  /** Returns the ids of the records that a checkpoint adds for the versions since the last one. */
+  List<Range> recordsBetween(long last, long next) {
+    List<Range> ids = new ArrayList<>();
+    if (isKept() && next > last) {
+      ids.add(new Range(FIRST_ID - (next - 1), FIRST_ID - last));
+    }
+    if (isKept() && next > last + 1) {
+      ids.add(new Range(writesId(next - 1), writesId(last + 1)));
+    }
+    return ids;
+  }
+
+  /**
+   * Retains a version as the limits allow.
+   *
+   * @param head that of the last checkpoint
+   * @param writes those that led to the version, which a checkpoint does not need
+   * @param replacedBytes the space of the records that the next block replaces
+   */
+  void supersede(
+      Head head, Version old, Optional<Bytes> writes, long replacedBytes, Unwritten changes) {
+    long height = old.height().value();
+    long checkpoint = head.version().height().value();
     CanonicalWriter decision = new CanonicalWriter(1024);
     old.decision().ifPresent(it -> it.proof().write(it.block().write(decision)));
     Bytes decided = decision.toBytes();
-    // A block replaces about as much as it writes, plus what the state shrinks by.
-    long size = Math.max(0, old.trie().size() - next.trie().size());
-    size += VERSION_OVERHEAD + decided.length() + (long) RECORD_OVERHEAD * stale.size();
-    for (Bytes record : added.values()) {
-      size += RECORD_OVERHEAD + record.length();
-    }
-    Version bare =
-        new Version(old.height(), old.leaf(), old.millis(), old.trie(), Optional.empty());
-    put(new Entry(bare, head.nextStale(), size, old.decision().map(it -> it.block().leaf())));
+    long size = replacedBytes + VERSION_OVERHEAD + decided.length();
+    Entry entry =
+        new Entry(
+            old.with(head.version().trie()),
+            checkpoint,
+            old.trie().commitment(),
+            head.nextStale(),
+            size,
+            old.decision().map(it -> it.block().leaf()));
+    put(entry);
     while (!limits.allows(entries.size(), bytes)) {
       bytes -= entries.pollFirstEntry().getValue().bytes();
     }
-    if (!entries.isEmpty()) {
-      long id = FIRST_ID - old.height().value();
-      CanonicalWriter record = old.write(new CanonicalWriter(144 + decided.length()));
-      added.put(id, Checksum.seal(record.i64(head.nextStale()).i64(size).raw(decided)));
-      stale.add(0, new Range(id, id));
+    recent.put(height, new Recent(old.trie(), size));
+    recentBytes += size;
+
+    CanonicalWriter record = new CanonicalWriter(200 + decided.length());
+    if (height > checkpoint) {
+      record.hash(entry.commitment()).i64(checkpoint).i64(-1).i64(-1);
+      changes.add(writesId(height), writes.orElseThrow());
     }
+    entry.version().write(record).i64(head.nextStale()).i64(size).raw(decided);
+    changes.add(FIRST_ID - height, Checksum.seal(record));
   }
 
-  /** The height is already there if a failed write is repeated. */
   private void put(Entry entry) {
-    Entry before = entries.put(entry.version().height().value(), entry);
-    bytes += entry.bytes() - (before == null ? 0 : before.bytes());
+    entries.put(entry.version().height().value(), entry);
+    bytes += entry.bytes();
   }
 
   void clear() {
+    limitRecent(0);
     entries.clear();
     bytes = 0;
   }
@@ -140,6 +208,13 @@ final class History {
       return Optional.empty();
     }
     CanonicalReader reader = Checksum.open(record);
+    Hash commitment = null;
+    long checkpoint = FIRST_ID - id;
+    if (reader.remaining() > MARK_OFFSET && record.get(MARK_OFFSET) == -1) {
+      commitment = reader.hash();
+      checkpoint = reader.i64();
+      reader.raw(2 * Long.BYTES);
+    }
     Version version = Version.read(reader, records);
     long firstList = reader.i64();
     long size = reader.i64();
@@ -147,7 +222,14 @@ final class History {
         reader.remaining() == 0
             ? Optional.empty()
             : Optional.of(new Decision(Block.read(reader), CommitProof.read(reader)));
-    Entry entry = new Entry(version, firstList, size, decision.map(it -> it.block().leaf()));
+    Entry entry =
+        new Entry(
+            version,
+            checkpoint,
+            commitment != null ? commitment : version.trie().commitment(),
+            firstList,
+            size,
+            decision.map(it -> it.block().leaf()));
     return Optional.of(new Stored(entry, decision));
   }
 }

@@ -6,32 +6,33 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.state.internal.trie.Ref;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Lists of the records that a version has replaced. Readers of older versions still need those, so
- * a later write deletes them. List n is stored as record -n.
+ * Lists of the records that a checkpoint has replaced. Readers of older versions still need those,
+ * so a later write deletes them. List n is stored as record -n.
  */
 final class Stale {
   private static final int RANGES_PER_LIST = 4096;
 
   private Stale() {}
 
-  /** Returns the ids of these nodes, with adjacent ones merged. */
-  static List<Range> ranges(List<Ref> replaced) {
-    long[] ids = replaced.stream().mapToLong(Ref::id).sorted().toArray();
-    List<Range> ranges = new ArrayList<>();
-    for (int first = 0, last = 0; last < ids.length; last++) {
-      if (last + 1 == ids.length || ids[last + 1] != ids[last] + 1) {
-        ranges.add(new Range(ids[first], ids[last]));
-        first = last + 1;
+  /** Returns the same ids in ascending ranges that do not touch each other. */
+  static List<Range> merge(List<Range> ranges) {
+    // A union does not depend on which end belongs to which start.
+    long[] firsts = ranges.stream().mapToLong(Range::first).sorted().toArray();
+    long[] lasts = ranges.stream().mapToLong(Range::last).sorted().toArray();
+    List<Range> merged = new ArrayList<>();
+    for (int from = 0, to = 0; to < lasts.length; to++) {
+      if (to + 1 == lasts.length || firsts[to + 1] - 1 > lasts[to]) {
+        merged.add(new Range(firsts[from], lasts[to]));
+        from = to + 1;
       }
     }
-    return ranges;
+    return merged;
   }
 
   static List<Bytes> encode(List<Range> ranges) {

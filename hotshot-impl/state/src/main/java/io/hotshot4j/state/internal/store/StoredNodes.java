@@ -8,20 +8,24 @@ import io.hotshot4j.state.internal.trie.Nodes;
 import io.hotshot4j.state.internal.trie.Ref;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Loads nodes from the backend through a cache, and checks each against its hash. */
 final class StoredNodes implements Nodes {
-  /** The most records that one call may read from a backend. */
+  /** The most records that any backend reads in one call. */
   static final int BATCH = 32;
 
-  final Lru<Long, Node> cache;
-  private final StateBackend backend;
+  /** A leaf may have 1 MiB, so a batch also ends once it may have this length. */
+  private static final long BATCH_BYTES = 16 << 20;
 
-  StoredNodes(StateBackend backend, long cacheBytes) {
+  volatile int idsPerRead = BATCH;
+  final Lru<Long, Node> cache;
+  private final Records backend;
+
+  StoredNodes(Records backend, long cacheBytes) {
     this.backend = backend;
     this.cache = new Lru<>(cacheBytes, Node::weight);
   }
@@ -38,21 +42,35 @@ final class StoredNodes implements Nodes {
 
   /** A scan adds nothing to the cache, since it would evict everything else. */
   @Override
-  public List<Node> loadAll(List<Ref> refs) {
-    Node[] found = new Node[refs.size()];
-    List<Long> missing = new ArrayList<>();
-    for (int i = 0; i < found.length; i++) {
-      found[i] = inMemory(refs.get(i));
-      if (found[i] == null) {
-        missing.add(refs.get(i).id());
+  public void loadAll(List<Ref> refs, BiConsumer<Ref, Node> loaded) {
+    List<Ref> missing = new ArrayList<>();
+    long bytes = 0;
+    for (Ref ref : refs) {
+      Node node = inMemory(ref);
+      if (node != null) {
+        loaded.accept(ref, node);
+        continue;
+      }
+      missing.add(ref);
+      bytes += Math.min(ref.size(), StateBackend.MAX_RECORD_BYTES / 2);
+      if (missing.size() >= idsPerRead || bytes >= BATCH_BYTES) {
+        fetch(missing, loaded);
+        missing.clear();
+        bytes = 0;
       }
     }
-    Map<Long, Bytes> records = read(missing);
-    Arrays.setAll(found, i -> found[i] != null ? found[i] : decode(refs.get(i), records));
-    return Arrays.asList(found);
+    if (!missing.isEmpty()) {
+      fetch(missing, loaded);
+    }
   }
 
-  private @Nullable Node inMemory(Ref ref) {
+  private void fetch(List<Ref> refs, BiConsumer<Ref, Node> loaded) {
+    Map<Long, Bytes> records = read(refs.stream().map(Ref::id).toList());
+    refs.forEach(ref -> loaded.accept(ref, decode(ref, records)));
+  }
+
+  @Override
+  public @Nullable Node inMemory(Ref ref) {
     Node unsaved = ref.unsaved();
     if (unsaved != null) {
       return unsaved;
@@ -64,7 +82,7 @@ final class StoredNodes implements Nodes {
 
   Map<Long, Bytes> read(List<Long> ids) {
     try {
-      return ids.isEmpty() ? Map.of() : backend.read(ids);
+      return backend.read(ids);
     } catch (IOException e) {
       throw new BackendException("cannot read from " + backend + ": " + e.getMessage(), e);
     }

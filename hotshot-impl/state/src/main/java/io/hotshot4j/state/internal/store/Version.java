@@ -26,6 +26,11 @@ public record Version(
         block.height(), block.commitment(), block.header().timestampMillis(), trie, decision);
   }
 
+  /** Returns the same block with another trie, and without the decision. */
+  Version with(Trie other) {
+    return new Version(height, leaf, millis, other, Optional.empty());
+  }
+
   /** Writes everything but the decision. */
   CanonicalWriter write(CanonicalWriter writer) {
     Ref root = Objects.requireNonNullElse(trie.root(), new Ref(Hash.ZERO, 0, 0));

@@ -12,45 +12,62 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.state.internal.trie.Node;
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.request.RequestException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The decided state. Records are never changed, and those of a pinned or retained version are not
  * deleted, so readers and the writer do not wait for each other.
+ *
+ * <p>The backend holds a checkpoint, and the consensus log the blocks above it. A checkpoint
+ * <i>begins</i> by numbering the new nodes of the latest version, and is then written while further
+ * blocks are committed. At most one is unwritten at a time.
  */
 public final class Versions {
   private final StateBackend backend;
   private final StoredNodes nodes;
+  private final Records records = new BufferedRecords();
+  private final Rebuilder rebuilder;
+  private final BackendWriter writer;
+
+  /** Guards the fields below, and is never held during a call to the backend of a running node. */
+  private final Object lock = new Object();
+
   private final Set<Pin> pins = new HashSet<>();
-
-  /** Guarded by {@link #pins}. */
   private final History history;
+  private Unwritten unwritten = new Unwritten();
 
-  private volatile Head head;
-  private volatile boolean closed;
-  private Optional<Bytes> stored;
+  /** The record of the latest block's writes, if the history needs one and they fit. */
+  private Optional<Bytes> latestWrites = Optional.empty();
 
-  /** Whether an unfinished restore may have left records above those of the state. */
-  private boolean mayHaveLeftovers = true;
+  /** That of the last checkpoint that has begun. */
+  private Head head;
 
-  private boolean restoring;
+  private int sinceSweep;
+
+  /** How many lists the next sweep may delete. This works off a backlog without a long pause. */
+  private long sweepLists;
+
+  private volatile Version current;
+
+  private volatile Batching batching = Batching.NONE;
+  private volatile Runnable onWork = this::writeCheckpoint;
 
   /** Keeps a version, and the records of all later ones, until it is closed. Any thread. */
   public final class Pin implements AutoCloseable {
-    private final Version version;
+    private Version version;
     private final long firstList;
     private final Version latest;
 
@@ -71,7 +88,7 @@ public final class Versions {
 
     /** Returns the leaf at a past height, if it is known without reading the backend. */
     public Optional<Leaf> leaf(long height) {
-      synchronized (pins) {
+      synchronized (lock) {
         return history.at(height).flatMap(History.Entry::leaf);
       }
     }
@@ -83,7 +100,7 @@ public final class Versions {
 
     @Override
     public void close() {
-      synchronized (pins) {
+      synchronized (lock) {
         pins.remove(this);
       }
     }
@@ -96,9 +113,11 @@ public final class Versions {
    */
   public Versions(StateBackend backend, Genesis genesis, PublicKey owner, long cacheBytes) {
     this.backend = backend;
-    this.nodes = new StoredNodes(backend, cacheBytes);
+    this.nodes = new StoredNodes(records, cacheBytes);
+    this.rebuilder = new Rebuilder(nodes);
     this.history = new History(nodes);
     Version empty = Version.after(genesis.block(), new Trie(nodes, null), Optional.empty());
+    Optional<Bytes> stored;
     try {
       stored = backend.head();
       head =
@@ -111,12 +130,14 @@ public final class Versions {
       throw new BackendException(
           "Cannot read the head of " + backend + ": " + e.getMessage() + BackendException.REBUILD);
     }
+    current = head.version();
     if (current().height().equals(BlockHeight.GENESIS) && !head.genesis().equals(genesis.hash())) {
       // A failed start may have left it, and it holds nothing but the result of genesis().
       head = head.ofChain(genesis.hash());
     }
     requireOwn("chain", "genesis", head.genesis(), genesis.hash());
     requireOwn("node", "key", head.owner(), owner);
+    writer = new BackendWriter(backend, nodes, stored, head);
   }
 
   /** Returns how many writes have led to a stored head; the maximum if it is damaged. */
@@ -139,12 +160,33 @@ public final class Versions {
 
   /** Returns the latest version. Other threads than the writer must pin it to read its entries. */
   public Version current() {
-    return head.version();
+    return current;
+  }
+
+  /** Returns the height of the state in the backend. Any thread. */
+  public BlockHeight storedHeight() {
+    return writer.head().version().height();
+  }
+
+  /** Returns the records, including those that a commit has added since the last checkpoint. */
+  public Records records() {
+    return records;
+  }
+
+  /**
+   * Stops writing each block within its commit. Call it before the first commit.
+   *
+   * @param listener is told when a checkpoint has begun, and of the first block after it
+   */
+  public void writeBehind(Batching limits, Runnable listener) {
+    batching = limits;
+    nodes.idsPerRead = limits.idsPerRead();
+    onWork = listener;
   }
 
   /** Retains past versions, including those that are stored. Call it before the first commit. */
   public void retain(Retention limits) {
-    synchronized (pins) {
+    synchronized (lock) {
       history.open(limits, current().height().value());
     }
   }
@@ -160,16 +202,27 @@ public final class Versions {
    * @throws RequestException if it is not retained
    */
   public Pin pin(Optional<BlockHeight> height) {
-    synchronized (pins) {
-      Head now = head;
-      Pin pin =
-          height
-              .filter(past -> !past.equals(now.version().height()))
-              .map(past -> history.at(past.value()).orElseThrow(() -> notRetained(past)))
-              .map(entry -> new Pin(entry.version(), entry.firstList(), now.version()))
-              .orElseGet(() -> new Pin(now.version(), now.nextStale(), now.version()));
+    Pin pin;
+    History.Entry entry;
+    Optional<Trie> recent;
+    synchronized (lock) {
+      if (height.isEmpty() || height.get().equals(current.height())) {
+        pin = new Pin(current, head.nextStale(), current);
+        pins.add(pin);
+        return pin;
+      }
+      entry = history.at(height.get().value()).orElseThrow(() -> notRetained(height.get()));
+      recent = history.recentTrie(height.get().value());
+      pin = new Pin(entry.version(), entry.firstList(), current);
       pins.add(pin);
+    }
+    try {
+      pin.version = entry.version().with(recent.orElseGet(() -> rebuilder.trieOf(entry)));
       return pin;
+    } catch (RuntimeException | Error e) {
+      // Failure policy: only this read fails.
+      pin.close();
+      throw e;
     }
   }
 
@@ -184,145 +237,216 @@ public final class Versions {
   }
 
   /**
-   * Stores a trie that was derived from the current one by replacing these nodes, and changes other
-   * records in the same write.
+   * Continues with a trie that these writes have derived from the current one, and changes other
+   * records along with it. Waits if a checkpoint is due before the last one is written.
+   *
+   * @throws BackendException if a checkpoint has failed. The state must then be opened again
    */
-  public void commit(DecidedBlock decided, Trie trie, List<Ref> replaced, RecordChanges others) {
-    Version next = Version.after(decided.block(), trie, Optional.of(Decision.of(decided)));
-    save(next, Stale.ranges(replaced), others);
-    replaced.forEach(ref -> nodes.cache.remove(ref.id()));
-  }
-
-  /** Stores a trie that shares nothing with the current one. */
-  public void replace(Block block, Trie trie) {
-    save(Version.after(block, trie, Optional.empty()), everything(), RecordChanges.NONE);
-  }
-
-  private List<Range> everything() {
-    return List.of(new Range(0, head.nextId() - 1));
-  }
-
-  private void save(Version version, List<Range> stale, RecordChanges others) {
-    Map<Ref, Node> unsaved = new LinkedHashMap<>();
-    collect(version.trie().root(), unsaved);
-    Map<Long, Bytes> added = new LinkedHashMap<>();
-    unsaved.forEach((ref, node) -> added.put(ref.id(), node.record()));
-    publish(version, head.nextId() + added.size(), added, stale, others);
-    unsaved.forEach(
-        (ref, node) -> {
-          nodes.cache.put(ref.id(), node);
-          ref.onSaved();
-        });
-  }
-
-  private void collect(@Nullable Ref ref, Map<Ref, Node> unsaved) {
-    Node node = ref == null ? null : ref.unsaved();
-    if (ref != null && node != null) {
-      ref.assign(head.nextId() + unsaved.size());
-      unsaved.put(ref, node);
-      for (Ref child : node.children()) {
-        collect(child, unsaved);
+  public void commit(
+      DecidedBlock decided,
+      Trie trie,
+      List<Ref> replaced,
+      SortedMap<Bytes, Optional<Bytes>> writes,
+      RecordChanges others) {
+    writer.requireUsable();
+    Optional<Bytes> record = history.isKept() ? Writes.encode(writes) : Optional.empty();
+    boolean isFirst;
+    boolean isDue;
+    synchronized (lock) {
+      isFirst = !hasChanges();
+      // A block replaces about as much as it writes, plus what the state shrinks by.
+      long space = unwritten.create(trie.root()) + Math.max(0, current.trie().size() - trie.size());
+      drop(replaced, unwritten);
+      others.removed().forEach(unwritten::remove);
+      others.added().forEach(unwritten::add);
+      if (history.isKept()) {
+        long before = firstRetained();
+        history.supersede(head, current, latestWrites, space, unwritten);
+        history.limitRecent(batching.checkpointBytes() / 4);
+        sweepLists += firstRetained() - before;
       }
+      latestWrites = record;
+      current = Version.after(decided.block(), trie, Optional.of(Decision.of(decided)));
+      isDue =
+          unwritten.bytes() >= batching.checkpointBytes() || history.isKept() && record.isEmpty();
     }
+    while (isDue && !tryBegin(false)) {
+      writeCheckpoint();
+    }
+    if (isDue || isFirst) {
+      onWork.run();
+    }
+  }
+
+  private void drop(List<Ref> replaced, Unwritten changes) {
+    for (Ref ref : replaced) {
+      changes.replace(ref);
+      nodes.cache.remove(ref.id());
+    }
+  }
+
+  private boolean hasChanges() {
+    return current.height().isAfter(head.version().height());
+  }
+
+  /** Begins a checkpoint, unless the last one is still unwritten. Any thread. */
+  public void beginCheckpoint() {
+    if (tryBegin(false)) {
+      onWork.run();
+    }
+  }
+
+  /**
+   * Writes the checkpoint that has begun, if any, or waits for the thread that does. Any thread.
+   */
+  public void writeCheckpoint() {
+    writer.writeBegun();
+  }
+
+  /** Brings the backend up to date. Any thread. */
+  public void flush() {
+    while (!tryBegin(true)) {
+      writeCheckpoint();
+    }
+    writeCheckpoint();
+  }
+
+  /** Returns whether the checkpoint of the current version has begun. */
+  private boolean tryBegin(boolean sweeps) {
+    synchronized (lock) {
+      if (writer.begun == null && hasChanges()) {
+        // Their ids are negative, so they come first in the lists.
+        unwritten.stale.addAll(
+            history.recordsBetween(head.version().height().value(), current.height().value()));
+        Checkpoint next = plan(current, head.nextId(), unwritten, sweeps);
+        head = next.head();
+        writer.begun = next;
+        unwritten = new Unwritten();
+      }
+      return !hasChanges();
+    }
+  }
+
+  /** Numbers the new nodes and the lists of stale records, and chooses the lists to delete. */
+  private Checkpoint plan(Version version, long firstId, Unwritten changes, boolean sweeps) {
+    List<Ref> created = new ArrayList<>();
+    Checkpoint.number(version.trie().root(), firstId, created);
+    long nextStale = head.nextStale();
+    for (Bytes list : Stale.encode(Stale.merge(changes.stale))) {
+      changes.add(-nextStale++, list);
+    }
+    sweepLists += 2 * (nextStale - head.nextStale()) + 2;
+    long firstStale = head.firstStale();
+    if (++sinceSweep >= batching.checkpointsPerSweep() || sweeps) {
+      firstStale = Math.min(firstNeeded(), firstStale + sweepLists);
+      sinceSweep = 0;
+      sweepLists = 0;
+    }
+    return new Checkpoint(
+        head.next(version, firstId + created.size(), firstStale, nextStale), created, changes);
+  }
+
+  /** Stores a trie that shares nothing with the current one, before the first commit. */
+  public void replace(Block block, Trie trie) {
+    switchTo(Version.after(block, trie, Optional.empty()), head.nextId(), replacingAll());
+  }
+
+  /** Stores a trie that was derived from the current one, before the first commit. */
+  public void amend(Trie trie, List<Ref> replaced) {
+    Unwritten changes = new Unwritten();
+    drop(replaced, changes);
+    switchTo(current.with(trie), head.nextId(), changes);
+  }
+
+  private Unwritten replacingAll() {
+    Unwritten changes = new Unwritten();
+    changes.stale.add(new Range(0, head.nextId() - 1));
+    return changes;
   }
 
   /** Writes a snapshot beside the current state, and switches to it once it is complete. */
   public void restore(Block at, SnapshotChunks chunks) throws IOException, DecodeException {
+    flush(); // No other thread has anything to write after this.
     Staging staging = new Staging(at.header().stateCommitment(), head.nextId());
-    restoring = true;
+    writer.beginRestore();
     try {
       while (!staging.fill(chunks)) {
-        Head same = head.next(current(), head.nextId(), head.firstStale(), head.nextStale());
-        write(same, new ArrayList<>(), staging.take());
+        writer.write(
+            head.next(current, head.nextId(), head.firstStale(), head.nextStale()),
+            List.of(),
+            staging.take());
+        adoptStored();
       }
-      Version restored = Version.after(at, new Trie(nodes, staging.root()), Optional.empty());
-      publish(restored, staging.nextId(), staging.take(), everything(), RecordChanges.NONE);
+      Unwritten changes = replacingAll();
+      staging.take().forEach(changes::add);
+      switchTo(
+          Version.after(at, new Trie(nodes, staging.root()), Optional.empty()),
+          staging.nextId(),
+          changes);
     } finally {
-      restoring = false;
-      mayHaveLeftovers = true;
+      writer.endRestore();
     }
   }
 
-  private void publish(
-      Version version,
-      long nextId,
-      Map<Long, Bytes> added,
-      List<Range> stale,
-      RecordChanges others) {
-    long released = advanceHistory(version, added, stale);
-    long nextStale = head.nextStale();
-    for (Bytes list : Stale.encode(stale)) {
-      added.put(-nextStale++, list);
+  /** Writes a version that no block leads to, and only then shows it to readers. */
+  private void switchTo(Version version, long firstId, Unwritten changes) {
+    Checkpoint next;
+    synchronized (lock) {
+      sweepLists += head.nextStale() - firstRetained();
+      history.clear();
+      next = plan(version, firstId, changes, true);
     }
-    // Deleting more lists than were added works off a backlog without a long pause.
-    long lists = released + 2 * (nextStale - head.nextStale()) + 2;
-    long firstStale = Math.min(firstNeeded(), head.firstStale() + lists);
-    List<Range> removed = Stale.read(nodes, head.firstStale(), firstStale);
-    removed.addAll(others.removed());
-    added.putAll(others.added());
-    write(head.next(version, nextId, firstStale, nextStale), removed, added);
+    writer.write(next);
+    adoptStored();
   }
 
-  /** Returns how many lists the history no longer needs. One large block can release many. */
-  private long advanceHistory(Version next, Map<Long, Bytes> added, List<Range> stale) {
-    synchronized (pins) {
-      long before = firstRetained();
-      if (next.decision().isPresent()) {
-        history.supersede(head, next, added, stale);
-      } else {
-        history.clear();
-      }
-      return firstRetained() - before;
+  private void adoptStored() {
+    synchronized (lock) {
+      head = writer.head();
+      current = head.version();
     }
   }
 
-  /** The current version counts as retained, because a reader may pin it during the write. */
+  /** The last checkpoint counts as retained, because the current version builds on it. */
   private long firstRetained() {
     return history.oldest().map(History.Entry::firstList).orElse(head.nextStale());
   }
 
   private long firstNeeded() {
-    synchronized (pins) {
-      long first = firstRetained();
-      for (Pin pin : pins) {
-        first = Math.min(first, pin.firstList);
-      }
-      return first;
+    long first = firstRetained();
+    for (Pin pin : pins) {
+      first = Math.min(first, pin.firstList);
     }
+    return first;
   }
 
-  private void write(Head next, List<Range> removed, Map<Long, Bytes> added) {
-    if (closed) {
-      throw new BackendException("cannot write to " + backend + ": the node has been closed");
-    }
-    if (mayHaveLeftovers) {
-      removed.add(new Range(head.nextId(), Long.MAX_VALUE));
+  private final class BufferedRecords implements Records {
+    @Override
+    public Map<Long, Bytes> read(List<Long> ids) throws IOException {
+      Map<Long, Bytes> found = new HashMap<>();
+      List<Long> others = new ArrayList<>(ids.size());
+      for (Long id : ids) {
+        if (id > 0 || found.computeIfAbsent(id, this::buffered) == null) {
+          others.add(id);
+        }
+      }
+      if (!others.isEmpty()) {
+        found.putAll(backend.read(others));
+      }
+      return found;
     }
 
-    Bytes encoded = next.encoded();
-    Version version = next.version();
-    try {
-      backend.write(
-          new StateBackend.Update(
-              stored, encoded, version.height(), version.trie().commitment(), removed, added));
-    } catch (IOException e) {
-      // The node keeps running after a failed restore, so it must know what the backend holds.
-      if (!restoring || !isStored(encoded, e)) {
-        throw new BackendException("cannot write to " + backend + ": " + e.getMessage(), e);
+    private @Nullable Bytes buffered(Long id) {
+      synchronized (lock) {
+        Checkpoint earlier = writer.begun;
+        Bytes record = unwritten.added.get(id);
+        return record != null || earlier == null ? record : earlier.changes().added.get(id);
       }
     }
-    mayHaveLeftovers = false;
-    stored = Optional.of(encoded);
-    head = next;
-  }
 
-  /** Returns whether a write that reported a failure took effect nevertheless. */
-  private boolean isStored(Bytes encoded, IOException failure) {
-    try {
-      return backend.head().equals(Optional.of(encoded));
-    } catch (IOException e) {
-      failure.addSuppressed(new IOException("cannot read the head either", e));
-      return false;
+    @Override
+    public String toString() {
+      return backend.toString();
     }
   }
 
@@ -330,7 +454,7 @@ public final class Versions {
    * Refuses further writes, which a callback that the node has abandoned might make. Any thread.
    */
   public void close() {
-    closed = true;
+    writer.close();
   }
 
   @Override

@@ -2,10 +2,11 @@ package io.hotshot4j.state.internal.trie;
 
 import io.hotshot4j.api.types.Bytes;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class Cursor {
   /** Siblings are loaded together if they hold at most this many bytes. */
   private static final long READ_AHEAD_BYTES = 256 << 10;
+
+  /** A whole subtree of up to this size is loaded level by level. */
+  private static final long SUBTREE_BYTES = 32 << 10;
+
+  /** A short scan reads less ahead: so much for each node that it has visited. */
+  private static final long SUBTREE_BYTES_PER_NODE = 256;
 
   /** The first nodes go through the cache, because most scans want only an entry or two. */
   private static final int CACHED_NODES = 8;
@@ -77,17 +84,32 @@ public final class Cursor {
   Node nextNode() {
     Ref ref = ahead.pop();
     boolean isEarly = visited++ < CACHED_NODES;
-    Node node = loaded.remove(ref);
-    if (node == null) {
-      node = isEarly ? nodes.load(ref) : nodes.loadAll(List.of(ref)).get(0);
+    if (!isEarly && !loaded.containsKey(ref)) {
+      nodes.loadAll(List.of(ref), loaded::put);
     }
+    Node node = isEarly ? nodes.load(ref) : Objects.requireNonNull(loaded.remove(ref));
     List<Ref> children = node.children();
     push(children);
-    if (!isEarly && !node.isLeaf() && ref.size() <= READ_AHEAD_BYTES) {
-      Iterator<Node> all = nodes.loadAll(children).iterator();
-      children.forEach(child -> loaded.put(child, all.next()));
+    if (!isEarly
+        && !node.isLeaf()
+        && ref.size() <= READ_AHEAD_BYTES
+        && !loaded.containsKey(children.get(0))) {
+      readAhead(children, ref.size() <= Math.min(SUBTREE_BYTES, SUBTREE_BYTES_PER_NODE * visited));
     }
     return node;
+  }
+
+  private void readAhead(List<Ref> children, boolean withDescendants) {
+    for (List<Ref> level = children; !level.isEmpty(); ) {
+      List<Ref> below = new ArrayList<>();
+      nodes.loadAll(
+          level,
+          (ref, node) -> {
+            loaded.put(ref, node);
+            below.addAll(node.children());
+          });
+      level = withDescendants ? below : List.of();
+    }
   }
 
   private void push(List<Ref> children) {

@@ -23,6 +23,7 @@ public final class Node {
   static final int MAX_VALUE_BYTES = 1 << 20;
   static final int SLOTS = 17;
 
+  private static final int SHORT_VALUE_BYTES = 256;
   private static final int LEAF = 0;
   private static final int BRANCH = 1;
 
@@ -97,6 +98,13 @@ public final class Node {
     return size;
   }
 
+  /** Returns what it takes to replace this node, which leaves out a long value. */
+  Node outline() {
+    return value.length() <= SHORT_VALUE_BYTES
+        ? this
+        : leaf(Bytes.wrap(path.toByteArray()), Bytes.EMPTY);
+  }
+
   /** Returns an estimate of the heap that this node takes, in bytes. */
   public int weight() {
     return 200 + path.length() + value.length() + 100 * children.size();
@@ -129,9 +137,14 @@ public final class Node {
     return writer;
   }
 
+  /** Returns the length of the stored form. */
+  public int recordLength() {
+    return length() + Long.BYTES * children.size();
+  }
+
   /** Returns the stored form: the canonical one, followed by the ids of the children. */
   public Bytes record() {
-    CanonicalWriter writer = write(new CanonicalWriter(length() + Long.BYTES * children.size()));
+    CanonicalWriter writer = write(new CanonicalWriter(recordLength()));
     for (Ref child : children) {
       writer.i64(child.id());
     }

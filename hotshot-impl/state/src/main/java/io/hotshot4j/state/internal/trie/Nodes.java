@@ -1,14 +1,21 @@
 package io.hotshot4j.state.internal.trie;
 
 import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Where a trie gets its nodes. Failures are unchecked exceptions. */
 public interface Nodes {
   /** Returns a node that is likely to be needed again. */
   Node load(Ref ref);
 
-  /** Returns the children of one branch for a scan, in the same order. */
-  default List<Node> loadAll(List<Ref> refs) {
-    return refs.stream().map(this::load).toList();
+  /** Returns a node if that takes no read. */
+  default @Nullable Node inMemory(Ref ref) {
+    return load(ref);
+  }
+
+  /** Passes on nodes that are needed only once, in any order, with as few reads as possible. */
+  default void loadAll(List<Ref> refs, BiConsumer<Ref, Node> loaded) {
+    refs.forEach(ref -> loaded.accept(ref, load(ref)));
   }
 }

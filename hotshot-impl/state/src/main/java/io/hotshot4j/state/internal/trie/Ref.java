@@ -14,6 +14,7 @@ public final class Ref {
   private final long size;
   private volatile long id;
   private volatile @Nullable Node unsaved;
+  private boolean isDecided;
 
   /** Refers to a stored node. */
   public Ref(Hash hash, long size, long id) {
@@ -55,6 +56,15 @@ public final class Ref {
 
   /** Returns the node, unless it has been stored. */
   public @Nullable Node unsaved() {
+    return unsaved;
+  }
+
+  /** Returns the node if it is new in the decided state, which it is only once. */
+  public @Nullable Node markDecided() {
+    if (isDecided || id != 0) {
+      return null;
+    }
+    isDecided = true;
     return unsaved;
   }
 

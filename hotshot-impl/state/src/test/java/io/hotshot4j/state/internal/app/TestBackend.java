@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
@@ -21,6 +22,7 @@ public final class TestBackend implements StateBackend {
   public int writesLeft = Integer.MAX_VALUE;
   public long corrupt = Long.MAX_VALUE;
   Predicate<Bytes> unreadable = record -> false;
+  Runnable onRead = () -> {};
 
   @Override
   public Optional<Bytes> head() {
@@ -29,6 +31,8 @@ public final class TestBackend implements StateBackend {
 
   @Override
   public Map<Long, Bytes> read(List<Long> ids) throws IOException {
+    assertTrue(!ids.isEmpty() && ids.size() <= 32);
+    onRead.run();
     if (ids.contains(corrupt)) {
       throw new PermanentFailure("the file is corrupt");
     }

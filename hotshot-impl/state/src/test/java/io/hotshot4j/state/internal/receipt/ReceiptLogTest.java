@@ -11,6 +11,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.TestBackend;
+import io.hotshot4j.state.internal.store.Batching;
+import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallReceipt;
 import io.hotshot4j.state.receipt.CallReceipt.Status;
@@ -85,6 +87,21 @@ class ReceiptLogTest {
   }
 
   @Test
+  void receiptsAreReadAndPrunedBeforeTheyReachTheBackend() throws IOException {
+    start(20_000);
+    Versions versions = node.application.decided().versions();
+    versions.writeBehind(Batching.of(60_000), () -> {});
+    for (int i = 0; i < 30; i++) {
+      grow(6_000);
+      requireRest(from(log().oldest()));
+    }
+    versions.flush();
+    start(20_000);
+    requireRest(from(27));
+    assertEquals(2 * 4, stored().size());
+  }
+
+  @Test
   void aReceiptHasEachCallWithItsOutcomeAndEvents() throws IOException {
     start(LARGE);
     String[] calls = {
@@ -143,6 +160,7 @@ class ReceiptLogTest {
       if (random.nextInt(8) == 0) {
         backend.writesLeft = 0;
         Driver.failure(node.application.onDecide(block), "disk full");
+        start(limit); // The engine stops after a failed block.
       }
       if (random.nextInt(8) == 0) {
         start(limit);

@@ -20,6 +20,7 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.internal.app.StateApplication;
+import io.hotshot4j.state.internal.store.Batching;
 import io.hotshot4j.state.request.Request;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,6 +97,9 @@ final class Member<A extends Application> {
             PaddedSignatures.accepting(crypto),
             CACHE_BYTES,
             universe.time::nowNanos);
+    // The backends lag by different amounts, so that a restart executes blocks again.
+    var versions = next.decided().versions();
+    versions.writeBehind(Batching.of(4_000L * index), versions::writeCheckpoint);
     run.settings.l1Messages.ifPresent(any -> next.l1().follow(run.inbox));
     machine = next;
     return checked.checking(next);

@@ -23,6 +23,9 @@ import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.Setting;
+import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.store.Batching;
+import io.hotshot4j.state.internal.store.Versions;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -107,6 +110,11 @@ final class Server {
               crypto,
               cacheBytes,
               own.scheduling::nanoTime);
+      Versions versions = state.decided().versions();
+      if (index > 0) {
+        versions.writeBehind(
+            Batching.of(4_000L * index), () -> whileRunning(SECOND / 20, () -> write(versions)));
+      }
       Application application =
           isHonest
               ? new HonestApplication(state, cluster, this)
@@ -143,6 +151,14 @@ final class Server {
       }
     } catch (HotShotException e) {
       onStopped(own, Optional.of(e));
+    }
+  }
+
+  private void write(Versions versions) {
+    try {
+      versions.writeCheckpoint();
+    } catch (BackendException e) {
+      log(() -> "will stop at its next block: " + e.getMessage());
     }
   }
 

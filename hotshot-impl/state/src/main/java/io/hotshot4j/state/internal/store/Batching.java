@@ -1,0 +1,24 @@
+package io.hotshot4j.state.internal.store;
+
+/**
+ * How much work is collected for one call to a backend.
+ *
+ * @param checkpointBytes the heap that unwritten changes take when a checkpoint begins
+ * @param checkpointsPerSweep under load, one in so many checkpoints deletes stale records
+ * @param idsPerRead the most records in one read
+ */
+public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPerRead) {
+  /** Each block is a checkpoint. */
+  static final Batching NONE = of(0);
+
+  /** For any backend, including one that keeps its records on the heap. */
+  public static final Batching SMALL = of(2 << 20);
+
+  /** A database rewrites a page for each scattered deletion, unless many come together. */
+  public static final Batching DATABASE = new Batching(24 << 20, 4, 512);
+
+  /** Returns settings that any backend accepts. */
+  public static Batching of(long checkpointBytes) {
+    return new Batching(checkpointBytes, 1, StoredNodes.BATCH);
+  }
+}

@@ -1,0 +1,110 @@
+package io.hotshot4j.state.internal.store;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that writes checkpoints. It also begins one when the changes are old or have ceased.
+ */
+public final class Checkpointer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
+
+  private static final Duration QUIET = Duration.ofSeconds(1);
+
+  /** Limits the time that a restart spends on replaying blocks. */
+  private static final Duration MAX_AGE = Duration.ofSeconds(5);
+
+  private static final Duration IDLE = Duration.ofHours(1);
+  private static final Duration CLOSE = Duration.ofSeconds(5);
+
+  private final Versions versions;
+  private final Scheduler time;
+  private final Consumer<Throwable> onFailure;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile CompletableFuture<Void> signal = new CompletableFuture<>();
+  private volatile boolean isClosing;
+  private volatile Scheduler.Task task = () -> {};
+
+  private Checkpointer(Versions versions, Scheduler time, Consumer<Throwable> onFailure) {
+    this.versions = versions;
+    this.time = time;
+    this.onFailure = onFailure;
+  }
+
+  /** Takes over the writing, before the first block. The thread ends with its first failure. */
+  public static Checkpointer start(
+      Versions versions, Batching batching, Scheduler time, Consumer<Throwable> onFailure) {
+    Checkpointer checkpointer = new Checkpointer(versions, time, onFailure);
+    versions.writeBehind(batching, () -> checkpointer.signal.complete(null));
+    checkpointer.task = time.daemons().start("hotshot-checkpoints", checkpointer::run);
+    return checkpointer;
+  }
+
+  private void run() {
+    try {
+      writeUntilClosed();
+      versions.flush();
+    } catch (InterruptedException
+        | RuntimeException
+        | VirtualMachineError
+        | LinkageError
+        | AssertionError e) {
+      // Failure policy: the node stops, and its next start replays the blocks.
+      if (isClosing) {
+        LOG.info(
+            "the next start replays the blocks above height {}: {}",
+            versions.storedHeight(),
+            e.getMessage());
+      } else {
+        onFailure.accept(e);
+      }
+    }
+    ended.complete(null);
+  }
+
+  private void writeUntilClosed() throws InterruptedException {
+    long sinceNanos = time.nanoTime();
+    while (!isClosing) {
+      versions.writeCheckpoint();
+      BlockHeight seen = versions.current().height();
+      if (await(signal, seen.equals(versions.storedHeight()) ? IDLE : QUIET)) {
+        signal = new CompletableFuture<>();
+        sinceNanos = time.nanoTime();
+      } else if (seen.equals(versions.current().height())) {
+        versions.flush();
+      } else if (time.nanoTime() - sinceNanos >= MAX_AGE.toNanos()) {
+        versions.beginCheckpoint();
+      }
+    }
+  }
+
+  private boolean await(CompletableFuture<Void> event, Duration limit) throws InterruptedException {
+    try {
+      time.await(event, limit);
+      return true;
+    } catch (TimeoutException | ExecutionException e) {
+      return false;
+    }
+  }
+
+  /** Writes a last checkpoint, but waits only briefly for it, because the log has its blocks. */
+  @Override
+  public void close() {
+    isClosing = true;
+    signal.complete(null);
+    try {
+      if (await(ended, CLOSE)) {
+        task.stop();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.hotshot4j.state.internal.store;
+
+import io.hotshot4j.api.storage.StateBackend.Range;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.internal.trie.Node;
+import io.hotshot4j.state.internal.trie.Ref;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the blocks since a checkpoint have changed. New nodes are held only by their trie, so one
+ * that a later block replaces is never written. The caller synchronizes.
+ */
+final class Unwritten {
+  /** What a record costs in a map or table beside its content. */
+  static final int RECORD_OVERHEAD = 128;
+
+  private static final int RANGE_BYTES = 40;
+
+  /** The records other than nodes. */
+  final TreeMap<Long, Bytes> added = new TreeMap<>();
+
+  final List<Range> removed = new ArrayList<>();
+
+  /** The nodes of the last checkpoint that have been replaced. */
+  final List<Range> stale = new ArrayList<>();
+
+  private long bytes;
+
+  /** Returns an estimate of the heap that the changes take. */
+  long bytes() {
+    return bytes + (long) RANGE_BYTES * (removed.size() + stale.size());
+  }
+
+  /** Counts the nodes that a block has created, and returns the space that their records need. */
+  long create(@Nullable Ref ref) {
+    Node node = ref == null ? null : ref.markDecided();
+    if (node == null) {
+      return 0;
+    }
+    bytes += node.weight();
+    long space = (long) RECORD_OVERHEAD + node.recordLength();
+    for (Ref child : node.children()) {
+      space += create(child);
+    }
+    return space;
+  }
+
+  void replace(Ref ref) {
+    if (ref.id() == 0) {
+      bytes -= Objects.requireNonNull(ref.unsaved()).weight();
+    } else {
+      stale.add(new Range(ref.id(), ref.id()));
+    }
+  }
+
+  void add(long id, Bytes record) {
+    added.put(id, record);
+    bytes += RECORD_OVERHEAD + record.length();
+  }
+
+  void remove(Range ids) {
+    added.subMap(ids.first(), true, ids.last(), true).clear();
+    removed.add(ids);
+  }
+}

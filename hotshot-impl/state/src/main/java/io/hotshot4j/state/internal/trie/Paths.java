@@ -1,0 +1,88 @@
+package io.hotshot4j.state.internal.trie;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored nodes on the paths to the keys that a block writes. They are loaded level by level, in
+ * batches, and held until the writes are applied, however small the cache is. Used by one thread.
+ */
+public final class Paths {
+  /** Loading while a call writes makes that time count in the budgets of leaders and voters. */
+  private static final int KEYS_PER_ROUND = 512;
+
+  private final Trie trie;
+  private final Map<Hash, Node> held = new HashMap<>();
+  private List<Descent> waiting = new ArrayList<>();
+
+  private record Descent(Bytes key, Ref next) {}
+
+  public Paths(Trie trie) {
+    this.trie = trie;
+  }
+
+  /** Announces a write. */
+  public void add(Bytes key) {
+    descend(key, trie.root());
+    if (waiting.size() >= KEYS_PER_ROUND) {
+      loadWaiting();
+    }
+  }
+
+  /** Like {@link Trie#with}. */
+  public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<Ref> replaced) {
+    loadWaiting();
+    return new Trie(trie.nodes(), new Trie(this::load, trie.root()).with(writes, replaced).root());
+  }
+
+  private Node load(Ref ref) {
+    Node node = inMemory(ref);
+    return node != null ? node : trie.nodes().load(ref);
+  }
+
+  private void descend(Bytes key, @Nullable Ref from) {
+    for (Ref next = from; next != null; ) {
+      Node node = inMemory(next);
+      if (node == null) {
+        waiting.add(new Descent(key, next));
+        return;
+      }
+      next = node.child(Node.slot(key, node.depth));
+    }
+  }
+
+  private @Nullable Node inMemory(Ref ref) {
+    Node node = ref.unsaved();
+    if (node == null) {
+      node = held.get(ref.hash());
+    }
+    if (node == null) {
+      node = trie.nodes().inMemory(ref);
+      if (node != null) {
+        hold(ref, node);
+      }
+    }
+    return node;
+  }
+
+  private void hold(Ref ref, Node node) {
+    held.put(ref.hash(), node.outline());
+  }
+
+  private void loadWaiting() {
+    while (!waiting.isEmpty()) {
+      List<Descent> level = waiting;
+      waiting = new ArrayList<>();
+      trie.nodes().loadAll(level.stream().map(Descent::next).distinct().toList(), this::hold);
+      level.forEach(each -> descend(each.key(), each.next()));
+    }
+  }
+}
