@@ -1,5 +1,6 @@
 package io.hotshot4j.api.storage;
 
+import io.hotshot4j.api.storage.StateBackend.Range;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -40,7 +41,7 @@ public interface StateBackend extends AutoCloseable {
   default void close() {}
 
   /**
-   * One atomic change.
+   * One atomic change, which may cover many blocks.
    *
    * @param expected the current head. Any other means that a second node writes to this backend, or
    *     that it has lost updates
