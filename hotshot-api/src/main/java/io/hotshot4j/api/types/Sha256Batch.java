@@ -11,15 +11,15 @@ import java.util.function.LongSupplier;
  * Hashes many messages, in {@link Sha256Lanes} or one by one with the JDK's digest. Thread-safe.
  *
  * <p>Which is faster depends on the processor and on the JIT compiler, so both are timed as they
- * work. The one with the best recent time is used, except for one group of messages in {@link
- * #TRIAL_PERIOD}. The result is the same either way. See {@code
- * doc/design/consensus.md#hashing-in-lanes}.
+ * work. The one with the best recent time is used, except in {@linkplain #isTrial trials}. The
+ * result is the same either way. See {@code doc/design/consensus.md#hashing-in-lanes}.
  */
 final class Sha256Batch {
   /** Loops over fewer lanes spend most of their time outside of vector instructions. */
   static final int FEWEST_LANES = 80;
 
-  static final int TRIAL_PERIOD = 64;
+  /** The most groups from one trial to the next. */
+  private static final int TRIAL_PERIOD = 64;
 
   /** A best time fades, because the JIT compiler may replace code with slower code. */
   private static final float AGEING = 1.02f;
@@ -32,7 +32,7 @@ final class Sha256Batch {
   private final LongSupplier nanoTime;
 
   // A lost update of these only affects the choice.
-  private volatile int groups;
+  private volatile long groups;
   private volatile float bestInLanes;
   private volatile float bestOneByOne;
 
@@ -74,6 +74,14 @@ final class Sha256Batch {
     return bestInLanes <= bestOneByOne;
   }
 
+  /**
+   * Returns whether a group, counted from 1, goes to the slower method. The first trials are close
+   * together, because lanes are slower until the trials have got them compiled.
+   */
+  static boolean isTrial(long group) {
+    return group % Math.max(4, Math.min(Long.highestOneBit(group) / 4, TRIAL_PERIOD)) == 0;
+  }
+
   private void hashGroup(
       MessageDigest digest, Bytes[] messages, long[] order, int first, int count, byte[] hashes) {
     Bytes[] group = new Bytes[count];
@@ -82,9 +90,9 @@ final class Sha256Batch {
       group[i] = messages[(int) order[first + i]];
       blocks += blocks(order[first + i]);
     }
-    int number = groups + 1;
+    long number = groups + 1;
     groups = number;
-    boolean inLanes = prefersLanes() != (number % TRIAL_PERIOD == 0);
+    boolean inLanes = prefersLanes() != isTrial(number);
     Sha256Lanes lanes = inLanes ? scratch() : null;
     long start = nanoTime.getAsLong();
     if (lanes != null) {

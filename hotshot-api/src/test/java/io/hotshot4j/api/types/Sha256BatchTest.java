@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,8 +64,8 @@ class Sha256BatchTest {
     hashGroup(500);
     assertFalse(batch.prefersLanes());
     hashGroup(9_000); // An interrupted thread says nothing about the method.
-    for (int group = 4; group < Sha256Batch.TRIAL_PERIOD; group++) {
-      hashGroup(400);
+    for (int group = 4; group < 8; group++) {
+      hashGroup(group == 4 ? 800 : 400);
       assertFalse(batch.prefersLanes());
     }
 
@@ -74,14 +75,25 @@ class Sha256BatchTest {
   }
 
   @Test
+  void trialsAreFrequentAtFirstAndRareLater() {
+    assertEquals(12, trials(0, 64));
+    assertEquals(16, trials(1_024, 1_024));
+    assertEquals(16, trials(1L << 31, 1_024));
+  }
+
+  private static long trials(long after, int groups) {
+    return LongStream.rangeClosed(after + 1, after + groups).filter(Sha256Batch::isTrial).count();
+  }
+
+  @Test
   void aMethodThatHasBecomeSlowIsGivenUp() throws Exception {
     hashGroup(200);
     hashGroup(400);
     hashGroup(9_000);
     assertTrue(batch.prefersLanes());
 
-    for (int group = 0; group < 40; group++) {
-      hashGroup(batch.prefersLanes() ? 700 : 400);
+    for (int group = 4; group < 54; group++) { // 40 groups and 10 trials.
+      hashGroup(batch.prefersLanes() != Sha256Batch.isTrial(group) ? 700 : 400);
     }
 
     assertFalse(batch.prefersLanes());
