@@ -186,9 +186,13 @@ public final class TransactionPool {
     addWanted(from, wanted.apply(unknown(transactions)));
   }
 
-  private synchronized List<Transaction> unknown(List<Transaction> transactions) {
+  private List<Transaction> unknown(List<Transaction> transactions) {
     List<Transaction> unknown = new ArrayList<>(transactions);
-    unknown.removeIf(each -> each.bytes().length() > maxLength || isKnown(each.hash()));
+    unknown.removeIf(each -> each.bytes().length() > maxLength);
+    Transaction.hashAll(unknown);
+    synchronized (this) {
+      unknown.removeIf(each -> isKnown(each.hash()));
+    }
     return unknown;
   }
 
