@@ -36,6 +36,9 @@ final class AcceptedSegment {
   private static final int CRC = 4;
   private static final int COUNT_SHIFT = 13;
 
+  /** Zeros are skipped in runs of this length, which the JDK compares with vector instructions. */
+  private static final int ZERO_RUN = 2048;
+
   /** Takes the intact records of a segment that are not marked as decided. */
   interface Records {
     void accept(int offset, int length) throws IOException;
@@ -183,8 +186,9 @@ final class AcceptedSegment {
   /** Returns the length without the zeros at the end. */
   static int usedBytes(ByteBuffer content) {
     int used = content.limit();
-    while (used >= Long.BYTES && content.getLong(used - Long.BYTES) == 0) {
-      used -= Long.BYTES;
+    ByteBuffer zeros = ByteBuffer.allocate(ZERO_RUN);
+    while (used >= ZERO_RUN && content.slice(used - ZERO_RUN, ZERO_RUN).equals(zeros)) {
+      used -= ZERO_RUN;
     }
     while (used > 0 && content.get(used - 1) == 0) {
       used--;
