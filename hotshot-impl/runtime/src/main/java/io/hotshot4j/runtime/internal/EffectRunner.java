@@ -38,6 +38,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private static final long FIRST_RETRY_NANOS = 1_000_000_000L;
   private static final long LONGEST_RETRY_NANOS = 32 * FIRST_RETRY_NANOS;
 
+  /** How long the decision of an empty block waits to share the sync of the next one. */
+  private static final long LONGEST_DEFERRAL_NANOS = 50_000_000L;
+
   private final NodeContext node;
   private final ReplicaLoop loop;
   private final PayloadMemory memory;
@@ -50,6 +53,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private final PayloadAttempts attempts;
 
   private View currentView;
+  private Timers.@Nullable Timer flush;
 
   /** The block that was asked for and has not come. */
   private @Nullable Building building;
@@ -254,7 +258,12 @@ final class EffectRunner implements ReplicaLoop.Effects {
         && effect.blocks().stream().anyMatch(each -> isOwnAndEmpty(each.block()))) {
       attempts.onEmptyBlockDecided();
     }
-    decisions.decide(effect);
+    if (decisions.decide(effect)) {
+      if (flush != null) {
+        loop.timers().cancel(flush);
+      }
+      flush = loop.timers().set(node.nanoTime() + LONGEST_DEFERRAL_NANOS, decisions::flush);
+    }
   }
 
   private boolean isOwnAndEmpty(Block block) {

@@ -73,6 +73,12 @@ public final class Decisions {
   /** Payloads of its blocks that others have given. */
   private final Map<Hash, Payload> repaired = new HashMap<>();
 
+  /** Decided blocks that {@link #flush} has yet to append. */
+  private final List<FinalBlock> deferred = new ArrayList<>();
+
+  /** The leaf of the latest stored block that has transactions. */
+  private Hash lastWithTransactions = Hash.ZERO;
+
   private @Nullable UncheckedIOException misread;
 
   private long nextPrune;
@@ -105,6 +111,9 @@ public final class Decisions {
   /** Hands a block to the log, with what this node keeps of its payload if that is held. */
   public void store(Effect.StoreBlock effect) {
     Hash leaf = effect.block().commitment();
+    if (effect.block().header().transactionCount() > 0) {
+      lastWithTransactions = leaf;
+    }
     Optional<Payload> held = effect.complete() ? inMemory(effect.block()) : Optional.empty();
     held.ifPresent(payload -> unwritten.put(leaf, payload));
     // It may have been stored without before, because it was certified.
@@ -180,7 +189,16 @@ public final class Decisions {
             () -> new IllegalStateException("No payload or share is in memory for " + block));
   }
 
-  public void decide(Effect.Decide effect) {
+  /**
+   * Appends a decision, or defers it so that it shares the sync of the next one.
+   *
+   * @return whether it is deferred, in which case the caller must {@link #flush} soon
+   */
+  public boolean decide(Effect.Decide effect) {
+    if (mayDefer(effect)) {
+      defer(effect.blocks().stream().map(this::read).toList());
+      return true;
+    }
     waiting.add(effect);
     if (waiting.size() == 1) {
       decideWaiting();
@@ -188,6 +206,16 @@ public final class Decisions {
     if (!waiting.isEmpty()) {
       application.decidedAhead(effect.blocks().get(effect.blocks().size() - 1).block());
     }
+    return false;
+  }
+
+  /** No transaction waits for an empty block, and a child with transactions is decided next. */
+  private boolean mayDefer(Effect.Decide effect) {
+    Effect.Decided first = effect.blocks().get(0);
+    return waiting.isEmpty()
+        && effect.blocks().size() == 1
+        && first.block().header().payloadLength() == 0
+        && first.proof().child().commitment().equals(lastWithTransactions);
   }
 
   private void decideWaiting() {
@@ -203,7 +231,8 @@ public final class Decisions {
       }
       waiting.remove();
       repaired.clear();
-      decide(blocks);
+      defer(blocks);
+      flush();
     }
   }
 
@@ -240,18 +269,31 @@ public final class Decisions {
         });
   }
 
-  private void decide(List<FinalBlock> blocks) {
+  /** Does the part of a decision that need not wait until it is durable. */
+  private void defer(List<FinalBlock> blocks) {
+    for (FinalBlock each : blocks) {
+      node.net().strangers().onDecided(each.block().header().payloadLength());
+    }
+    application.decided(blocks);
+    memory.prune(blocks.get(blocks.size() - 1).block().view());
+    deferred.addAll(blocks);
+  }
+
+  /** Appends the deferred decisions, if there are any, and reports them once they are durable. */
+  public void flush() {
+    if (deferred.isEmpty()) {
+      return;
+    }
+    List<FinalBlock> blocks = List.copyOf(deferred);
+    deferred.clear();
     List<WriteBatch.DecidedRecord> records = new ArrayList<>();
     for (FinalBlock each : blocks) {
       Block block = each.block();
       records.add(
           new WriteBatch.DecidedRecord(
               block.height(), block.commitment(), ProofRecord.encode(each.proof())));
-      node.net().strangers().onDecided(block.header().payloadLength());
     }
     Block last = blocks.get(blocks.size() - 1).block();
-    application.decided(blocks);
-    memory.prune(last.view());
     long length = blocks.stream().mapToLong(FinalBlock::length).sum();
     backlog.begin(length);
     chainWrites.then(
@@ -275,6 +317,7 @@ public final class Decisions {
   void beginAnew(SnapshotRecord record, Runnable then) {
     Block block = record.block();
     WriteBatch first = record.beginning();
+    flush();
     forgetUpTo(block);
     boolean othersWait = !waiting.isEmpty();
     application.decided(List.of(new FinalBlock(block, record.proof(), Optional.empty())));
@@ -393,6 +436,7 @@ public final class Decisions {
     if (decided.height().value() >= nextPrune || bytesSincePrune >= PRUNE_INTERVAL_BYTES) {
       bytesSincePrune = 0;
       nextPrune = decided.height().value() + PRUNE_INTERVAL;
+      flush(); // After a snapshot, the deferred block may be the only one that is kept.
       storage.prune(decided.view(), new BlockHeight(keptFrom.getAsLong()));
     }
   }
