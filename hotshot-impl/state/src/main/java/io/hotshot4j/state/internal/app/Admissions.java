@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.exec.KeyChanges;
 import io.hotshot4j.state.internal.exec.Reading;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.store.Version;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Asks {@link StateMachine#check} about requests, on the decided state. No answer affects the
@@ -35,6 +37,7 @@ public final class Admissions implements Screening {
   private final Signatures signatures;
   private final Function<Transaction, Optional<String>> objections;
   private final boolean isChecking;
+  private final KeyChanges changes = new KeyChanges();
 
   /** Set before the start. */
   Predicate<PublicKey> heavyClients = any -> false;
@@ -72,6 +75,10 @@ public final class Admissions implements Screening {
     }
   }
 
+  public KeyChanges changes() {
+    return changes;
+  }
+
   /** Returns whether the machine has a check of its own. */
   public boolean isChecking() {
     return isChecking;
@@ -84,13 +91,20 @@ public final class Admissions implements Screening {
 
   /** Returns the answer for each call. Throws if the backend fails. */
   public List<Admission> check(PublicKey client, List<Transaction> calls) {
+    return check(client, calls, changes.newReadSet());
+  }
+
+  /** Also notes what the answers depend on. */
+  public List<Admission> check(
+      PublicKey client, List<Transaction> calls, KeyChanges.ReadSet reads) {
     if (isChecking) {
       try (Versions.Pin pin = versions.pin()) {
         Version state = pin.version();
         // No version of the machine can read a state that is half migrated.
         if (!Regime.of(state.trie()).isMigrating()) {
           return calls.stream()
-              .map(call -> Reading.check(machine, state.trie(), state.height(), call, client))
+              .map(
+                  call -> Reading.check(machine, state.trie(), state.height(), call, client, reads))
               .toList();
         }
       }
@@ -181,6 +195,26 @@ public final class Admissions implements Screening {
         Comparator.comparingInt(Ranked::group)
             .thenComparing(Comparator.comparingLong(Ranked::priority).reversed()));
     return all.stream().map(Ranked::request).toList();
+  }
+
+  /**
+   * The pool asks about its whole backlog after each block, so most answers need no look-up. On the
+   * application thread.
+   */
+  public Optional<String> objectionToPending(
+      Transaction pending, Supplier<Optional<String>> lookUp) {
+    Signatures.Standing known = signatures.standing(pending);
+    if (known != null
+        && known.pendingRound != 0
+        && versions.current().millis() < known.expiry
+        && !changes.mayHaveRun(known.expiry, known.id, known.pendingRound)) {
+      return Optional.empty();
+    }
+    Optional<String> objection = lookUp.get();
+    if (known != null && objection.isEmpty()) {
+      known.pendingRound = changes.round();
+    }
+    return objection;
   }
 
   /** A peer that forwards more than the network can run must not make all other calls late. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
 public final class Signatures {
-  /** More than a node's own requests, the forwarded ones and a few blocks. About 30 MB. */
+  /** More than a node's own requests, the forwarded ones and a few blocks. About 33 MB. */
   static final int REMEMBERED = 163_840;
 
   private static final int PER_TASK = 64;
@@ -37,6 +37,7 @@ public final class Signatures {
   /** What this node last found out about a request with a valid signature. */
   static final class Standing {
     final Hash id;
+    final long expiry;
     volatile long priority;
     volatile boolean isPostponed;
 
@@ -46,8 +47,12 @@ public final class Signatures {
     /** When this node first had a copy to choose from as a leader, or 0. */
     long offeredNanos;
 
-    Standing(Hash id) {
-      this.id = id;
+    /** The last round of key changes after which it could still run, or 0. */
+    int pendingRound;
+
+    Standing(Envelope request) {
+      this.id = request.id();
+      this.expiry = request.expiry();
     }
   }
 
@@ -116,7 +121,7 @@ public final class Signatures {
     BitSet signed = clients.verifyAll(requests.stream().map(each -> each.claim(domain)).toList());
     for (int i = signed.nextSetBit(0); i >= 0; i = signed.nextSetBit(i + 1)) {
       Envelope request = requests.get(i);
-      Standing standing = new Standing(request.id());
+      Standing standing = new Standing(request);
       standing.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
       valid.put(request.encoded().hash(), standing);
     }

@@ -14,6 +14,7 @@ import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Executed;
+import io.hotshot4j.state.internal.exec.KeyChanges;
 import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Version;
@@ -28,6 +29,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -46,6 +48,7 @@ final class Speculation<R> {
   private final Versions versions;
   private final Signatures signatures;
   private final Drafting<R> drafting;
+  private final KeyChanges changes;
   private final Map<Hash, Layer<R>> byLeaf = new HashMap<>();
 
   /** Finds this application's data in a header. */
@@ -68,6 +71,7 @@ final class Speculation<R> {
     this.signatures = signatures;
     this.quarantine = new Quarantine(nanoTime);
     admissions.heavyClients = quarantine::isHeavy;
+    this.changes = admissions.changes();
     this.drafting = new Drafting<>(signatures, admissions, quarantine, nanoTime);
   }
 
@@ -249,7 +253,7 @@ final class Speculation<R> {
   void prune() {
     quarantine.onDecided();
     Hash applied = versions.current().leaf();
-    byLeaf.remove(applied);
+    changes.onWritten(Objects.requireNonNull(byLeaf.remove(applied)).writes().keySet());
     Predicate<Layer<R>> isOrphan =
         layer ->
             !layer.slot().parent().equals(applied) && !byLeaf.containsKey(layer.slot().parent());
@@ -265,6 +269,7 @@ final class Speculation<R> {
   /** Frees all layers. */
   void clear() {
     quarantine.onDecided();
+    changes.onReplaced();
     byLeaf.clear();
     draft = null;
   }

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The application's key space, read-only. */
 public class Reading implements StateView {
@@ -22,6 +23,9 @@ public class Reading implements StateView {
   final Meter meter;
   final BridgeAccount account;
   private final BlockHeight height;
+
+  /** Null except in a check. */
+  private KeyChanges.@Nullable ReadSet reads;
 
   Reading(Overlay overlay, BlockHeight height, Meter meter) {
     this.overlay = overlay;
@@ -55,11 +59,13 @@ public class Reading implements StateView {
       Trie trie,
       BlockHeight height,
       Transaction transaction,
-      PublicKey client) {
+      PublicKey client,
+      KeyChanges.ReadSet reads) {
     return open(
         trie,
         height,
         state -> {
+          state.reads = reads;
           try {
             state.meter.begin(machine.workLimits(state.machineVersion()).perCall());
             Admission answer = machine.check(state, transaction, client);
@@ -72,8 +78,15 @@ public class Reading implements StateView {
         });
   }
 
+  private void dependOnAll() {
+    if (reads != null) {
+      reads.addAll();
+    }
+  }
+
   @Override
   public BlockHeight height() {
+    dependOnAll();
     return height;
   }
 
@@ -89,6 +102,7 @@ public class Reading implements StateView {
 
   @Override
   public Optional<L1Position> l1Position() {
+    dependOnAll();
     Optional<L1Position> position = L1Table.position(overlay);
     meter.read(0);
     return position;
@@ -96,6 +110,7 @@ public class Reading implements StateView {
 
   @Override
   public Optional<BlockHeight> l1Failure(long index) {
+    dependOnAll();
     Optional<BlockHeight> height = L1Table.failure(overlay, index);
     meter.read(0);
     return height;
@@ -103,6 +118,7 @@ public class Reading implements StateView {
 
   @Override
   public long bridgedGwei() {
+    dependOnAll();
     long held = account.held();
     meter.read(0);
     return held;
@@ -110,6 +126,7 @@ public class Reading implements StateView {
 
   @Override
   public Stream<Withdrawal> withdrawals(Bytes to, long fromIndex) {
+    dependOnAll();
     Stream<Withdrawal> all = account.withdrawals(to, fromIndex);
     meter.read(0);
     return all.map(
@@ -122,7 +139,11 @@ public class Reading implements StateView {
 
   @Override
   public Optional<Bytes> get(Bytes key) {
-    Optional<Bytes> value = overlay.get(Space.APPLICATION.key(key));
+    Bytes whole = Space.APPLICATION.key(key);
+    if (reads != null) {
+      reads.add(whole);
+    }
+    Optional<Bytes> value = overlay.get(whole);
     meter.read(key.length() + (long) value.orElse(Bytes.EMPTY).length());
     return value;
   }
@@ -147,6 +168,7 @@ public class Reading implements StateView {
 
   private Stream<Map.Entry<Bytes, Bytes>> metered(
       Stream<Map.Entry<Bytes, Bytes>> entries, Bytes prefix, Bytes bound) {
+    dependOnAll();
     meter.read(prefix.length() + (long) bound.length());
     return entries.map(
         each -> {

@@ -2,8 +2,10 @@ package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.internal.app.Admissions;
 import io.hotshot4j.state.internal.app.DecidedState;
+import io.hotshot4j.state.internal.exec.KeyChanges;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.request.RequestException;
@@ -21,6 +23,9 @@ import java.util.function.Supplier;
  */
 final class Checks<R> {
   private static final int JOBS_PER_TASK = 32;
+
+  /** A check may also depend on something outside the state, such as a clock. */
+  private static final long RECHECK_NANOS = 5_000_000_000L;
 
   private final Setting<R> node;
   private final Admissions admissions;
@@ -149,11 +154,18 @@ final class Checks<R> {
         onEnd,
         none ->
             () -> {
-              List<Admission> all =
-                  admissions.check(node.signer().publicKey(), flight.transactions());
+              List<Admission> all = check(flight, node.signer().publicKey());
               return () -> onChecked(flight, all);
             });
     calls.start();
+  }
+
+  private List<Admission> check(Flight<R> flight, PublicKey client) {
+    KeyChanges.ReadSet reads = admissions.changes().newReadSet();
+    List<Admission> answers = admissions.check(client, flight.transactions(), reads);
+    flight.reads = reads;
+    flight.checkedNanos = node.scheduler().nanoTime();
+    return answers;
   }
 
   private void onChecked(Flight<R> flight, List<Admission> answers) {
@@ -182,7 +194,7 @@ final class Checks<R> {
   }
 
   private Supplier<Runnable> examine(Flight<R> flight, Envelope request, List<Envelope> toVerify) {
-    List<Admission> answers = admissions.check(request.client(), request.calls());
+    List<Admission> answers = check(flight, request.client());
     if (isRefused(request, answers)) {
       return () -> () -> flights.fail(flight, refusal(answers.get(0), true));
     }
@@ -216,15 +228,21 @@ final class Checks<R> {
     return trace.executed().isEmpty() && !trace.isExpired();
   }
 
-  /** Checks the submitted requests again if the state has changed and the last round has ended. */
+  /**
+   * Checks the submitted requests again if what they read has changed and the last round has ended.
+   */
   void recheck(Iterable<Flight<R>> open, BlockHeight height) {
     if (!admissions.isChecking() || rechecks.tasks > 0 || height.equals(rechecked)) {
       return;
     }
     rechecked = height;
+    long now = node.scheduler().nanoTime();
     for (Flight<R> flight : open) {
       Envelope request = flight.request;
-      if (request != null && !flight.isBarrier && flight.submittedHeight < height.value()) {
+      KeyChanges.ReadSet reads = flight.reads;
+      if (request != null
+          && reads != null
+          && (reads.mayHaveChanged() || now - flight.checkedNanos >= RECHECK_NANOS)) {
         rechecks.add(flight, () -> {}, none -> () -> recheck(flight, request));
       }
     }
@@ -233,7 +251,7 @@ final class Checks<R> {
 
   /** A batch stays while any call is accepted. A leader skips the others, which then come back. */
   private Runnable recheck(Flight<R> flight, Envelope request) {
-    List<Admission> answers = admissions.check(request.client(), request.calls());
+    List<Admission> answers = check(flight, request.client());
     if (!isRefused(request, answers)) {
       admissions.prioritize(request, Admissions.priority(answers));
       List<Admission> accepted = answers.stream().filter(Admission::isAccepted).toList();

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.exec.KeyChanges;
 import io.hotshot4j.state.internal.wire.Envelope;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,11 @@ final class Flight<R> {
   long submittedNanos;
 
   long submittedHeight;
+
+  /** What the last check of its request has read. Set on a checking thread. */
+  volatile KeyChanges.@Nullable ReadSet reads;
+
+  volatile long checkedNanos;
 
   Flight(List<Call<R>> calls, long expiry, long dueNanos) {
     this.calls = calls;

@@ -106,6 +106,8 @@ final class Flights<R> {
     Flight<R> flight = new Flight<>(calls, checked.expiry, checked.dueNanos);
     flight.rank = Rank.of(flight, checked.rank.isPostponed(), priority);
     flight.position = checked.position;
+    flight.reads = checked.reads;
+    flight.checkedNanos = checked.checkedNanos;
     if (flight.position == null
         && places.lineOf(node.signer().publicKey()).refuses(priority, flight.dueNanos)) {
       fail(calls, QueueDelay.busy(false));

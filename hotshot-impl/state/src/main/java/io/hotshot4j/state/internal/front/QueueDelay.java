@@ -83,15 +83,16 @@ final class QueueDelay {
 
   /**
    * Returns whether an arrival would wait for over a third of the time until it is due, or 10 s.
-   * The rate of a short queue says little about the capacity, so refusals begin only once something
-   * has really waited for half of that.
+   * Refusals begin only at 1.5 times that, and once something has really waited for half of it,
+   * because the rate of a short queue or a cold JVM says little about the capacity.
    */
   synchronized boolean refuses(long dueNanos) {
     long now = nanoTime.getAsLong();
     long limit = Math.min(MOST_DELAY_NANOS, (dueNanos - now) / 3);
+    boolean isRefusing = now - refusingUntilNanos < 0;
     if (waiting == 0
-        || waiting * recentNanos <= limit * recentCount
-        || serviceNanos - tickets.firstKey() <= limit / 2 && now - refusingUntilNanos >= 0) {
+        || waiting * recentNanos <= (isRefusing ? 1 : 1.5) * limit * recentCount
+        || !isRefusing && serviceNanos - tickets.firstKey() <= limit / 2) {
       return false;
     }
     refusingUntilNanos = now + limit / 2;

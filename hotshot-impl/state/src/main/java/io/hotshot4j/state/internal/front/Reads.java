@@ -28,6 +28,7 @@ public final class Reads {
   final HeightWaits waits;
   private final Setting<?> node;
   private final Capacity capacity;
+  private final QueueDelay queries;
   private final Frontend<?> frontend;
   private final Set<Read<?>> pending = ConcurrentHashMap.newKeySet();
 
@@ -50,6 +51,7 @@ public final class Reads {
   Reads(Setting<?> node, Capacity capacity, Frontend<?> frontend) {
     this.node = node;
     this.capacity = capacity;
+    this.queries = new QueueDelay(node.scheduler()::nanoTime);
     this.frontend = frontend;
     this.waits = new HeightWaits(node);
   }
@@ -170,6 +172,9 @@ public final class Reads {
 
   /** Does some work on the state after a wait. */
   private <T> CompletableFuture<T> read(Supplier<CompletableFuture<?>> ready, Supplier<T> work) {
+    if (queries.refuses(node.nextDueNanos())) {
+      return CompletableFuture.failedFuture(QueueDelay.busy(false));
+    }
     if (!capacity.tryAcquire(0)) {
       return CompletableFuture.failedFuture(Capacity.busy(false));
     }
@@ -204,7 +209,7 @@ public final class Reads {
   /** One read. It holds its capacity until it leaves all queues, even after it has timed out. */
   private final class Read<T> {
     private final Answer<T> answer = new Answer<>();
-    private final long dueNanos = node.scheduler().nanoTime() + node.lifetime().toNanos();
+    private final long dueNanos = node.nextDueNanos();
     private final Supplier<T> work;
     private volatile Phase phase = Phase.WAITING;
 
@@ -218,7 +223,13 @@ public final class Reads {
               (any, failure) -> {
                 if (failure == null) {
                   phase = Phase.QUERYING;
-                  node.scheduler().query(this::run);
+                  Runnable onServed = queries.enter(1);
+                  node.scheduler()
+                      .query(
+                          () -> {
+                            onServed.run();
+                            run();
+                          });
                 } else {
                   capacity.release(0);
                   fail(failure);

@@ -157,7 +157,8 @@ class WorkTest {
             chain.state,
             BlockHeight.GENESIS,
             Transaction.ofUtf8(""),
-            Driver.signer(0).publicKey());
+            Driver.signer(0).publicKey(),
+            new KeyChanges().newReadSet());
     assertEquals("the limit of 10000 units of work is exceeded", answer.reason());
   }
 

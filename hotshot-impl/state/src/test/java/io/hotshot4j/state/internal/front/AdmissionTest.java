@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,6 +50,14 @@ class AdmissionTest {
     @Override
     public Admission check(StateView state, Transaction transaction, PublicKey client) {
       String[] words = transaction.utf8().split(";? ");
+      if (words[1].startsWith("counted")) {
+        script.executions.incrementAndGet();
+      }
+      if (words[1].equals("early") && state.height().value() > 0
+          || words[1].equals("scan")
+              && state.scan(Bytes.ofUtf8("a"), Bytes.EMPTY).findAny().isPresent()) {
+        return Admission.refuse("too late");
+      }
       if (words[1].equals("slow")) {
         script.executions.incrementAndGet(); // This advances the leader's clock.
         return Admission.refuse("slow");
@@ -152,6 +161,38 @@ class AdmissionTest {
     assertTrue(own.isCompletedExceptionally());
     assertFalse(other.isDone());
     assertEquals(1, engine.sent().length);
+  }
+
+  @Test
+  void onlyAChangeOfWhatItReadOrFiveSecondsCauseARecheck() {
+    wallet("await counted");
+    call("await counted");
+    var dependent = List.of(wallet("await early"), wallet("await scan"));
+    for (int blocks = 1; blocks <= 13; blocks++) {
+      node.next(node.request("add a 1"));
+      engine.advance(425);
+      assertEquals(blocks + (blocks < 13 ? 2 : 4), node.machine.executions.get());
+      dependent.forEach(each -> requireFailed(each, Reason.NOT_ADMITTED, true, "too late"));
+    }
+  }
+
+  @Test
+  void aWaitingRequestIsLookedUpAgainOnlyOnceItHasRun() {
+    Transaction request = node.request("add a 1");
+    List<Long> heights = new ArrayList<>();
+    node.application.objectionTo(request);
+    for (int i = 0; i < 4; i++) {
+      node.next(i == 2 ? request : node.request("add b 1"));
+      node.application
+          .admissions()
+          .objectionToPending(
+              request,
+              () -> {
+                heights.add(node.application.decided().height().value());
+                return heights.size() > 1 ? Optional.of("has run") : Optional.empty();
+              });
+    }
+    assertEquals(List.of(1L, 3L, 4L), heights);
   }
 
   @Test
@@ -288,7 +329,7 @@ class AdmissionTest {
   /** Offers 3 calls a second and runs 1, and returns the answers. */
   private List<CompletableFuture<Applied<String>>> overload() {
     List<CompletableFuture<Applied<String>>> answers = new ArrayList<>();
-    for (int second = 0; second < 12; second++) {
+    for (int second = 0; second < 14; second++) {
       IntStream.range(0, 3).forEach(i -> answers.add(wallet("add fee 2")));
       engine.advance(900);
       node.next(engine.pool.remove(0));
@@ -335,6 +376,7 @@ class AdmissionTest {
       engine.advance(200);
     }
     requireFailed(call("add a 1"), Reason.BUSY, false, "overloaded");
+    requireFailed(front.reads().linearizable(StateView::height), Reason.BUSY, false, "overloaded");
   }
 
   @Test

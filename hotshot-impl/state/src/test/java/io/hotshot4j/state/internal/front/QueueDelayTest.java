@@ -64,6 +64,9 @@ class QueueDelayTest {
     for (int capacity = 10; capacity < 1_000; capacity += 20) {
       run(1, 2_048 - queue.size(), capacity);
     }
+    for (int step = 0; step < 200; step++) {
+      run(1, 2_048 - queue.size(), 75);
+    }
     assertEquals(0, refused);
   }
 }
