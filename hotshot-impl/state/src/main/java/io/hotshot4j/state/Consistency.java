@@ -5,7 +5,10 @@ import java.util.Objects;
 
 /** How recent the state of a read must be. Every read sees only decided blocks. */
 public final class Consistency {
-  /** Reads this node's state at once. It may lack writes that other nodes have confirmed. */
+  /**
+   * Reads this node's state at once, or as soon as a start has replayed its blocks. It may lack
+   * writes that other nodes have confirmed.
+   */
   public static final Consistency LOCAL = new Consistency(BlockHeight.GENESIS, false, false);
 
   /**

@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateBuilder<R> {
 
+  private static final long LEAST_CACHE_BYTES = 32 << 20;
+  private static final long MOST_CACHE_BYTES = 128 << 20;
   private static final Duration SHORTEST_LIFETIME = Duration.ofSeconds(1);
   private static final Duration LONGEST_LIFETIME = Request.MAX_LIFETIME.dividedBy(2);
 
@@ -52,12 +54,16 @@ public final class StateBuilder<R> {
   private final AtomicReference<@Nullable ConsensusStorage> storage = new AtomicReference<>();
 
   private Duration lifetime = Duration.ofSeconds(30);
-  private long cacheBytes = 32 << 20;
+  private long cacheBytes = LEAST_CACHE_BYTES;
 
   StateBuilder(StateMachine<R> machine, StateBackend backend) {
     this.machine = Objects.requireNonNull(machine, "machine");
     this.backend = Objects.requireNonNull(backend, "backend");
     long retained = backend instanceof JdbcBackend ? 256 << 20 : 16 << 20;
+    if (backend instanceof JdbcBackend) {
+      cacheBytes =
+          Math.max(cacheBytes, Math.min(MOST_CACHE_BYTES, Runtime.getRuntime().maxMemory() / 16));
+    }
     retainedReceiptBytes(retained);
     history(Long.MAX_VALUE, retained);
     node.own(new BackendCloser(backend))
@@ -222,7 +228,10 @@ public final class StateBuilder<R> {
     return this;
   }
 
-  /** Sets how much of the heap caches the backend's records (default 32 MiB). */
+  /**
+   * Sets how much of the heap caches the backend's records. The default for {@link Backend#jdbc} is
+   * a sixteenth of the largest heap, from 32 to 128 MiB, and otherwise 32 MiB.
+   */
   public StateBuilder<R> cacheBytes(long bytes) {
     if (bytes < 0) {
       throw new IllegalArgumentException("cache size must not be negative: " + bytes);

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.storage.StateBackend.Range;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -40,10 +41,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -237,6 +242,33 @@ abstract class JdbcContractTest extends StateBackendTck {
       assertEquals(large, first.join().calls().get(0).transaction());
       assertThrows(
           ReceiptUnavailableException.class, () -> node.subscribe(heights.get(0), first::complete));
+    }
+  }
+
+  @Test
+  void writesAndDeletesManyScatteredRecords() throws Exception {
+    Map<Long, Bytes> records = new TreeMap<>();
+    LongStream.range(-1_500, 1_500).forEach(id -> records.put(id, Bytes.ofLong(id)));
+    List<Long> ids = List.copyOf(records.keySet());
+    List<Range> ranges =
+        LongStream.range(-75, 75)
+            .mapToObj(i -> new Range(20 * i, 20 * i + Math.abs(i) % 18))
+            .toList();
+    try (StateBackend backend = open()) {
+      Bytes first = Bytes.ofLong(1);
+      backend.write(
+          new StateBackend.Update(
+              backend.head(), first, BlockHeight.GENESIS, Hash.ZERO, List.of(), records));
+      backend.write(
+          new StateBackend.Update(
+              Optional.of(first),
+              Bytes.ofLong(2),
+              BlockHeight.GENESIS,
+              Hash.ZERO,
+              ranges,
+              Map.of()));
+      ranges.forEach(it -> LongStream.rangeClosed(it.first(), it.last()).forEach(records::remove));
+      assertEquals(records, backend.read(ids));
     }
   }
 

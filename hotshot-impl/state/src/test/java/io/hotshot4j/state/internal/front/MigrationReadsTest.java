@@ -61,6 +61,17 @@ class MigrationReadsTest {
   }
 
   @Test
+  void aReadWaitsForTheBlocksThatAStartReplays() {
+    node.application.onStart(new BlockHeight(2));
+    var read = reads.atLeast(BlockHeight.GENESIS, state -> state.height().value());
+    for (int i = 0; i < 2; i++) {
+      node.next();
+      engine.advance(1_000);
+    }
+    assertEquals(2, read.getNow(0L));
+  }
+
+  @Test
   void aReadWaitsForTheEnd() {
     var read = readAndBeginMigration();
     while (node.application.regime().isMigrating()) {

@@ -1,0 +1,115 @@
+package io.hotshot4j.state.internal.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.state.internal.store.Batching;
+import io.hotshot4j.state.internal.store.Checkpointer;
+import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntConsumer;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+
+/**
+ * When checkpoints are written. The rest of the node runs, in ticks of 100 ms, while their thread
+ * waits.
+ */
+class CheckpointerTest implements Scheduler {
+  private final Driver node = new Driver(0);
+  private final Versions versions = node.application.decided().versions();
+  private final List<Throwable> failures = new ArrayList<>();
+
+  /** The first tick at which each height was stored. */
+  private final Map<Long, Integer> stored = new TreeMap<>();
+
+  private Runnable thread = () -> {};
+  private IntConsumer onTick = any -> {};
+  private int tick;
+
+  private void run(int ticks, IntConsumer script) {
+    Checkpointer checkpointer =
+        Checkpointer.start(versions, Batching.of(50_000), this, failures::add);
+    onTick =
+        now -> {
+          if (now < ticks) {
+            script.accept(now);
+          } else if (now == ticks) {
+            checkpointer.close();
+          }
+        };
+    thread.run();
+  }
+
+  @Test
+  void steadyBlocksAreWrittenEveryFiveSecondsAndAtTheClose() {
+    run(120, now -> node.next());
+    assertEquals(Map.of(0L, 0, 51L, 51, 102L, 102), stored);
+    assertEquals(120, versions.storedHeight().value());
+  }
+
+  @Test
+  void aSmallBlockIsWrittenAfterASecondAndALargeOneAtOnce() {
+    run(
+        60,
+        now -> {
+          if (now == 9 || now == 39) {
+            node.next(node.request("fill a " + (now == 9 ? 1 : 50_000)));
+          }
+        });
+    assertEquals(Map.of(0L, 0, 1L, 20, 2L, 40), stored);
+  }
+
+  @Test
+  void aFailureIsReported() {
+    node.backend.writesLeft = 0;
+    run(120, now -> node.next());
+    Driver.mentions(failures, "disk full");
+  }
+
+  @Override
+  public <T> T await(Future<T> result, Duration limit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    stored.putIfAbsent(versions.storedHeight().value(), tick);
+    for (long left = limit.toMillis(); !result.isDone(); left -= 100) {
+      if (left <= 0) {
+        throw new TimeoutException();
+      }
+      onTick.accept(tick++);
+    }
+    return result.get();
+  }
+
+  @Override
+  public Task start(String name, Runnable task) {
+    thread = task;
+    return () -> {};
+  }
+
+  @Override
+  public long nanoTime() {
+    return 1_000_000 * currentTimeMillis();
+  }
+
+  @Override
+  public long currentTimeMillis() {
+    return 100L * tick;
+  }
+
+  @Override
+  public RandomGenerator random() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void sleep(Duration time) {
+    throw new UnsupportedOperationException();
+  }
+}
