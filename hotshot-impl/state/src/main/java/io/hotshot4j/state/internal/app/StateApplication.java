@@ -284,7 +284,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public Optional<String> objectionToPending(Transaction transaction) {
-    return objection(transaction, request -> decided.trace(request).executed().isPresent());
+    Predicate<Envelope> hasRun = request -> decided.trace(request).executed().isPresent();
+    return admissions.objectionToPending(transaction, () -> objection(transaction, hasRun));
   }
 
   private Optional<String> objection(Transaction transaction, Predicate<Envelope> hasRun) {

@@ -67,7 +67,7 @@ public final class Node {
   /** Returns the first depth, between two limits, at which two keys take different slots. */
   static int shared(Bytes one, Bytes other, int from, int limit) {
     // Each written leaf compares its whole key.
-int depth = one.equals(other) ? Math.max(from, limit) : from;
+    int depth = one.equals(other) ? Math.max(from, limit) : from;
     while (depth < limit && slot(one, depth) == slot(other, depth)) {
       depth++;
     }
