@@ -15,7 +15,8 @@ public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPer
   public static final Batching SMALL = of(2 << 20);
 
   /** A database rewrites a page for each scattered deletion, unless many come together. */
-  public static final Batching DATABASE = new Batching(24 << 20, 4, 512);
+  public static final Batching DATABASE =
+      new Batching(Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 16), 4, 512);
 
   /** Returns settings that any backend accepts. */
   public static Batching of(long checkpointBytes) {

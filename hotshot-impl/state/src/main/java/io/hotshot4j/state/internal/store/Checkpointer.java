@@ -51,11 +51,7 @@ public final class Checkpointer implements AutoCloseable {
     try {
       writeUntilClosed();
       versions.flush();
-    } catch (InterruptedException
-        | RuntimeException
-        | VirtualMachineError
-        | LinkageError
-        | AssertionError e) {
+    } catch (Exception | VirtualMachineError | LinkageError | AssertionError e) {
       // Failure policy: the node stops, and its next start replays the blocks.
       if (isClosing) {
         LOG.info(

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 
 /** Rebuilds past versions from a checkpoint and the {@link Writes} after it. Thread-safe. */
 final class Rebuilder {
-  private static final int CACHE_BYTES = 32 << 20;
+  private static final int CACHE_BYTES = 16 << 20;
 
   /** About what the new nodes take for each written key. */
   private static final int BYTES_PER_KEY = 1024;
