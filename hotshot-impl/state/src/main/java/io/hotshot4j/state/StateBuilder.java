@@ -45,6 +45,9 @@ public final class StateBuilder<R> {
   private static final Duration SHORTEST_LIFETIME = Duration.ofSeconds(1);
   private static final Duration LONGEST_LIFETIME = Request.MAX_LIFETIME.dividedBy(2);
 
+  /** Limits the heap for the index of the history, if blocks are nearly empty. */
+  private static final long HISTORY_HEIGHTS = 50_000;
+
   private final StateMachine<R> machine;
   private final StateBackend backend;
   private final Node.Builder node = Node.builder();
@@ -65,7 +68,7 @@ public final class StateBuilder<R> {
           Math.max(cacheBytes, Math.min(MOST_CACHE_BYTES, Runtime.getRuntime().maxMemory() / 16));
     }
     retainedReceiptBytes(retained);
-    history(Long.MAX_VALUE, retained);
+    history(HISTORY_HEIGHTS, retained);
     node.own(new BackendCloser(backend))
         .own(() -> takeStorage().ifPresent(ConsensusStorage::close))
         .options(it -> it.withSnapshotEvery(NodeOptions.AUTOMATIC))
@@ -143,7 +146,12 @@ public final class StateBuilder<R> {
    * that snapshots and the retention of blocks are {@linkplain NodeOptions#AUTOMATIC automatic}.
    */
   public StateBuilder<R> options(UnaryOperator<NodeOptions> change) {
-    node.options(change);
+    node.options(
+        before -> {
+          NodeOptions after = Objects.requireNonNull(change.apply(before), "options");
+          runs.startMode = after.startMode();
+          return after;
+        });
     return this;
   }
 
@@ -261,7 +269,7 @@ public final class StateBuilder<R> {
    * drops the oldest as soon as either limit is exceeded. The history is stored in the backend, so
    * it survives a restart; it begins anew when the node restores a snapshot.
    *
-   * @param heights the most heights (no limit by default)
+   * @param heights the most heights (default 50,000), each of which takes about 500 bytes of heap
    * @param bytes the most space that they may take in addition to the latest state, which is about
    *     what their blocks have written (default 256 MiB for {@link Backend#jdbc}, otherwise 16 MiB)
    * @throws IllegalArgumentException if a limit is negative

@@ -119,6 +119,7 @@ final class StateRuns<R> implements NodeExtension {
 
   final Subscriptions subscriptions = new Subscriptions();
   volatile long receiptBytes;
+  volatile StartMode startMode = StartMode.JOINING;
 
   /** Why this run's new home must not begin a chain. */
   private volatile Optional<String> notFounding = Optional.empty();
@@ -163,7 +164,6 @@ final class StateRuns<R> implements NodeExtension {
     application.l1().follow(l1);
     run.find(Members.class)
         .ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
-    patient.onOpened();
     run.own(
         Checkpointer.start(
             application.decided().versions(),
@@ -177,6 +177,12 @@ final class StateRuns<R> implements NodeExtension {
                         failure));
               }
             }));
+    // A founder must fail before it stores a wrong genesis. Any other node may find a snapshot.
+    boolean mayFound = startMode == StartMode.FOUNDING || startMode == StartMode.JOINING;
+    if (mayFound && !run.hasRun() && run.genesis().committee().indexOf(self).isPresent()) {
+      application.initialize();
+    }
+    patient.onOpened();
     Scheduler scheduler =
         run.find(Scheduler.Source.class)
             .map(it -> it.open(run))

@@ -15,7 +15,10 @@ import io.hotshot4j.l1.L1Message;
  */
 @FunctionalInterface
 public interface StateMachine<R> {
-  /** Writes the state before the first block, which is empty by default. */
+  /**
+   * Writes the state before the first block, which is empty by default. It may be larger than the
+   * heap. A node that starts from a snapshot may never call this method.
+   */
   default void genesis(Store state) {}
 
   /**

@@ -102,6 +102,7 @@ final class Replica implements AutoCloseable {
             var state =
                 new StateApplication<>(
                     new Bank(), new MemoryBackend(), chain.genesis(), crypto, 0, () -> 0);
+            state.initialize();
             state.l1().follow(source);
             state.readHeadersWith(members::applicationData);
             yield state;

@@ -95,6 +95,11 @@ public final class SettlingApplication extends ForwardingApplication
   }
 
   @Override
+  public long snapshotBytes() {
+    return state.snapshotBytes();
+  }
+
+  @Override
   public SnapshotVerifier snapshotVerifier(Hash stateCommitment) {
     return state.snapshotVerifier(stateCommitment);
   }

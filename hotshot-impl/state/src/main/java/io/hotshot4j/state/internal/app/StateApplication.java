@@ -29,7 +29,6 @@ import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Committees;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
@@ -96,15 +95,16 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final LongSupplier nanoTime;
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
   private final GenesisCheck genesisCheck;
+  private final InitialState initial;
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
   private volatile boolean isAhead;
   private volatile Regime regime;
 
   /**
-   * Opens the state in a backend, or creates it.
+   * Opens the state in a backend, which may be empty.
    *
-   * @throws HotShotException if the backend cannot be used, or {@code genesis} throws
+   * @throws HotShotException if the backend cannot be used
    */
   public StateApplication(
       StateMachine<R> machine,
@@ -122,22 +122,14 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.genesisCheck = new GenesisCheck(genesis, machine.machineVersion());
     this.receipts = new ReceiptLog(versions.records(), decided.height());
     this.nanoTime = nanoTime;
-    if (decided.height().equals(BlockHeight.GENESIS)) {
-      Trie initial = initialState(machine, genesis);
-      GenesisCheck.requireDeclared(genesis, initial.commitment());
-      versions.replace(genesis.block(), initial);
-    }
-    regime = Regime.of(versions.current().trie());
+    this.initial =
+        new InitialState(machine, signatures.verifier, genesis, versions, InitialState.PART_BYTES);
+    regime = initial.isMissing() ? Regime.of(genesis) : Regime.of(versions.current().trie());
   }
 
-  private Trie initialState(StateMachine<R> machine, Genesis genesis) {
-    try {
-      return BlockRun.genesis(
-          machine, signatures.verifier, genesis, versions.current().trie().nodes());
-    } catch (RuntimeException e) {
-      // Failure policy: the node does not start.
-      throw new HotShotException("The state machine's genesis failed at height 0: " + e, e);
-    }
+  /** Runs {@code genesis} if the state is at height 0. Otherwise the start does, if it must. */
+  public void initialize() {
+    initial.create();
   }
 
   /** Shares headers with the Members extension, which alone changes members. Before the start. */
@@ -242,6 +234,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         versions,
         decided.height(),
         lastDecided);
+    if (lastDecided.equals(BlockHeight.GENESIS)) {
+      initialize(); // Otherwise a snapshot may follow.
+    }
     isAhead = decided.height().isAfter(lastDecided);
     decided.resumeAt(lastDecided);
     l1().onDecided(versions.current().trie(), regime);
@@ -255,6 +250,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public Optional<Hash> stateCommitmentAtStart() {
+    initialize();
     return isAhead ? Optional.empty() : Optional.of(versions.current().trie().commitment());
   }
 
@@ -368,6 +364,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   private Layer<R> execute(Block block, Payload payload, Optional<VoteContext> vote)
       throws DecodeException {
+    initialize(); // A wrapper need not pass on stateCommitmentAtStart.
     Leaf leaf = block.leaf();
     long millis = block.header().timestampMillis();
     Slot slot =
@@ -454,6 +451,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     }
     versions.beginCheckpoint(); // The log is pruned only up to both.
     return decided.openSnapshot();
+  }
+
+  @Override
+  public long snapshotBytes() {
+    return 2 * versions.current().trie().size(); // Hashes about double the size of accounts.
   }
 
   @Override

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -118,16 +119,30 @@ public final class BlockRun<R> {
     this.callsLeft = regime.isMigrating() ? 0 : slot.epoch().genesis().maxTransactions();
   }
 
-  /** Returns the state before the first block. */
-  public static Trie genesis(StateMachine<?> machine, Verifier keys, Genesis genesis, Nodes nodes) {
+  /**
+   * Computes the initial state. Passes a trie to {@code store} after each {@code partBytes} of
+   * writes and at the end, with the nodes that it replaces in the one before.
+   */
+  public static Trie genesis(
+      StateMachine<?> machine,
+      Verifier keys,
+      Genesis genesis,
+      Nodes nodes,
+      long partBytes,
+      BiConsumer<Trie, List<Ref>> store) {
     Regime regime = Regime.of(genesis);
     regime.requireImplementedBy(machine, BlockHeight.GENESIS);
     Overlay state = new Overlay(new Trie(nodes, null));
+    state.storeInParts(partBytes, store);
     regime.writeTo(state);
     Committees committees = new Committees(state, Membership.of(genesis), keys, false);
     machine.genesis(
         new Writing(state, BlockHeight.GENESIS, new Meter(() -> false), committees, regime));
-    return state.finish(none -> {});
+    state.requireHealthy();
+    List<Ref> replaced = new ArrayList<>();
+    Trie initial = state.finish(replaced::add);
+    store.accept(initial, replaced);
+    return initial;
   }
 
   /** Switches to other state rules after this block, or returns why it cannot. */

@@ -8,11 +8,13 @@ import io.hotshot4j.state.internal.trie.Trie;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,8 +26,10 @@ final class Overlay {
   /** What a write counts beside its key and value. */
   private static final int WRITE_OVERHEAD = 128;
 
-  private final Trie base;
-  private final Paths paths;
+  private Trie base;
+  private Paths paths;
+  private long partBytes = Long.MAX_VALUE;
+  private BiConsumer<Trie, List<Ref>> parts = (trie, replaced) -> {};
   private final TreeMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
   private final List<Undo> undo = new ArrayList<>();
   private final Gaps gaps = new Gaps();
@@ -65,6 +69,27 @@ final class Overlay {
             return key;
           });
     }
+    if (bytesSinceBegin() >= partBytes) {
+      base = fromBase(this::storePart);
+      paths = new Paths(base);
+    }
+  }
+
+  /** Moves the writes off the heap whenever they reach a size. They cannot be undone then. */
+  void storeInParts(long bytes, BiConsumer<Trie, List<Ref>> store) {
+    partBytes = bytes;
+    parts = store;
+  }
+
+  private Trie storePart() {
+    requireHealthy();
+    List<Ref> replaced = new ArrayList<>();
+    Trie next = paths.with(writes, replaced::add);
+    parts.accept(next, replaced);
+    // The outermost writes stay, because they decide where an exhausted scan continues.
+    writes.subMap(writes.firstKey(), false, writes.lastKey(), false).clear();
+    begin();
+    return next;
   }
 
   /**
@@ -194,6 +219,7 @@ final class Overlay {
     private Bytes position;
 
     private @Nullable Cursor cursor;
+    private @Nullable Ref root = base.root();
 
     /** The entry that the cursor has returned, until the scan passes it. */
     private Map.@Nullable Entry<Bytes, Bytes> stored;
@@ -234,7 +260,8 @@ final class Overlay {
     /** Returns the next key that is stored or written, outside the gaps. */
     private Map.@Nullable Entry<Bytes, Optional<Bytes>> peek() {
       Bytes beyond = isBackward ? gaps.skipBackward(position) : gaps.skipForward(position);
-      if (!beyond.equals(position)) {
+      if (!beyond.equals(position) || !Objects.equals(root, base.root())) {
+        root = base.root();
         position = beyond;
         cursor = null;
         stored = null;

@@ -21,7 +21,8 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
     return decode(state.get(Space.REGIME.prefix()));
   }
 
-  static Regime of(Genesis genesis) {
+  /** Returns the regime of the initial state. */
+  public static Regime of(Genesis genesis) {
     GenesisRules named = GenesisRules.of(genesis);
     if (!named.isSupported()) {
       throw new HotShotException(

@@ -107,6 +107,7 @@ public final class Driver {
             crypto,
             0,
             () -> idleNanos + nanosPerCall * machine.executions.get());
+    application.initialize();
     application.setEpochHistory(new Epochs(genesis, crypto.quorums()));
   }
 

@@ -57,7 +57,8 @@ final class Chain {
     this.genesis = genesis;
     this.inbox = new LocalInbox(genesis, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
     this.machine = machine;
-    this.state = BlockRun.genesis(machine, KEYS, genesis, this::load);
+    this.state =
+        BlockRun.genesis(machine, KEYS, genesis, this::load, Long.MAX_VALUE, (trie, old) -> {});
   }
 
   private Node load(Ref ref) {

@@ -100,6 +100,7 @@ final class Member<A extends Application> {
     // The backends lag by different amounts, so that a restart executes blocks again.
     var versions = next.decided().versions();
     versions.writeBehind(Batching.of(4_000L * index), versions::writeCheckpoint);
+    next.initialize();
     run.settings.l1Messages.ifPresent(any -> next.l1().follow(run.inbox));
     machine = next;
     return checked.checking(next);
