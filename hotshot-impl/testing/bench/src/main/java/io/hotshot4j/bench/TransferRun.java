@@ -59,6 +59,7 @@ final class TransferRun implements AutoCloseable {
 
   /** Measures a closed loop, and returns its calls per second. */
   double saturate(int warmup, int seconds) throws IOException, InterruptedException {
+    verify(); // Waits until the network decides.
     usage(); // Its first use loads classes, which makes a JVM compile again.
     generator.closedLoop(window);
     pass("warm-up", warmup);
