@@ -95,7 +95,7 @@ final class QueueDelay {
         || !isRefusing && serviceNanos - tickets.firstKey() <= limit / 2) {
       return false;
     }
-    refusingUntilNanos = now + limit / 2;
+    refusingUntilNanos = now + Math.max(limit / 2, refusingUntilNanos - now);
     return true;
   }
 
