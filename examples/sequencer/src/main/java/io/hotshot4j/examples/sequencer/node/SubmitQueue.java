@@ -93,7 +93,7 @@ final class SubmitQueue implements AutoCloseable {
       if (closed || isStalled) {
         return CompletableFuture.failedFuture(closed ? stopped() : STALLED);
       }
-      if (bytes + size > MEMORY_BYTES) {
+      if (bytes + size > MEMORY_BYTES || isOverloaded()) {
         return CompletableFuture.completedFuture(
             Collections.nCopies(transactions.size(), SubmitResult.POOL_FULL));
       }
@@ -103,6 +103,13 @@ final class SubmitQueue implements AutoCloseable {
       notifyAll();
       return request.results();
     }
+  }
+
+  /** Returns whether the writer makes progress, but too little for a new request to be in time. */
+  private boolean isOverloaded() {
+    return !waiting.isEmpty()
+        && ticks - waiting.element().since() > STALL_TICKS / 2
+        && ticks - busySince <= 1;
   }
 
   private static IllegalStateException stopped() {

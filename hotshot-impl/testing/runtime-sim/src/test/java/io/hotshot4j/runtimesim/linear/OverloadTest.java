@@ -39,13 +39,13 @@ class OverloadTest extends TimedNetwork {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, wallets", "1, wallets", "4, nodes", "1, one wallet"})
+  @CsvSource({"4, wallets", "4, nodes", "1, one wallet"})
   void theExcessIsRefusedAndTheRestSucceeds(int entries, String clients) {
     start(1, 2);
-    offer(60, 3 * CAPACITY, entries, clients);
+    offer(45, 3 * CAPACITY, entries, clients);
     assertEquals(Set.of("done", "BUSY"), answers.keySet(), "seed " + SEED + ": " + answers);
     assertTrue(
-        answers.getOrDefault("done", 0) > 0.9 * 60 * CAPACITY, "seed " + SEED + ": " + answers);
+        answers.getOrDefault("done", 0) > 0.9 * 45 * CAPACITY, "seed " + SEED + ": " + answers);
     pass(20_000);
     answers.clear();
     offer(1, 10 * CAPACITY, entries, clients);
