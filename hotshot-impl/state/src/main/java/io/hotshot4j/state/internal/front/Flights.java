@@ -61,6 +61,10 @@ final class Flights<R> {
   /** When the last block was applied, or no call was waiting. */
   private long idleSince;
 
+  // Of the last block that had calls.
+  private long lastCallNanos;
+  private long lastCallHeight;
+
   private @Nullable Flight<R> reminder;
 
   Flights(Setting<R> node) {
@@ -71,6 +75,7 @@ final class Flights<R> {
     this.checks = new Checks<>(node, this, places);
     this.seen = node.genesis().block();
     this.idleSince = node.scheduler().nanoTime();
+    this.lastCallNanos = idleSince;
   }
 
   /**
@@ -310,6 +315,10 @@ final class Flights<R> {
     seen = block;
     idleSince = node.scheduler().nanoTime();
     places.onBlock();
+    if (executed.stream().anyMatch(each -> !each.results().isEmpty())) {
+      lastCallNanos = idleSince;
+      lastCallHeight = block.height().value();
+    }
     for (Executed<R> each : executed) {
       for (Flight<R> flight : List.copyOf(byRequest.getOrDefault(each.request(), Set.of()))) {
         settle(flight, each);
@@ -378,15 +387,19 @@ final class Flights<R> {
   /** An observer never tries a request itself, so it goes by the time. */
   private void demote(Flight<R> flight, Envelope request, long now) {
     boolean isPostponed = admissions.isPostponed(request);
-    places.review(flight, isPostponed);
+    boolean isOverdue = isLongAgo(now - flight.submittedNanos, flight.submittedHeight);
+    // While blocks have no calls, it does not wait for space in them.
+    places.review(
+        flight, isPostponed || isOverdue && isLongAgo(now - lastCallNanos, lastCallHeight));
     if (flight.calls.stream().allMatch(call -> call.answer().isDone())) {
       places.rerank(flight, Rank.LAST);
-    } else if (!flight.rank.isPostponed()
-        && (isPostponed
-            || now - flight.submittedNanos >= OVERDUE_NANOS
-                && seen.height().value() - flight.submittedHeight >= OVERDUE_BLOCKS)) {
+    } else if (!flight.rank.isPostponed() && (isPostponed || isOverdue)) {
       places.rerank(flight, Rank.of(flight, true, flight.rank.priority()));
     }
+  }
+
+  private boolean isLongAgo(long elapsedNanos, long height) {
+    return elapsedNanos >= OVERDUE_NANOS && seen.height().value() - height >= OVERDUE_BLOCKS;
   }
 
   /** An observer cannot ask for a block in any other way. */

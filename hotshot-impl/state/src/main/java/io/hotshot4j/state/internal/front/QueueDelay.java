@@ -28,6 +28,7 @@ final class QueueDelay {
   private long unservedNanos;
   private long lastStepNanos;
   private long refusingUntilNanos;
+  private long refusedLimitNanos;
   private double recentCount;
   private double recentNanos;
 
@@ -89,13 +90,17 @@ final class QueueDelay {
   synchronized boolean refuses(long dueNanos) {
     long now = nanoTime.getAsLong();
     long limit = Math.min(MOST_DELAY_NANOS, (dueNanos - now) / 3);
-    boolean isRefusing = now - refusingUntilNanos < 0;
+    // The refusal of a request that is about to expire says nothing about the others.
+    boolean isRefusing = now - refusingUntilNanos < 0 && limit <= 2 * refusedLimitNanos;
     if (waiting == 0
         || waiting * recentNanos <= (isRefusing ? 1 : 1.5) * limit * recentCount
         || !isRefusing && serviceNanos - tickets.firstKey() <= limit / 2) {
       return false;
     }
-    refusingUntilNanos = now + Math.max(limit / 2, refusingUntilNanos - now);
+    if (limit / 2 > refusingUntilNanos - now) {
+      refusingUntilNanos = now + limit / 2;
+      refusedLimitNanos = limit;
+    }
     return true;
   }
 

@@ -368,6 +368,21 @@ class AdmissionTest {
   }
 
   @Test
+  void norAreTheyWhenOnlyOneOfThemRuns() {
+    IntStream.range(0, 30).forEach(i -> wallet("await b"));
+    wallet("add a 1");
+    for (int i = 0; i < 8; i++) {
+      engine.advance(1_000);
+      node.next();
+    }
+    node.next(engine.pool.get(30));
+    engine.pool.clear();
+    var awaited = wallet("add b 1");
+    decide();
+    assertEquals("1", result(awaited));
+  }
+
+  @Test
   void slowChecksAndQueriesAreAnOverloadToo() {
     engine.millisPerJob = 1_000;
     for (int i = 0; i < 60; i++) {

@@ -52,6 +52,15 @@ class QueueDelayTest {
   }
 
   @Test
+  void aRequestThatIsAboutToExpireGetsNoOtherRefused() {
+    run(100, 1, 1_000);
+    run(1, 10_000, 1_000);
+    assertTrue(delay.refuses(now + SECOND));
+    run(3, 10_000, 1_000);
+    assertEquals(0, refused);
+  }
+
+  @Test
   void aFailedViewCausesNoRefusal() {
     run(100, 50, 100);
     run(20, 50, 0);
