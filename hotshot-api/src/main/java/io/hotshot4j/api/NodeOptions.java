@@ -37,8 +37,9 @@ public record NodeOptions(
    * is the default of a state machine, and is not available with dispersed payloads.
    *
    * <p>The node retains the blocks of the last hour, up to 1 GiB or a quarter of the free disk
-   * space, and in any case the last 64 MiB. An application that starts without state is restored
-   * from the stored snapshot, even if all blocks are still there.
+   * space, and in any case the last 64 MiB, and without snapshots the last 10,000 blocks. An
+   * application that starts without state is restored from the stored snapshot, even if all blocks
+   * are still there; with an explicit snapshot interval, only once there are more than 10,000.
    *
    * <p>It takes a snapshot once the blocks since the last one have twice that snapshot's size, and
    * otherwise hourly, but never for less than 8 MiB of blocks.

@@ -181,6 +181,10 @@ final class StateRuns<R> implements NodeExtension {
     boolean mayFound = startMode == StartMode.FOUNDING || startMode == StartMode.JOINING;
     if (mayFound && !run.hasRun() && run.genesis().committee().indexOf(self).isPresent()) {
       application.initialize();
+    } else if (application.decided().height().equals(BlockHeight.GENESIS)) {
+      // A new backend that takes no writes must fail the start, which would otherwise wait for it.
+      Versions versions = application.decided().versions();
+      versions.amend(versions.current().trie(), List.of());
     }
     patient.onOpened();
     Scheduler scheduler =

@@ -83,5 +83,9 @@ class DefaultRetentionTest implements StateMachine<Long> {
       assertEquals(count, count(member));
       assertEquals(2, initialized.get(), "an explicit retention replays all blocks");
     }
+    try (var member = node("member").options(it -> it.withSnapshotEvery(100)).start()) {
+      assertEquals(count, count(member));
+      assertEquals(3, initialized.get(), "so does an explicit interval, on a short chain");
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.context;
 
+import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
@@ -154,6 +155,9 @@ public record NodeContext(
       scheduling.await(CompletableFuture.anyOf(step, lifecycle.failure()));
       return step.join();
     } catch (CompletionException e) {
+      if (e.getCause() instanceof DivergenceException divergence) {
+        throw divergence;
+      }
       throw new HotShotException(otherwise + ": " + Problems.describe(e.getCause()), e);
     }
   }

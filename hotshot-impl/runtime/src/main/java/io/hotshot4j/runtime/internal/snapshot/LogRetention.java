@@ -10,6 +10,9 @@ final class LogRetention {
   /** What a block counts beside its payload: its header, certificate and commit proof. */
   static final long BLOCK_BYTES = 1 << 10;
 
+  /** A replay may have this many blocks. Without snapshots, peers need them whatever their size. */
+  static final long REPLAYED_BLOCKS = 10_000;
+
   /** This much is kept whatever its age. */
   private static final long LEAST_BYTES = 64 << 20;
 
@@ -23,10 +26,12 @@ final class LogRetention {
 
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();
   private final LongSupplier freeBytes;
+  private final long leastBlocks;
   private long position;
   private volatile long keptFrom;
 
-  LogRetention(LongSupplier freeBytes) {
+  LogRetention(LongSupplier freeBytes, boolean hasSnapshots) {
+    this.leastBlocks = hasSnapshots ? 0 : REPLAYED_BLOCKS;
     this.freeBytes = freeBytes;
   }
 
@@ -49,7 +54,8 @@ final class LogRetention {
       return;
     }
     marks.add(new Mark(height, millis, position));
-    while (isExpired(marks.getFirst(), millis)) {
+    while (height - marks.getFirst().height() >= leastBlocks
+        && isExpired(marks.getFirst(), millis)) {
       keptFrom = marks.removeFirst().height();
     }
   }

@@ -46,7 +46,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   private final Application application;
   private final long every;
   private final long retainedBlocks;
-  private final LogRetention retention = new LogRetention(this::freeBytes);
+  private final LogRetention retention;
   private final SnapshotSchedule schedule = new SnapshotSchedule();
   private final LongSupplier nanoTime;
 
@@ -78,6 +78,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     this.every = options.snapshotEvery();
     this.due = every == NodeOptions.AUTOMATIC ? Long.MAX_VALUE : 0;
     this.retainedBlocks = options.retainedBlocks();
+    this.retention = new LogRetention(this::freeBytes, every > 0);
     this.chunkBytes = chunkBytes;
     this.nanoTime = nanoTime;
     this.trouble = trouble;
@@ -95,6 +96,15 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
               log.readable(new BlockHeight(height))
                   .map(it -> it.record().block().header().timestampMillis()));
     }
+  }
+
+  /**
+   * Returns whether an application without state starts from the snapshot although no block is
+   * pruned. Automatic retention keeps far more blocks than a start should replay.
+   */
+  public final boolean skipsReplay(BlockHeight lastDecided) {
+    return retainedBlocks == NodeOptions.AUTOMATIC
+        && (every == NodeOptions.AUTOMATIC || lastDecided.value() > LogRetention.REPLAYED_BLOCKS);
   }
 
   /** Returns the lowest height that the configured retention keeps. Any thread. */

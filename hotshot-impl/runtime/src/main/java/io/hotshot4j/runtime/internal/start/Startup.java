@@ -3,7 +3,6 @@ package io.hotshot4j.runtime.internal.start;
 import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
@@ -306,10 +305,7 @@ public final class Startup {
                   : ": they do not match. Restore the storage or reset the application"));
     }
     boolean isMissing = lastDecided.isAfter(kept) && !log.keeps(kept.next());
-    // Automatic retention keeps far more blocks than a start should replay.
-    boolean skipsReplay =
-        kept.equals(BlockHeight.GENESIS)
-            && components.options().retainedBlocks() == NodeOptions.AUTOMATIC;
+    boolean skipsReplay = kept.equals(BlockHeight.GENESIS) && snapshots.skipsReplay(lastDecided);
     BlockHeight applied = isMissing || skipsReplay ? restored(kept, lastDecided) : kept;
     snapshots.resumeRetention(applied, log);
     snapshots.start(applied);

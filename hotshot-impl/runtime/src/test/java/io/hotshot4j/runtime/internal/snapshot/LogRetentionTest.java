@@ -12,7 +12,7 @@ class LogRetentionTest {
   private static final long AMPLE = 1L << 40;
 
   private static long kept(long blocks, long blockMillis, int payloadBytes, long freeBytes) {
-    LogRetention retention = new LogRetention(() -> freeBytes);
+    LogRetention retention = new LogRetention(() -> freeBytes, true);
     for (long height = 1; height <= blocks; height++) {
       retention.onApplied(height, height * blockMillis, payloadBytes);
     }
@@ -38,8 +38,17 @@ class LogRetentionTest {
   }
 
   @Test
+  void keepsTenThousandBlocksIfNoSnapshotCanReplaceThem() {
+    LogRetention retention = new LogRetention(() -> 0, false);
+    for (long height = 1; height <= 12_000; height++) {
+      retention.onApplied(height, height, LARGE);
+    }
+    assertEquals(2_000, retention.keptFrom());
+  }
+
+  @Test
   void aRestartKeepsRecentBlocksAndStillPrunesOldOnes() {
-    LogRetention retention = new LogRetention(() -> AMPLE);
+    LogRetention retention = new LogRetention(() -> AMPLE, true);
     retention.resume(1_000_000, height -> Optional.of(height * 20));
     retention.onApplied(1_000_001, 20_000_020, LARGE);
     assertEquals(1 << 18, 1_000_001 - retention.keptFrom(), "an hour has 180,000 blocks");
