@@ -54,8 +54,12 @@ final class Connections {
     turns.acquire();
     try {
       Connection kept = takeIdle();
-      try (Loan loan = new Loan(kept != null ? kept : source.open())) {
-        return loan.run(writes, work);
+      Connection connection = kept != null ? kept : source.open();
+      // A data source may give every caller the same one, where a read would roll back a write.
+      synchronized (connection) {
+        try (Loan loan = new Loan(connection)) {
+          return loan.run(writes, work);
+        }
       }
     } finally {
       turns.release();

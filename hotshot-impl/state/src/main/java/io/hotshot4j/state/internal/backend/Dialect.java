@@ -51,9 +51,16 @@ enum Dialect {
     if (this != SQLITE) {
       return this == POSTGRESQL ? 4 : 1;
     }
-    try (Statement pragma = connection.createStatement();
-        ResultSet mode = pragma.executeQuery("PRAGMA journal_mode")) {
-      return mode.next() && "wal".equals(mode.getString(1)) ? 2 : 1;
+    return has(connection, "journal_mode", "wal") && has(connection, "locking_mode", "normal")
+        ? 2
+        : 1;
+  }
+
+  private static boolean has(Connection connection, String pragma, String value)
+      throws SQLException {
+    try (Statement query = connection.createStatement();
+        ResultSet row = query.executeQuery("PRAGMA " + pragma)) {
+      return row.next() && value.equals(row.getString(1));
     }
   }
 

@@ -48,7 +48,6 @@ final class BackendWriter {
   void writeBegun() {
     writing.lock();
     try {
-
       Checkpoint next = begun;
       if (next != null) {
         write(next);

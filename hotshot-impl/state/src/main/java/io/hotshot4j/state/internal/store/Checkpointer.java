@@ -98,6 +98,9 @@ public final class Checkpointer implements AutoCloseable {
     try {
       if (await(ended, CLOSE)) {
         task.stop();
+      } else {
+        // Another thread interrupts it and waits, because the backend may never return.
+        time.daemons().start("hotshot-closing-backend", task::stop);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

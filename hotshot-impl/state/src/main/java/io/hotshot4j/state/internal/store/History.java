@@ -156,7 +156,8 @@ final class History {
     CanonicalWriter decision = new CanonicalWriter(1024);
     old.decision().ifPresent(it -> it.proof().write(it.block().write(decision)));
     Bytes decided = decision.toBytes();
-    long size = replacedBytes + VERSION_OVERHEAD + decided.length();
+    long writesBytes = height > checkpoint ? writes.orElseThrow().length() : 0;
+    long size = replacedBytes + writesBytes + VERSION_OVERHEAD + decided.length();
     Entry entry =
         new Entry(
             old.with(head.version().trie()),

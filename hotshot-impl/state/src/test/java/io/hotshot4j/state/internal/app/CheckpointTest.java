@@ -146,6 +146,19 @@ class CheckpointTest {
   }
 
   @Test
+  void writesThatChangeNothingCountInTheHistory() {
+    versions().retain(new Retention(1_000, 100_000));
+    versions().writeBehind(Batching.of(100_000), versions()::writeCheckpoint);
+    String call =
+        IntStream.range(0, 100)
+            .mapToObj(i -> "fill " + "k".repeat(200) + i + " 0; ")
+            .collect(Collectors.joining("", "", "clear k"));
+    IntStream.range(0, 40).forEach(i -> extend(call));
+    long bytes = node.backend.records.values().stream().mapToLong(Bytes::length).sum();
+    assertTrue(bytes < 300_000, bytes + " bytes");
+  }
+
+  @Test
   void aFailedCheckpointFailsTheNextBlockAndLosesNothing() {
     restart(Batching.of(AMPLE), 10);
     extend("add a 1");

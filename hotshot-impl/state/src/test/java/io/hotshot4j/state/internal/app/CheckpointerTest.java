@@ -1,6 +1,8 @@
 package io.hotshot4j.state.internal.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.state.internal.store.Batching;
 import io.hotshot4j.state.internal.store.Checkpointer;
@@ -33,6 +35,7 @@ class CheckpointerTest implements Scheduler {
   private Runnable thread = () -> {};
   private IntConsumer onTick = any -> {};
   private int tick;
+  private boolean isInterrupted;
 
   private void run(int ticks, IntConsumer script) {
     Checkpointer checkpointer =
@@ -68,6 +71,14 @@ class CheckpointerTest implements Scheduler {
   }
 
   @Test
+  void aThreadThatOutlastsTheCloseIsInterruptedByAnother() {
+    Checkpointer.start(versions, Batching.SMALL, this, failures::add).close();
+    assertFalse(isInterrupted);
+    thread.run();
+    assertTrue(isInterrupted);
+  }
+
+  @Test
   void aFailureIsReported() {
     node.backend.writesLeft = 0;
     run(120, now -> node.next());
@@ -90,7 +101,7 @@ class CheckpointerTest implements Scheduler {
   @Override
   public Task start(String name, Runnable task) {
     thread = task;
-    return () -> {};
+    return () -> isInterrupted = true;
   }
 
   @Override

@@ -14,7 +14,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +47,43 @@ class SqliteBackendTest extends JdbcContractTest {
       backend.write(Updates.step(2));
       Updates.assertAt(2, backend);
       assertTrue(own.getAutoCommit());
+    }
+  }
+
+  /** As with Spring's SingleConnectionDataSource. */
+  @Test
+  void aReadOnTheSameConnectionDoesNotUndoAWrite() throws Exception {
+    AtomicReference<Executable> beforeCommit = new AtomicReference<>(() -> {});
+    try (Connection real = DriverManager.getConnection(url() + "&journal_mode=WAL")) {
+      Executable commit =
+          () -> {
+            Objects.requireNonNull(beforeCommit.get()).execute();
+            real.commit();
+          };
+      Connection only = replacing("close", replacing("commit", real, commit), () -> {});
+      StateBackend backend = Updates.afterFirstStep(on(() -> only));
+      FutureTask<?> read = new FutureTask<>(() -> backend.read(List.of(1L)));
+      Thread reader = new Thread(read);
+      beforeCommit.set(
+          () -> {
+            reader.start();
+            while (reader.getState() == Thread.State.RUNNABLE) {
+              Thread.onSpinWait();
+            }
+          });
+      backend.write(Updates.step(2));
+      read.get();
+      Updates.assertAt(2, backend);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"WAL, NORMAL, 2", "WAL, EXCLUSIVE, 1", "DELETE, NORMAL, 1"})
+  void usesASecondConnectionOnlyIfItCanRead(String journal, String locking, int connections)
+      throws Exception {
+    String modes = "&journal_mode=" + journal + "&locking_mode=" + locking;
+    try (Connection connection = DriverManager.getConnection(url() + modes)) {
+      assertEquals(connections, Dialect.SQLITE.connections(connection));
     }
   }
 
