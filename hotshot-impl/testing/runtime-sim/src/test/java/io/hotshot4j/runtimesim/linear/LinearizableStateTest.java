@@ -43,14 +43,14 @@ class LinearizableStateTest {
   @Test
   @Tag("slow")
   void aRetryLearnsOfASnapshotWhoseRestoreFailedLate() {
-    run(1_321_839_437_006L, 1);
+    run(1_321_839_437_006L, 1, false);
   }
 
   /** Both twins stop for good before the change of members, which then waits out its patience. */
   @Test
   @Tag("slow")
   void theMembersChangeWithoutAMemberThatStaysDown() {
-    run(1_453_342_335_005L, 1);
+    run(1_453_342_335_005L, 1, false);
   }
 
   @Test
@@ -75,6 +75,10 @@ class LinearizableStateTest {
 
   /** Requires every event, except in the replay of a single seed. */
   private static void run(long first, int seeds) {
+    run(first, seeds, true);
+  }
+
+  private static void run(long first, int seeds, boolean backendsLag) {
     System.out.println("seeds from " + first);
     Map<String, Long> counts = new TreeMap<>();
     List<Long> failed = new ArrayList<>();
@@ -88,6 +92,7 @@ class LinearizableStateTest {
       Cluster cluster =
           new Cluster(
               seed, Variant.CORRECT, Boolean.getBoolean("linear.log") ? System.out::println : null);
+      cluster.backendsLag = backendsLag;
       try {
         cluster.play();
       } catch (RuntimeException e) {

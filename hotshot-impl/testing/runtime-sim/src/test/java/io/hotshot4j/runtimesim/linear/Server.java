@@ -111,7 +111,7 @@ final class Server {
               cacheBytes,
               own.scheduling::nanoTime);
       Versions versions = state.decided().versions();
-      if (index > 0) {
+      if (cluster.backendsLag && index > 0) {
         versions.writeBehind(
             Batching.of(4_000L * index), () -> whileRunning(SECOND / 20, () -> write(versions)));
       }
