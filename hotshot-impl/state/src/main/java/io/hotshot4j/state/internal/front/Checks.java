@@ -112,6 +112,9 @@ final class Checks<R> {
     }
 
     void start() {
+      if (admissions.isChecking() && isReplaying()) {
+        return;
+      }
       while (tasks < 2 * node.scheduler().checkingThreads() && !jobs.isEmpty()) {
         List<Job> some = new ArrayList<>();
         while (some.size() < perTask && !jobs.isEmpty()) {
@@ -158,6 +161,13 @@ final class Checks<R> {
               return () -> onChecked(flight, all);
             });
     calls.start();
+  }
+
+  /** The state then lacks calls that this node has answered, on which a new one may depend. */
+  private boolean isReplaying() {
+    DecidedState<R> state = node.application().decided();
+    BlockHeight height = state.height();
+    return state.notBeforeStart(height).isAfter(height);
   }
 
   private List<Admission> check(Flight<R> flight, PublicKey client) {
@@ -232,6 +242,8 @@ final class Checks<R> {
    * Checks the submitted requests again if what they read has changed and the last round has ended.
    */
   void recheck(Iterable<Flight<R>> open, BlockHeight height) {
+    calls.start(); // They may have waited for a replay.
+    requests.start();
     if (!admissions.isChecking() || rechecks.tasks > 0 || height.equals(rechecked)) {
       return;
     }

@@ -125,6 +125,17 @@ class AdmissionTest {
   }
 
   @Test
+  void checksWaitUntilAStartHasReplayedItsBlocks() {
+    node.next(node.request("add no-a 1"));
+    node.application.onStart(node.tip.height().next());
+    var answers = List.of(call("add a 1"), wallet("add a 1"));
+    node.next(node.request("clear no-a"));
+    engine.advance(250);
+    decide();
+    answers.forEach(this::result);
+  }
+
+  @Test
   void aRefusedCallLeavesItsBatch() {
     var first = call("add a 1");
     var refused = call("add spam 1");
