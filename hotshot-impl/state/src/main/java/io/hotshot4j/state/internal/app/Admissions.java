@@ -30,7 +30,10 @@ import java.util.function.Supplier;
  */
 public final class Admissions implements Screening {
   /** A sender that limits its delay has no copy wait this long. */
-  private static final long STALE_NANOS = 20_000_000_000L;
+  private static final long STALE_NANOS = 30_000_000_000L;
+
+  /** After this time, a request of this node's callers overtakes the copies of its priority. */
+  private static final long LATE_NANOS = 15_000_000_000L;
 
   private final StateMachine<?> machine;
   private final Versions versions;
@@ -44,7 +47,7 @@ public final class Admissions implements Screening {
 
   private record Checked(Envelope request, long priority) {}
 
-  private record Ranked(Transaction request, int group, long priority) {}
+  private record Ranked(Transaction request, int group, long priority, boolean isLate) {}
 
   /**
    * Creates the checks of one node.
@@ -184,16 +187,12 @@ public final class Admissions implements Screening {
       List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew) {
     List<Ranked> all = new ArrayList<>(pending.size());
     for (Transaction each : pending) {
-      long priority = priority(each);
-      all.add(
-          new Ranked(
-              each,
-              priority == Long.MIN_VALUE ? 2 : isNew.test(each) && !isStale(each, nowNanos) ? 0 : 1,
-              priority));
+      all.add(rank(each, nowNanos, isNew.test(each)));
     }
     all.sort(
         Comparator.comparingInt(Ranked::group)
-            .thenComparing(Comparator.comparingLong(Ranked::priority).reversed()));
+            .thenComparing(Comparator.comparingLong(Ranked::priority).reversed())
+            .thenComparing(each -> !each.isLate()));
     return all.stream().map(Ranked::request).toList();
   }
 
@@ -218,15 +217,20 @@ public final class Admissions implements Screening {
   }
 
   /** A peer that forwards more than the network can run must not make all other calls late. */
-  private boolean isStale(Transaction pending, long nowNanos) {
+  private Ranked rank(Transaction pending, long nowNanos, boolean isNew) {
     Signatures.Standing standing = signatures.standing(pending);
-    if (standing == null || !standing.isCopy) {
-      return false;
+    if (standing == null) {
+      return new Ranked(pending, isNew ? 0 : 1, 0, false);
     }
     if (standing.offeredNanos == 0) {
       standing.offeredNanos = nowNanos;
     }
-    return nowNanos - standing.offeredNanos > STALE_NANOS;
+    long waited = nowNanos - standing.offeredNanos;
+    long priority = standing.priority;
+    boolean isStale = standing.isCopy && waited > STALE_NANOS;
+    int group = priority == Long.MIN_VALUE ? 2 : isNew && !isStale ? 0 : 1;
+    return new Ranked(
+        pending, group, priority, group == 0 && !standing.isCopy && waited > LATE_NANOS);
   }
 
   /** Returns whether a leader must skip a call, because it is refused by now. */

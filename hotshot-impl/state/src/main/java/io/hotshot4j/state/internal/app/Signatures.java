@@ -44,7 +44,7 @@ public final class Signatures {
     /** Whether another node has forwarded it. */
     volatile boolean isCopy;
 
-    /** When this node first had a copy to choose from as a leader, or 0. */
+    /** When this node first had it to choose from as a leader, or 0. */
     long offeredNanos;
 
     /** The last round of key changes after which it could still run, or 0. */
