@@ -74,9 +74,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
             new NodeClock(universe, dice.split()),
             new Platter(),
             () -> {});
-    real =
-        new StateApplication<>(
-            this, Backend.memory(), genesis, crypto, 1 << 20, () -> time.nowNanos() + spentNanos);
+    real = new StateApplication<>(this, Backend.memory(), genesis, crypto, 1 << 20, this::nanoTime);
     Class<?>[] kinds = {StreamingSnapshotApplication.class};
     var application = (Application) Proxy.newProxyInstance(kinds[0].getClassLoader(), kinds, this);
     var scheduler =
@@ -101,6 +99,10 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
                       Duration.ofSeconds(30),
                       options.pool()));
         });
+  }
+
+  private long nanoTime() {
+    return Math.max(busyUntilNanos, time.nowNanos()) + spentNanos;
   }
 
   HotShotNode engine() {
@@ -169,9 +171,9 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
       boolean isOwn = ((ProposedBlock) arguments[0]).block().view().equals(led);
       return failOnce(() -> !isOwn || vote.isOver());
     }
-    long before = spentNanos;
     Object result = method.invoke(real, arguments);
-    busyUntilNanos = Math.max(busyUntilNanos, time.nowNanos()) + spentNanos - before;
+    busyUntilNanos = nanoTime();
+    spentNanos = 0;
     if (result instanceof CompletionStage<?> stage && busyUntilNanos > time.nowNanos()) {
       CompletableFuture<Void> free = new CompletableFuture<>();
       time.at(busyUntilNanos, () -> free.complete(null));
