@@ -48,7 +48,8 @@ final class Tidy {
   private static final Pattern DOCUMENT =
       Pattern.compile(
           "\\b(doc/[a-z0-9/-]*(?:README)?\\.(?:md|png|puml|svg|txt))\\b(?:#([\\w-]+))?");
-  private static final Pattern FIGURE = Pattern.compile("\\| (\\d[^|]* (?:tx/s|calls/s|ms)) (?=\\|)");
+  private static final Pattern FIGURE =
+      Pattern.compile("\\| (\\d[^|]* (?:tx/s|calls/s|ms)) (?=\\|)");
 
   private Tidy() {}
 
