@@ -15,6 +15,12 @@ final class QueueDelay {
   private static final long MOST_DELAY_NANOS = 10_000_000_000L;
   private static final long MOST_STEP_NANOS = 1_000_000_000L;
 
+  /** A shorter queue is slow because of faults, and not because of its length. */
+  private static final int SHORTEST = 16;
+
+  /** The same for a limit below 5 s, which the backlog of a few failed views would exceed. */
+  private static final int SHORTEST_IF_URGENT = 256;
+
   /** The time constant of the rate's moving average. */
   private static final double AVERAGE_NANOS = 10e9;
 
@@ -92,7 +98,7 @@ final class QueueDelay {
     long limit = Math.min(MOST_DELAY_NANOS, (dueNanos - now) / 3);
     // The refusal of a request that is about to expire says nothing about the others.
     boolean isRefusing = now - refusingUntilNanos < 0 && limit <= 2 * refusedLimitNanos;
-    if (waiting == 0
+    if (waiting < (limit < MOST_DELAY_NANOS / 2 ? SHORTEST_IF_URGENT : SHORTEST)
         || waiting * recentNanos <= (isRefusing ? 1 : 1.5) * limit * recentCount
         || !isRefusing && serviceNanos - tickets.firstKey() <= limit / 2) {
       return false;

@@ -345,6 +345,7 @@ class AdmissionTest {
       engine.advance(900);
       node.next(engine.pool.remove(0));
     }
+    answers.add(wallet("add fee 2"));
     return answers;
   }
 

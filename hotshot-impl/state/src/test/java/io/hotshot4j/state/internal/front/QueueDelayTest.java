@@ -69,6 +69,15 @@ class QueueDelayTest {
   }
 
   @Test
+  void norDoFaultsUnderALightLoadWithAShortLifetime() {
+    lifetime = SECOND;
+    run(100, 1, 0);
+    run(1, 0, 1);
+    run(100, 1, 1);
+    assertEquals(0, refused);
+  }
+
+  @Test
   void norDoesAClosedLoopOnAColdNode() {
     for (int capacity = 10; capacity < 1_000; capacity += 20) {
       run(1, 2_048 - queue.size(), capacity);
