@@ -23,4 +23,6 @@ module io.hotshot4j.state {
       io.hotshot4j.runtimesim;
   exports io.hotshot4j.state.internal.wire to
       io.hotshot4j.runtimesim;
+  exports io.hotshot4j.state.internal.store to
+      io.hotshot4j.runtimesim;
 }

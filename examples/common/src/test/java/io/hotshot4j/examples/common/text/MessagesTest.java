@@ -48,6 +48,7 @@ class MessagesTest {
       Set.of(
           "NodeOptions.withSnapshotEvery",
           "NodeOptions.withRetrieval",
+          "NodeOptions.withRetainedBlocks is AUTOMATIC",
           "beginAnew",
           "SnapshotApplication",
           "DispersedApplication",
