@@ -11,12 +11,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/** The accounts of a bank. Only the first ones have a wallet, and send. */
+/** The accounts of a bank. Only some have a wallet, and send. */
 public final class Accounts {
   private final List<Signer> wallets;
   private final byte[] keys;
@@ -28,10 +29,15 @@ public final class Accounts {
             .parallel()
             .mapToObj(i -> Ed25519.signer(Ed25519.insecureKeyPair(i)))
             .toList();
+    byte[][] all = new byte[count][Bank.ACCOUNT_BYTES];
+    Arrays.stream(all).forEach(new SplittableRandom(0)::nextBytes);
+    for (int i = 0; i < wallets.size(); i++) {
+      all[i] = wallets.get(i).publicKey().encoded().toByteArray();
+    }
+    // An initial state is stored fastest in key order.
+    Arrays.sort(all, Arrays::compareUnsigned);
     keys = new byte[count * Bank.ACCOUNT_BYTES];
-    new SplittableRandom(0).nextBytes(keys);
-    ByteBuffer first = ByteBuffer.wrap(keys);
-    wallets.forEach(wallet -> first.put(wallet.publicKey().encoded().toByteArray()));
+    Arrays.stream(all).forEach(ByteBuffer.wrap(keys)::put);
   }
 
   void write(Path file) throws IOException {
