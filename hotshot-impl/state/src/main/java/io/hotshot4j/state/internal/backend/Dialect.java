@@ -31,6 +31,9 @@ enum Dialect {
       List.of(
           "SET LOCAL enable_seqscan = off; SET LOCAL idle_in_transaction_session_timeout = '30s'"));
 
+  /** Enough that the application thread does not queue behind checks. They are opened on demand. */
+  private static final int WAL_CONNECTIONS = 12;
+
   final String driver;
   final String idType;
   final String bytesType;
@@ -52,7 +55,7 @@ enum Dialect {
       return this == POSTGRESQL ? 4 : 1;
     }
     return has(connection, "journal_mode", "wal") && has(connection, "locking_mode", "normal")
-        ? 2
+        ? WAL_CONNECTIONS
         : 1;
   }
 

@@ -31,6 +31,7 @@ final class Checks<R> {
   private final Admissions admissions;
   private final Flights<R> flights;
   private final Places<R> places;
+  private final RefusalBudget refusals;
 
   // Separate queues, so that a flood of one kind does not delay the others.
   private final Backlog calls;
@@ -141,6 +142,7 @@ final class Checks<R> {
     this.admissions = node.application().admissions();
     this.flights = flights;
     this.places = places;
+    this.refusals = new RefusalBudget(node.scheduler().nanoTime());
     this.calls = new Backlog(1);
     this.requests = new Backlog(JOBS_PER_TASK);
     this.rechecks = new Backlog(JOBS_PER_TASK);
@@ -204,13 +206,22 @@ final class Checks<R> {
   }
 
   private Supplier<Runnable> examine(Flight<R> flight, Envelope request, List<Envelope> toVerify) {
+    long start = node.scheduler().nanoTime();
+    Line<R> line = places.lineOf(request.client());
+    Supplier<Runnable> busy = () -> () -> flights.fail(flight, QueueDelay.busy(true));
+    if (refusals.isSpent(start)
+        && !request.calls().isEmpty()
+        && line.refuses(Long.MIN_VALUE, flight.dueNanos)
+        && mayRun(request)) {
+      return busy;
+    }
     List<Admission> answers = check(flight, request.client());
     if (isRefused(request, answers)) {
       return () -> () -> flights.fail(flight, refusal(answers.get(0), true));
     }
-    if (places.lineOf(request.client()).refuses(Admissions.priority(answers), flight.dueNanos)
-        && mayRun(request)) {
-      return () -> () -> flights.fail(flight, QueueDelay.busy(true));
+    if (line.refuses(Admissions.priority(answers), flight.dueNanos) && mayRun(request)) {
+      refusals.charge(start, node.scheduler().nanoTime());
+      return busy;
     }
     toVerify.add(request);
     return () -> verify(flight, request, answers);

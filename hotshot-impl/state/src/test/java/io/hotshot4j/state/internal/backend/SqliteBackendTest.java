@@ -78,8 +78,8 @@ class SqliteBackendTest extends JdbcContractTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"WAL, NORMAL, 2", "WAL, EXCLUSIVE, 1", "DELETE, NORMAL, 1"})
-  void usesASecondConnectionOnlyIfItCanRead(String journal, String locking, int connections)
+  @CsvSource({"WAL, NORMAL, 12", "WAL, EXCLUSIVE, 1", "DELETE, NORMAL, 1"})
+  void usesFurtherConnectionsOnlyIfTheyCanRead(String journal, String locking, int connections)
       throws Exception {
     String modes = "&journal_mode=" + journal + "&locking_mode=" + locking;
     try (Connection connection = DriverManager.getConnection(url() + modes)) {

@@ -368,6 +368,25 @@ class AdmissionTest {
   }
 
   @Test
+  void slowChecksOfExcessRequestsGetLittleTime() {
+    Request retried = sign("add a 1");
+    front.execute(retried);
+    decide();
+    overload();
+    node.machine.executions.set(0);
+    engine.spentMillis = () -> 50L * node.machine.executions.get();
+    for (int i = 0; i < 10; i++) {
+      requireFailed(wallet("add counted 1"), Reason.BUSY, true, "overloaded");
+    }
+    assertEquals(3, node.machine.executions.get());
+    assertEquals("1", result(front.execute(retried)));
+    engine.advance(400);
+    var urgent = wallet("add fee 3");
+    decide();
+    result(urgent);
+  }
+
+  @Test
   void postponedCallsAreNoOverloadEvenAtANodeThatNeverTriesThem() {
     IntStream.range(0, 30).forEach(i -> wallet("await b"));
     for (int i = 0; i < 8; i++) {

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** An engine that only collects submissions, and a scheduler whose time the test advances. */
 final class ManualNode implements HotShotNode, Scheduler {
@@ -34,6 +35,9 @@ final class ManualNode implements HotShotNode, Scheduler {
 
   /** How long each check and each query takes. Each kind has one thread. */
   long millisPerJob;
+
+  /** Adds the time that tasks have spent to the clock. */
+  LongSupplier spentMillis = () -> 0;
 
   /** Sees each transaction that enters the pool. */
   Consumer<Transaction> application = any -> {};
@@ -87,7 +91,7 @@ final class ManualNode implements HotShotNode, Scheduler {
 
   @Override
   public long nanoTime() {
-    return TimeUnit.MILLISECONDS.toNanos(millis);
+    return TimeUnit.MILLISECONDS.toNanos(millis + spentMillis.getAsLong());
   }
 
   @Override
