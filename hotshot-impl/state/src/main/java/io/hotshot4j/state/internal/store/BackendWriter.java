@@ -77,7 +77,7 @@ final class BackendWriter {
     for (Ref ref : checkpoint.nodes()) {
       added.put(ref.id(), nodes.load(ref).record());
     }
-    List<Range> removed = Stale.read(nodes, head.firstStale(), checkpoint.head().firstStale());
+    List<Range> removed = Stale.read(nodes, checkpoint.before(), checkpoint.after());
     removed.addAll(checkpoint.changes().removed);
     write(checkpoint.head(), removed, added);
     for (Ref ref : checkpoint.nodes()) {

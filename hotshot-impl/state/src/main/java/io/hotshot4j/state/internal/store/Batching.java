@@ -4,10 +4,13 @@ package io.hotshot4j.state.internal.store;
  * How much work is collected for one call to a backend.
  *
  * @param checkpointBytes the heap that unwritten changes take when a checkpoint begins
- * @param checkpointsPerSweep under load, one in so many checkpoints deletes stale records
+ * @param checkpointsPerSweep the checkpoints that a {@link Sweep} of a small state takes; with 1, that of any state
  * @param idsPerRead the most records in one read
  */
 public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPerRead) {
+  /** A checkpoint sweeps about so much of a large state. */
+  private static final long SWEPT_BYTES = 4 << 20;
+
   /** Each block is a checkpoint. */
   static final Batching NONE = of(0);
 
@@ -21,5 +24,12 @@ public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPer
   /** Returns settings that any backend accepts. */
   public static Batching of(long checkpointBytes) {
     return new Batching(checkpointBytes, 1, StoredNodes.BATCH);
+  }
+
+  /** Returns how many stripes a checkpoint sweeps. */
+  int stripes(long stateBytes) {
+    long checkpoints =
+        checkpointsPerSweep == 1 ? 1 : Math.max(checkpointsPerSweep, stateBytes / SWEPT_BYTES);
+    return (int) Math.max(1, Sweep.STRIPES / checkpoints);
   }
 }

@@ -47,20 +47,22 @@ final class Stale {
   }
 
   /**
-   * Returns the ranges in the stored lists from one number up to another, and their own records.
+   * Returns the ranges that a step of the sweep deletes, and the lists that it completes.
    */
-  static List<Range> read(StoredNodes records, long from, long until) {
+  static List<Range> read(StoredNodes records, Sweep before, Sweep after) {
+    long until = after.newest();
     List<Range> ranges = new ArrayList<>();
-    for (long first = from; first < until; first += StoredNodes.BATCH) {
+    for (long first = before.oldest(); first < until; first += StoredNodes.BATCH) {
       long end = Math.min(until, first + StoredNodes.BATCH);
       List<Long> ids = LongStream.range(first, end).mapToObj(list -> -list).toList();
       Map<Long, Bytes> lists = records.read(ids);
       for (long id : ids) {
-        ranges.add(new Range(id, id));
+        if (-id < after.oldest()) {ranges.add(new Range(id, id));}
         try {
           CanonicalReader reader = Checksum.open(lists.getOrDefault(id, Bytes.EMPTY));
           while (reader.remaining() > 0) {
-            ranges.add(new Range(reader.i64(), reader.i64()));
+            Range range = new Range(reader.i64(), reader.i64());
+ if (after.hasDeleted(-id, range.first()) && !before.hasDeleted(-id, range.first())) { ranges.add(range); }
           }
         } catch (DecodeException e) {
           throw records.damaged("record " + id + ": " + e.getMessage());

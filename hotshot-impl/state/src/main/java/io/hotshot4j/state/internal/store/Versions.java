@@ -55,9 +55,9 @@ public final class Versions {
   /** That of the last checkpoint that has begun. */
   private Head head;
 
-  private int sinceSweep;
+  private Sweep sweep;
 
-  /** How many lists the next sweep may delete. This works off a backlog without a long pause. */
+  /** How many more lists the sweep may reach. This works off a backlog without a long pause. */
   private long sweepLists;
 
   private volatile Version current;
@@ -137,6 +137,7 @@ public final class Versions {
     }
     requireOwn("chain", "genesis", head.genesis(), genesis.hash());
     requireOwn("node", "key", head.owner(), owner);
+    sweep = new Sweep(head.firstStale());
     writer = new BackendWriter(backend, nodes, stored, head);
   }
 
@@ -270,7 +271,7 @@ public final class Versions {
       isDue =
           unwritten.bytes() >= batching.checkpointBytes() || history.isKept() && record.isEmpty();
     }
-    while (isDue && !tryBegin(false)) {
+    while (isDue && !tryBegin()) {
       writeCheckpoint();
     }
     if (isDue || isFirst) {
@@ -291,7 +292,7 @@ public final class Versions {
 
   /** Begins a checkpoint, unless the last one is still unwritten. Any thread. */
   public void beginCheckpoint() {
-    if (tryBegin(false)) {
+    if (tryBegin()) {
       onWork.run();
     }
   }
@@ -305,20 +306,21 @@ public final class Versions {
 
   /** Brings the backend up to date. Any thread. */
   public void flush() {
-    while (!tryBegin(true)) {
+    while (!tryBegin()) {
       writeCheckpoint();
     }
     writeCheckpoint();
   }
 
   /** Returns whether the checkpoint of the current version has begun. */
-  private boolean tryBegin(boolean sweeps) {
+  private boolean tryBegin() {
     synchronized (lock) {
       if (writer.begun == null && hasChanges()) {
         // Their ids are negative, so they come first in the lists.
         unwritten.stale.addAll(
             history.recordsBetween(head.version().height().value(), current.height().value()));
-        Checkpoint next = plan(current, head.nextId(), unwritten, sweeps);
+        Checkpoint next = plan(current, head.nextId(), unwritten, batching.stripes(current.trie().size()));
+        sweep = next.after();
         head = next.head();
         writer.begun = next;
         unwritten = new Unwritten();
@@ -328,7 +330,7 @@ public final class Versions {
   }
 
   /** Numbers the new nodes and the lists of stale records, and chooses the lists to delete. */
-  private Checkpoint plan(Version version, long firstId, Unwritten changes, boolean sweeps) {
+  private Checkpoint plan(Version version, long firstId, Unwritten changes, int stripes) {
     List<Ref> created = new ArrayList<>();
     Checkpoint.number(version.trie().root(), firstId, created);
     long nextStale = head.nextStale();
@@ -336,14 +338,10 @@ public final class Versions {
       changes.add(-nextStale++, list);
     }
     sweepLists += 2 * (nextStale - head.nextStale()) + 2;
-    long firstStale = head.firstStale();
-    if (++sinceSweep >= batching.checkpointsPerSweep() || sweeps) {
-      firstStale = Math.min(firstNeeded(), firstStale + sweepLists);
-      sinceSweep = 0;
-      sweepLists = 0;
-    }
+    Sweep after = sweep.advance(stripes, Math.min(firstNeeded(), sweep.newest() + sweepLists));
+    sweepLists = 0;
     return new Checkpoint(
-        head.next(version, firstId + created.size(), firstStale, nextStale), created, changes);
+        head.next(version, firstId + created.size(), after.oldest(), nextStale), created, changes, sweep, after);
   }
 
   /** Stores a trie that shares nothing with the current one, before the first commit. */
@@ -394,10 +392,13 @@ public final class Versions {
     synchronized (lock) {
       sweepLists += head.nextStale() - firstRetained();
       history.clear();
-      next = plan(version, firstId, changes, true);
+      next = plan(version, firstId, changes, Sweep.STRIPES);
     }
     writer.write(next);
-    adoptStored();
+    synchronized (lock) {
+      sweep = next.after();
+      adoptStored();
+    }
   }
 
   private void adoptStored() {

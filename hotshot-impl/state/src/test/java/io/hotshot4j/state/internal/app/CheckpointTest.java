@@ -16,6 +16,7 @@ import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.Batching;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.request.RequestException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +114,28 @@ class CheckpointTest {
       requireComplete(pin(Math.max(oldest, chain.size() - heights)));
     }
     pins.forEach(this::requireComplete);
+    requireNoGarbage();
+  }
+
+  @Test
+  void aCrashWithinASweepLeavesNeitherIncompleteVersionsNorGarbage() throws Exception {
+    Batching batching = new Batching(AMPLE, 8, 32);
+    restart(batching, 1);
+    List<Integer> records = new ArrayList<>();
+    for (int block = 1; block <= 21; block++) {
+      String value = " " + block;
+      extend(
+          IntStream.range(0, 300)
+              .mapToObj(i -> "fill " + i + value)
+              .collect(Collectors.joining("; ")));
+      versions().flush();
+      records.add(node.backend.records.size());
+    }
+    // The first 4,096 ids have their turn in checkpoints 1, 9 and 17.
+    assertTrue(records.get(7) > 8 * 300 && records.get(8) < 4 * 400, records.toString());
+    restart(batching, 100);
+    requireComplete(pin(20));
+    assertThrows(RequestException.class, () -> pin(19));
     requireNoGarbage();
   }
 
