@@ -31,7 +31,6 @@ final class Checks<R> {
   private final Admissions admissions;
   private final Flights<R> flights;
   private final Places<R> places;
-  private final RefusalBudget refusals;
 
   // Separate queues, so that a flood of one kind does not delay the others.
   private final Backlog calls;
@@ -142,7 +141,6 @@ final class Checks<R> {
     this.admissions = node.application().admissions();
     this.flights = flights;
     this.places = places;
-    this.refusals = new RefusalBudget(node.scheduler().nanoTime());
     this.calls = new Backlog(1);
     this.requests = new Backlog(JOBS_PER_TASK);
     this.rechecks = new Backlog(JOBS_PER_TASK);
@@ -209,10 +207,7 @@ final class Checks<R> {
     long start = node.scheduler().nanoTime();
     Line<R> line = places.lineOf(request.client());
     Supplier<Runnable> busy = () -> () -> flights.fail(flight, QueueDelay.busy(true));
-    if (refusals.isSpent(start)
-        && !request.calls().isEmpty()
-        && line.refuses(Long.MIN_VALUE, flight.dueNanos)
-        && mayRun(request)) {
+    if (!request.calls().isEmpty() && line.refusesUnchecked(flight.dueNanos) && mayRun(request)) {
       return busy;
     }
     List<Admission> answers = check(flight, request.client());
@@ -220,7 +215,7 @@ final class Checks<R> {
       return () -> () -> flights.fail(flight, refusal(answers.get(0), true));
     }
     if (line.refuses(Admissions.priority(answers), flight.dueNanos) && mayRun(request)) {
-      refusals.charge(start, node.scheduler().nanoTime());
+      line.onRefused(Admissions.priority(answers), start);
       return busy;
     }
     toVerify.add(request);

@@ -11,6 +11,8 @@ final class Line<R> {
 
   private final Scheduler scheduler;
   private final QueueDelay delay;
+  private final RefusalBudget refusals;
+  private long refusedPriority;
 
   /** The one that leaders take last comes first. */
   private final TreeMap<Position<R>, Flight<R>> flights =
@@ -27,6 +29,7 @@ final class Line<R> {
   Line(Scheduler scheduler) {
     this.scheduler = scheduler;
     this.quickSubmittedNanos = scheduler.nanoTime();
+    this.refusals = new RefusalBudget(scheduler.nanoTime());
     this.delay = new QueueDelay(scheduler::nanoTime);
   }
 
@@ -76,6 +79,17 @@ final class Line<R> {
   /** Returns whether a new request would wait too long, and can take the place of no other. */
   synchronized boolean refuses(long priority, long dueNanos) {
     return !hasBelow(priority) && isTooLong(priority, dueNanos);
+  }
+
+  /** Notes that a request whose check began at this time has been refused. */
+  synchronized void onRefused(long priority, long startNanos) {
+    refusedPriority = priority;
+    refusals.charge(startNanos, scheduler.nanoTime());
+  }
+
+  /** Without time for its check, a request is taken to be like the last one that was refused. */
+  synchronized boolean refusesUnchecked(long dueNanos) {
+    return refusals.isSpent(scheduler.nanoTime()) && refuses(refusedPriority, dueNanos);
   }
 
   /** Returns a request of lower priority that has to give way, because it would wait too long. */

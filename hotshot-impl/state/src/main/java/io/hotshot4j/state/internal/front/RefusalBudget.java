@@ -2,7 +2,7 @@ package io.hotshot4j.state.internal.front;
 
 /**
  * Limits the time for checking requests that are then refused as excess load. Only a check tells a
- * request's priority, but it competes with blocks for the backend and the cache. Any thread.
+ * request's priority, but it competes with blocks for the backend and the cache.
  */
 final class RefusalBudget {
   /** Such checks get one part in so many of one thread's time. */
@@ -17,12 +17,12 @@ final class RefusalBudget {
   }
 
   /** The debt is limited, because a check may have waited through an outage of the backend. */
-  synchronized void charge(long startNanos, long endNanos) {
+  void charge(long startNanos, long endNanos) {
     long debt = Math.max(0, usedUntilNanos - endNanos) + PARTS * (endNanos - startNanos);
     usedUntilNanos = endNanos + Math.min(debt, 2 * BURST_NANOS);
   }
 
-  synchronized boolean isSpent(long nowNanos) {
+  boolean isSpent(long nowNanos) {
     return usedUntilNanos - nowNanos > BURST_NANOS;
   }
 }

@@ -4,7 +4,8 @@ package io.hotshot4j.state.internal.store;
  * How much work is collected for one call to a backend.
  *
  * @param checkpointBytes the heap that unwritten changes take when a checkpoint begins
- * @param checkpointsPerSweep the checkpoints that a {@link Sweep} of a small state takes; with 1, that of any state
+ * @param checkpointsPerSweep the checkpoints that a {@link Sweep} of a small state takes; with 1,
+ *     that of any state
  * @param idsPerRead the most records in one read
  */
 public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPerRead) {

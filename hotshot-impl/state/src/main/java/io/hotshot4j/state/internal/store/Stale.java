@@ -46,9 +46,7 @@ final class Stale {
     return lists;
   }
 
-  /**
-   * Returns the ranges that a step of the sweep deletes, and the lists that it completes.
-   */
+  /** Returns the ranges that a step of the sweep deletes, and the lists that it completes. */
   static List<Range> read(StoredNodes records, Sweep before, Sweep after) {
     long until = after.newest();
     List<Range> ranges = new ArrayList<>();
@@ -57,12 +55,16 @@ final class Stale {
       List<Long> ids = LongStream.range(first, end).mapToObj(list -> -list).toList();
       Map<Long, Bytes> lists = records.read(ids);
       for (long id : ids) {
-        if (-id < after.oldest()) {ranges.add(new Range(id, id));}
+        if (-id < after.oldest()) {
+          ranges.add(new Range(id, id));
+        }
         try {
           CanonicalReader reader = Checksum.open(lists.getOrDefault(id, Bytes.EMPTY));
           while (reader.remaining() > 0) {
             Range range = new Range(reader.i64(), reader.i64());
- if (after.hasDeleted(-id, range.first()) && !before.hasDeleted(-id, range.first())) { ranges.add(range); }
+            if (after.hasDeleted(-id, range.first()) && !before.hasDeleted(-id, range.first())) {
+              ranges.add(range);
+            }
           }
         } catch (DecodeException e) {
           throw records.damaged("record " + id + ": " + e.getMessage());

@@ -319,7 +319,8 @@ public final class Versions {
         // Their ids are negative, so they come first in the lists.
         unwritten.stale.addAll(
             history.recordsBetween(head.version().height().value(), current.height().value()));
-        Checkpoint next = plan(current, head.nextId(), unwritten, batching.stripes(current.trie().size()));
+        Checkpoint next =
+            plan(current, head.nextId(), unwritten, batching.stripes(current.trie().size()));
         sweep = next.after();
         head = next.head();
         writer.begun = next;
@@ -338,10 +339,17 @@ public final class Versions {
       changes.add(-nextStale++, list);
     }
     sweepLists += 2 * (nextStale - head.nextStale()) + 2;
-    Sweep after = sweep.advance(stripes, Math.min(firstNeeded(), sweep.newest() + sweepLists));
+    long until = Math.min(firstNeeded(), sweep.newest() + sweepLists);
+    // A backlog from earlier runs is deleted from all stripes, or short runs would never reduce it.
+    boolean isBacklog = until < firstNeeded() && sweep.oldest() == sweep.newest();
+    Sweep after = sweep.advance(isBacklog ? Sweep.STRIPES : stripes, until);
     sweepLists = 0;
     return new Checkpoint(
-        head.next(version, firstId + created.size(), after.oldest(), nextStale), created, changes, sweep, after);
+        head.next(version, firstId + created.size(), after.oldest(), nextStale),
+        created,
+        changes,
+        sweep,
+        after);
   }
 
   /** Stores a trie that shares nothing with the current one, before the first commit. */

@@ -140,6 +140,17 @@ class CheckpointTest {
   }
 
   @Test
+  void runsThatAreShorterThanASweepLeaveLittleGarbage() {
+    for (int run = 0; run < 60; run++) {
+      restart(new Batching(AMPLE, 32, 32), 0);
+      extend("add a 1");
+      versions().flush();
+    }
+    assertTrue(
+        node.backend.records.keySet().stream().filter(id -> id < 0 && id > -100).count() < 10);
+  }
+
+  @Test
   void nodesThatAreReplacedBeforeACheckpointAreNeverWritten() {
     restart(Batching.of(AMPLE), 0);
     node.backend.writesLeft = 1;
