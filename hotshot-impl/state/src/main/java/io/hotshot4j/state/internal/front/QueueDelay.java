@@ -8,18 +8,21 @@ import java.util.function.LongSupplier;
  * Estimates a queue's delay from its length and its recent rate, and decides whether it is
  * overloaded. Any thread.
  *
- * <p>It counts <em>service time</em>, in which a pause without progress is at most a second. A
- * failed view or a pause of the JVM therefore hardly counts.
+ * <p>It counts <em>service time</em>, in which a pause without progress is at most 3 s. A slow
+ * block therefore counts in full, and an outage hardly does.
  */
 final class QueueDelay {
   private static final long MOST_DELAY_NANOS = 10_000_000_000L;
-  private static final long MOST_STEP_NANOS = 1_000_000_000L;
+  private static final long MOST_STEP_NANOS = 3_000_000_000L;
 
   /** A shorter queue is slow because of faults, and not because of its length. */
   private static final int SHORTEST = 16;
 
   /** The same for a limit below 5 s, which the backlog of a few failed views would exceed. */
   private static final int SHORTEST_IF_URGENT = 256;
+
+  /** Admitting more than a few blocks of requests slows down those blocks. */
+  private static final int LONG = 2048;
 
   /** The time constant of the rate's moving average. */
   private static final double AVERAGE_NANOS = 10e9;
@@ -90,7 +93,7 @@ final class QueueDelay {
 
   /**
    * Returns whether an arrival would wait for over a third of the time until it is due, or 10 s.
-   * Refusals begin only at 1.5 times that, and once something has really waited for half of it,
+   * Refusals begin only at 1.5 times that, and once something has really waited for a part of it,
    * because the rate of a short queue or a cold JVM says little about the capacity.
    */
   synchronized boolean refuses(long dueNanos) {
@@ -100,7 +103,7 @@ final class QueueDelay {
     boolean isRefusing = now - refusingUntilNanos < 0 && limit <= 2 * refusedLimitNanos;
     if (waiting < (limit < MOST_DELAY_NANOS / 2 ? SHORTEST_IF_URGENT : SHORTEST)
         || waiting * recentNanos <= (isRefusing ? 1 : 1.5) * limit * recentCount
-        || !isRefusing && serviceNanos - tickets.firstKey() <= limit / 2) {
+        || !isRefusing && serviceNanos - tickets.firstKey() <= limit / (waiting > LONG ? 4 : 2)) {
       return false;
     }
     if (limit / 2 > refusingUntilNanos - now) {

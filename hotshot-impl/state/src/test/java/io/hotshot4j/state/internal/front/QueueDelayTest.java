@@ -45,6 +45,16 @@ class QueueDelayTest {
   }
 
   @Test
+  void anOverloadThatSlowsTheBlocksIsRefusedWhileTheQueueCanStillRun() {
+    run(100, 120, 120);
+    for (int block = 0; block < 20; block++) {
+      run(4, 360, 0);
+      run(1, 360, 400);
+    }
+    assertTrue(longest <= 160 * 22, "at most 22 s: " + longest);
+  }
+
+  @Test
   void aBurstAfterALightLoadIsAdmitted() {
     run(100, 1, 1_000);
     run(4, 10_000, 1_000);
