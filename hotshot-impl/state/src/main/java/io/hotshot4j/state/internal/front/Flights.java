@@ -428,6 +428,10 @@ final class Flights<R> {
     return Optional.ofNullable(flight.request).flatMap(node.application()::quarantined);
   }
 
+  boolean isOverloaded() {
+    return places.isOverloaded();
+  }
+
   void onStopped(String why) {
     for (Flight<R> flight : List.copyOf(open)) {
       fail(flight, Reason.UNAVAILABLE, flight.mayBeElsewhere(), why);

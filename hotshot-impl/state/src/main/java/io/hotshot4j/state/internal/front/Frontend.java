@@ -35,6 +35,10 @@ public final class Frontend<R> implements StateApplication.Host<R> {
 
   private static final long TICK_MILLIS = 250;
 
+  // In an overload, calls wait for seconds anyway. Larger steps leave more CPU time for blocks.
+  private static final long OVERLOAD_LINGER_MILLIS = 50;
+  private static final long OVERLOAD_TICK_MILLIS = 1_000;
+
   private final Setting<R> node;
   private final Scheduler scheduler;
 
@@ -184,7 +188,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
       signed = drain(requests);
       isFlushing = !writes.isEmpty() || !waiting.isEmpty() || !signed.isEmpty();
       if (isFlushing) {
-        scheduler.schedule(LINGER_MILLIS, this::flush);
+        scheduler.schedule(
+            flights.isOverloaded() ? OVERLOAD_LINGER_MILLIS : LINGER_MILLIS, this::flush);
       }
     }
     for (int from = 0, until; from < writes.size(); from = until) {
@@ -221,7 +226,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
         return;
       }
     }
-    scheduler.schedule(TICK_MILLIS, this::tick);
+    scheduler.schedule(flights.isOverloaded() ? OVERLOAD_TICK_MILLIS : TICK_MILLIS, this::tick);
     flights.tick();
     reads.tick();
     declarations.renew();

@@ -53,6 +53,10 @@ final class Line<R> {
     return true;
   }
 
+  boolean isOverloaded() {
+    return delay.isOverloaded();
+  }
+
   void onBlock() {
     delay.onProgress();
   }

@@ -61,6 +61,10 @@ final class Places<R> {
     return taken.add(flight);
   }
 
+  boolean isOverloaded() {
+    return ordinary.isOverloaded();
+  }
+
   void onBlock() {
     ordinary.onBlock();
     heavy.onBlock();

@@ -113,6 +113,11 @@ final class QueueDelay {
     return true;
   }
 
+  /** Returns whether the queue is long, and has recently refused an arrival. */
+  synchronized boolean isOverloaded() {
+    return waiting >= SHORTEST_IF_URGENT && nanoTime.getAsLong() - refusingUntilNanos < 0;
+  }
+
   static RequestException busy(boolean inDoubt) {
     return new RequestException(
         RequestException.Reason.BUSY,

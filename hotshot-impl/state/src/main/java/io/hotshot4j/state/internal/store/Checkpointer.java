@@ -73,7 +73,8 @@ public final class Checkpointer implements AutoCloseable {
       if (await(signal, seen.equals(versions.storedHeight()) ? IDLE : QUIET)) {
         signal = new CompletableFuture<>();
         sinceNanos = time.nanoTime();
-      } else if (seen.equals(versions.current().height())) {
+      } else if (seen.equals(versions.current().height()) && versions.hasFewChanges()) {
+        // Under load, a quiet second is only a slow block.
         versions.flush();
       } else if (time.nanoTime() - sinceNanos >= MAX_AGE.toNanos()) {
         versions.beginCheckpoint();

@@ -290,6 +290,13 @@ public final class Versions {
     return current.height().isAfter(head.version().height());
   }
 
+  /** Returns whether a checkpoint would be cheap now. Any thread. */
+  boolean hasFewChanges() {
+    synchronized (lock) {
+      return unwritten.bytes() <= batching.checkpointBytes() / 16;
+    }
+  }
+
   /** Begins a checkpoint, unless the last one is still unwritten. Any thread. */
   public void beginCheckpoint() {
     if (tryBegin()) {

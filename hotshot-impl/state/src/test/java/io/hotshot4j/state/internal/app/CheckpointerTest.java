@@ -71,6 +71,18 @@ class CheckpointerTest implements Scheduler {
   }
 
   @Test
+  void slowBlocksWithManyChangesShareACheckpoint() {
+    run(
+        58,
+        now -> {
+          if (now % 20 == 0) {
+            node.next(node.request("fill a " + (10_000 + now)));
+          }
+        });
+    assertEquals(Map.of(0L, 0, 3L, 51), stored);
+  }
+
+  @Test
   void aThreadThatOutlastsTheCloseIsInterruptedByAnother() {
     Checkpointer.start(versions, Batching.SMALL, this, failures::add).close();
     assertFalse(isInterrupted);

@@ -1,6 +1,7 @@
 package io.hotshot4j.state.internal.front;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
@@ -42,6 +43,9 @@ class QueueDelayTest {
     lifetime = 6 * SECOND;
     run(100, 300, 100);
     assertEquals(300, queue.size(), 10);
+    assertTrue(delay.isOverloaded());
+    run(20, 100, 100);
+    assertFalse(delay.isOverloaded());
   }
 
   @Test
