@@ -87,6 +87,17 @@ public final class ProcessNetwork implements AutoCloseable {
     }
   }
 
+  /** Returns the first of so many consecutive {@linkplain #freePort free ports}. */
+  public static int firstOfFreePorts(int count) {
+    int first = freePort();
+    for (int last = first; last - first + 1 < count; ) {
+      int next = freePort();
+      first = next == last + 1 ? first : next;
+      last = next;
+    }
+    return first;
+  }
+
   /** Returns the options of a CDN server with {@link #QUICK_TIMING} and no start delay. */
   public static List<String> quick(String... more) {
     return Stream.of(QUICK_TIMING, List.of("--start-delay=0s"), List.of(more))

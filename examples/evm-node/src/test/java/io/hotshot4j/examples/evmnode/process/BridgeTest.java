@@ -14,6 +14,7 @@ import io.hotshot4j.examples.evmnode.demo.Ledger;
 import io.hotshot4j.examples.evmnode.demo.Workspace;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -56,7 +57,7 @@ class BridgeTest {
               bin,
               Path.of("target", "evm-tools"),
               directory.resolve("chain"),
-              Optional.empty());
+              Optional.of(ProcessNetwork.firstOfFreePorts(20)));
       BridgeDemo demo = new BridgeDemo(space, 1, EvmDemoProgram::evmNode);
       demo.prepare(Tools.anvil(Program.tools()));
       anUncoveredBridgeIsRefused(demo);
@@ -128,6 +129,8 @@ class BridgeTest {
   private static void anInterruptedWithdrawalIsPaidOnce(BridgeDemo demo) throws IOException {
     List<String> impatient = new ArrayList<>(demo.command("Alice", "withdraw", "0.5"));
     impatient.replaceAll(option -> option.startsWith("--timeout") ? "--timeout=0s" : option);
+    // The command would claim a transfer that was settled while it waited for the receipt.
+    demo.l1().call("evm_setIntervalMining", 0);
     String hash =
         Eventually.retry(
             "the transfer",
@@ -135,6 +138,7 @@ class BridgeTest {
     BigInteger half = Ether.parse("0.5");
     Eventually.retry(
         "it is decided", () -> Optional.of(covered(demo).unpaid()).filter(half::equals));
+    demo.l1().call("evm_setIntervalMining", 1);
 
     BigInteger before = balanceOfAlice(demo);
     List<String> claim = demo.command("Bob", "withdraw", hash);

@@ -9,6 +9,7 @@ import io.hotshot4j.examples.evmnode.demo.Wallet;
 import io.hotshot4j.examples.evmnode.demo.Workspace;
 import io.hotshot4j.examples.evmnode.drill.Drill;
 import io.hotshot4j.examples.sequencer.demo.Demo;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class RealClientsTest {
                   bin,
                   Path.of("target", "evm-tools"),
                   directory.resolve("chain"),
-                  Optional.empty()));
+                  Optional.of(ProcessNetwork.firstOfFreePorts(20))));
       try (Wallet wallet = chain.openWallet()) {
         Drill drill = new Drill(chain, wallet);
         // The pace depends on the machine, so only evm-drill checks it.

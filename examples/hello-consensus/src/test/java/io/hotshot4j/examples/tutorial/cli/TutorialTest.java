@@ -3,7 +3,7 @@ package io.hotshot4j.examples.tutorial.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.hotshot4j.testkit.FreePorts;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +18,7 @@ class TutorialTest {
   @Test
   @Tag("slow")
   void theCommandsPrintWhatThePageShows() throws Exception {
-    int first = FreePorts.next();
-    for (int last = first; last - first + 1 < TutorialProgram.PORTS; ) {
-      int next = FreePorts.next();
-      first = next == last + 1 ? first : next;
-      last = next;
-    }
+    int first = ProcessNetwork.firstOfFreePorts(TutorialProgram.PORTS);
     TutorialProgram.follow(ROOT, ROOT.resolve("target"), first);
   }
 

@@ -44,7 +44,7 @@ class SetupRecipesTest {
   @Test
   void theDemo() {
     Machine laptop = site.machine("laptop");
-    laptop.serve(20000, firstOfFreePorts(7));
+    laptop.serve(20000, ProcessNetwork.firstOfFreePorts(7));
     Recipe demo = Recipe.of("deploy.md", "demo --background");
     try {
       // The default ports may be promised to another test.
@@ -57,16 +57,6 @@ class SetupRecipesTest {
     } finally {
       laptop.run(demo.with("(?s).*(examples/demo down)", "$1"));
     }
-  }
-
-  private static int firstOfFreePorts(int count) {
-    int first = ProcessNetwork.freePort();
-    for (int last = first; last - first + 1 < count; ) {
-      int next = ProcessNetwork.freePort();
-      first = next == last + 1 ? first : next;
-      last = next;
-    }
-    return first;
   }
 
   @Test
