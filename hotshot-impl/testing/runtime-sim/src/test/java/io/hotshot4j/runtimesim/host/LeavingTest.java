@@ -159,7 +159,9 @@ class LeavingTest {
   }
 
   private static void play(Script script) {
-    Dice dice = Dice.of(FreshSeeds.first("leaving members"));
+    long seed = FreshSeeds.first("leaving members");
+    System.out.println("seed " + seed);
+    Dice dice = Dice.of(seed);
     Universe universe = new Universe(dice.split(), null);
     universe.faults.only(List.of(), dice);
     SimScheduler.run(
@@ -177,6 +179,11 @@ class LeavingTest {
           net.replace(2, 3);
           assertEquals(Optional.of("it is a member"), net.node(2).settlement().reasonToStay());
           net.await(60, () -> net.node(2).status().mayLeave() || net.node(2).isOutdated());
+          // Members 0 and 1 may have declared before the end, but the switch needs all four.
+          assertTrue(
+              net.node(2).status().mayLeave()
+                  || (net.node(4).hasCertificate() && net.node(5).hasCertificate()));
+          net.await(60, () -> net.node(2).status().mayLeave());
           assertTrue(
               IntStream.of(0, 1, 4, 5).filter(it -> net.node(it).hasCertificate()).count() > 2);
           net.await(120, () -> net.node(3).isOutdated() && net.node(3).status().mayLeave());
