@@ -1,5 +1,6 @@
 package io.hotshot4j.tiers;
 
+import java.io.StringWriter;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -62,8 +63,24 @@ public final class TestJob implements TestExecutionListener {
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
     log.printf("%tT %s %s%n", System.currentTimeMillis(), result.getStatus(), test.getUniqueId());
     result.getThrowable().ifPresent(thrown -> thrown.printStackTrace(log));
+    if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+      result.getThrowable().ifPresent(thrown -> summarize(test, thrown));
+    }
     if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
       executionSkipped(test, result.getThrowable().map(Throwable::getMessage).orElse(""));
     }
+  }
+
+  /** Reports a failure in a few lines, which {@code .ci/tests} repeats at the end of its output. */
+  private void summarize(TestIdentifier test, Throwable thrown) {
+    report.println("failed: " + test.getUniqueId());
+    StringWriter trace = new StringWriter();
+    thrown.printStackTrace(new PrintWriter(trace));
+    trace
+        .toString()
+        .lines()
+        .filter(line -> !line.startsWith("\t") || line.contains("Test.java:"))
+        .limit(8)
+        .forEach(line -> report.println("failed:   " + line.strip()));
   }
 }

@@ -78,6 +78,16 @@ class CiScriptsTest {
     assertTrue(run(".ci/tests slow", 1).endsWith("FAILED: a"));
   }
 
+  @Test
+  @Tag("slow")
+  void theOutputEndsWithWhatFailed() throws Exception {
+    write(".ci/jobs", "");
+    testModule("a", "seq 99; printf 'failed: why\\n0 passed, 1 failed, 0 skipped\\n' >\"$1\"");
+    String output = run(".ci/tests slow", 1);
+    assertTrue(
+        output.endsWith("99\nfailed: why\n0 passed, 1 failed, 0 skipped\nFAILED: a"), output);
+  }
+
   @ParameterizedTest
   @Tag("slow")
   @CsvSource({
