@@ -4,6 +4,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.TokenBucket;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Optional;

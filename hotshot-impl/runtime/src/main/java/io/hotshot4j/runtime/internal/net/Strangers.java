@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.net;
 
+import io.hotshot4j.support.internal.time.TokenBucket;
 import io.hotshot4j.transport.PeerId;
 import java.util.Collection;
 import java.util.Objects;

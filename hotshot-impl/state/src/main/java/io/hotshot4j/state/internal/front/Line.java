@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.front;
 
+import io.hotshot4j.support.internal.time.TokenBucket;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -9,9 +10,15 @@ final class Line<R> {
   /** A call that is served within this time has not stood in a long queue. */
   private static final long QUICK_NANOS = 1_000_000_000L;
 
+  /**
+   * The time in each second for checking requests that are then refused as excess load. Only a
+   * check tells a request's priority, but it competes with blocks for the backend and the cache.
+   */
+  private static final long REFUSAL_NANOS = 125_000_000L;
+
   private final Scheduler scheduler;
   private final QueueDelay delay;
-  private final RefusalBudget refusals;
+  private final TokenBucket refusals;
   private long refusedPriority;
 
   /** The one that leaders take last comes first. */
@@ -29,7 +36,7 @@ final class Line<R> {
   Line(Scheduler scheduler) {
     this.scheduler = scheduler;
     this.quickSubmittedNanos = scheduler.nanoTime();
-    this.refusals = new RefusalBudget(scheduler.nanoTime());
+    this.refusals = new TokenBucket(REFUSAL_NANOS, REFUSAL_NANOS, scheduler::nanoTime);
     this.delay = new QueueDelay(scheduler::nanoTime);
   }
 
@@ -88,12 +95,13 @@ final class Line<R> {
   /** Notes that a request whose check began at this time has been refused. */
   synchronized void onRefused(long priority, long startNanos) {
     refusedPriority = priority;
-    refusals.charge(startNanos, scheduler.nanoTime());
+    // The check may have waited through an outage of the backend.
+    refusals.takeWithLimitedDebt(scheduler.nanoTime() - startNanos);
   }
 
   /** Without time for its check, a request is taken to be like the last one that was refused. */
   synchronized boolean refusesUnchecked(long dueNanos) {
-    return refusals.isSpent(scheduler.nanoTime()) && refuses(refusedPriority, dueNanos);
+    return refusals.nanosUntilOpen() > 0 && refuses(refusedPriority, dueNanos);
   }
 
   /** Returns a request of lower priority that has to give way, because it would wait too long. */

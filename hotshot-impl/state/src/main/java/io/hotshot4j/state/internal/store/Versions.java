@@ -346,9 +346,10 @@ public final class Versions {
       changes.add(-nextStale++, list);
     }
     sweepLists += 2 * (nextStale - head.nextStale()) + 2;
-    long until = Math.min(firstNeeded(), sweep.newest() + sweepLists);
+    long needed = firstNeeded();
+    long until = Math.min(needed, sweep.newest() + sweepLists);
     // A backlog from earlier runs is deleted from all stripes, or short runs would never reduce it.
-    boolean isBacklog = until < firstNeeded() && sweep.oldest() == sweep.newest();
+    boolean isBacklog = until < needed && sweep.oldest() == sweep.newest();
     Sweep after = sweep.advance(isBacklog ? Sweep.STRIPES : stripes, until);
     sweepLists = 0;
     return new Checkpoint(

@@ -1,9 +1,9 @@
-package io.hotshot4j.runtime.internal.net;
+package io.hotshot4j.support.internal.time;
 
 import java.util.function.LongSupplier;
 
 /** An allowance that refills with time and may be overdrawn once. Any thread. */
-final class TokenBucket {
+public final class TokenBucket {
   /** Longer is not counted, so that the product cannot overflow. */
   private static final long MOST_MICROS = 3_600_000_000L;
 
@@ -15,7 +15,8 @@ final class TokenBucket {
   private long tokens;
   private long lastNanos;
 
-  TokenBucket(long capacity, long perSecond, LongSupplier nanoTime) {
+  /** Creates a full bucket. */
+  public TokenBucket(long capacity, long perSecond, LongSupplier nanoTime) {
     this.capacity = capacity;
     this.perSecond = perSecond;
     this.nanoTime = nanoTime;
@@ -24,17 +25,28 @@ final class TokenBucket {
   }
 
   /** Nanoseconds until something is left, 0 if there is. */
-  synchronized long nanosUntilOpen() {
+  public synchronized long nanosUntilOpen() {
+    refill();
+    return tokens > 0 ? 0 : (1 - tokens) * 1_000_000 / perSecond * 1_000 + 1_000;
+  }
+
+  /** Takes tokens, even if fewer are left. */
+  public synchronized void take(long amount) {
+    tokens -= amount;
+  }
+
+  /** Takes tokens, but leaves a debt of at most the capacity. */
+  public synchronized void takeWithLimitedDebt(long amount) {
+    refill();
+    tokens = Math.max(-capacity, tokens - amount);
+  }
+
+  private void refill() {
     long now = nanoTime.getAsLong();
     long added = Math.min((now - lastNanos) / 1_000, MOST_MICROS) * perSecond / 1_000_000;
     if (added > 0) {
       tokens = Math.min(capacity, tokens + added);
       lastNanos = now;
     }
-    return tokens > 0 ? 0 : (1 - tokens) * 1_000_000 / perSecond * 1_000 + 1_000;
-  }
-
-  synchronized void take(long amount) {
-    tokens -= amount;
   }
 }
