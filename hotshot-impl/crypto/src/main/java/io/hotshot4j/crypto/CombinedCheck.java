@@ -25,7 +25,7 @@ final class CombinedCheck {
   static final int MOST = 64;
 
   private static final int WIDTH = 4;
-  private static final int MULTIPLES = 1 << (WIDTH - 1);
+  private static final int ODD_MULTIPLES = 1 << (WIDTH - 2);
   private static final int FACTOR_BYTES = 16;
   private static final long[] NEUTRAL = {1, 0, 0, 0};
 
@@ -88,10 +88,11 @@ final class CombinedCheck {
       digest.update(Bytes.ofLong(i).toByteArray());
       BigInteger z = Scalars.number(Arrays.copyOf(digest.digest(), FACTOR_BYTES));
       points[2 * i] = part.r();
-      digits[2 * i] = Multiples.digits(Scalars.reduce(z), WIDTH);
+      digits[2 * i] = Multiples.sparseDigits(Scalars.reduce(z), WIDTH);
       points[2 * i + 1] = part.key();
       digits[2 * i + 1] =
-          Multiples.digits(Scalars.reduce(z.multiply(Scalars.number(part.challenge()))), WIDTH);
+          Multiples.sparseDigits(
+              Scalars.reduce(z.multiply(Scalars.number(part.challenge()))), WIDTH);
       ofBase = ofBase.subtract(z.multiply(Scalars.number(part.s())));
     }
     EdwardsSum sum = sum(points, digits);
@@ -104,16 +105,19 @@ final class CombinedCheck {
 
   /** Returns the sum of a multiple of each point, by the method of Straus. */
   private static EdwardsSum sum(EdwardsSum[] points, byte[][] digits) {
-    long[] terms = Multiples.terms(points, MULTIPLES);
+    EdwardsSum[] doubles = new EdwardsSum[points.length];
+    for (int i = 0; i < points.length; i++) {
+      doubles[i] = new EdwardsSum().set(points[i]);
+      doubles[i].twice();
+    }
+    long[] terms = Multiples.terms(points, doubles, ODD_MULTIPLES);
     EdwardsSum sum = new EdwardsSum().setNeutral();
     for (int place = digits[0].length - 1; place >= 0; place--) {
-      for (int i = 0; i < WIDTH; i++) {
-        sum.twice();
-      }
+      sum.twice();
       for (int point = 0; point < points.length; point++) {
         int digit = digits[point][place];
         if (digit != 0) {
-          int term = point * MULTIPLES + Math.abs(digit) - 1;
+          int term = point * ODD_MULTIPLES + Math.abs(digit) / 2;
           sum.add(terms, term * EdwardsSum.TERM_LIMBS, digit >> 31);
         }
       }

@@ -41,12 +41,12 @@ final class Multiples {
         base.twice();
       }
     }
-    return terms(columns, perColumn);
+    return terms(columns, columns, perColumn);
   }
 
-  /** Returns the terms of the first multiples of each point, point by point. */
-  static long[] terms(EdwardsSum[] columns, int perColumn) {
-    long[] single = terms(columns);
+  /** Returns the terms of P, P + S, P + 2S and so on, for each point P and its step S. */
+  static long[] terms(EdwardsSum[] columns, EdwardsSum[] steps, int perColumn) {
+    long[] single = terms(steps);
     EdwardsSum[] all = new EdwardsSum[columns.length * perColumn];
     for (int i = 0; i < all.length; i++) {
       int column = i / perColumn;
@@ -117,21 +117,43 @@ final class Multiples {
   }
 
   /** The digits, the lowest first. */
-  static byte[] digits(long[] scalar, int width) {
+  private static byte[] digits(long[] scalar, int width) {
     int perColumn = 1 << (width - 1);
     byte[] result = new byte[SCALAR_BITS / width + 1];
     int carry = 0;
     for (int i = 0; i < result.length; i++) {
-      int bit = i * width;
-      int word = bit >>> 6;
-      long bits = scalar[word] >>> bit;
-      if ((bit & 63) + width > 64 && word < 3) {
-        bits |= scalar[word + 1] << -bit;
-      }
-      int digit = ((int) bits & (2 * perColumn - 1)) + carry;
+      int digit = bits(scalar, i * width, width) + carry;
       carry = digit >= perColumn ? 1 : 0;
       result[i] = (byte) (digit - (carry << width));
     }
     return result;
+  }
+
+  /**
+   * Returns the non-adjacent form of this width: a digit for each bit, the lowest first. Each is 0
+   * or odd, and lies between -2^(w-1) and 2^(w-1). On average, one in w + 1 is not 0.
+   */
+  static byte[] sparseDigits(long[] scalar, int width) {
+    byte[] result = new byte[SCALAR_BITS + 1];
+    for (int bit = 0, carry = 0; bit < result.length; ) {
+      int digit = bits(scalar, bit, width) + carry;
+      if (digit % 2 == 0) {
+        bit++;
+      } else {
+        carry = digit >> (width - 1);
+        result[bit] = (byte) (digit - (carry << width));
+        bit += width;
+      }
+    }
+    return result;
+  }
+
+  private static int bits(long[] scalar, int from, int count) {
+    int word = from >>> 6;
+    long bits = scalar[word] >>> from;
+    if ((from & 63) + count > 64 && word < 3) {
+      bits |= scalar[word + 1] << -from;
+    }
+    return (int) bits & ((1 << count) - 1);
   }
 }

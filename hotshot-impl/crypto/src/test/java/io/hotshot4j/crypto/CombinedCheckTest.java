@@ -83,6 +83,22 @@ class CombinedCheckTest {
   }
 
   @Test
+  void sparseDigitsAddUpToTheScalar() {
+    for (int bits = 0; bits <= Multiples.SCALAR_BITS; bits++) {
+      BigInteger ones = BigInteger.TWO.pow(bits).subtract(BigInteger.ONE);
+      for (BigInteger scalar : List.of(ones, new BigInteger(bits, random))) {
+        byte[] digits = Multiples.sparseDigits(Scalars.read(littleEndian(scalar), 0), 4);
+        BigInteger sum = BigInteger.ZERO;
+        for (int place = 0; place < digits.length; place++) {
+          assertTrue(List.of(0, 1, 3, 5, 7).contains(Math.abs(digits[place])), "seed " + SEED);
+          sum = sum.add(BigInteger.valueOf(digits[place]).shiftLeft(place));
+        }
+        assertEquals(scalar, sum, "seed " + SEED);
+      }
+    }
+  }
+
+  @Test
   void anRWithAnyPartOfSmallOrderIsValidAndAKeyWithOneIsNot() {
     EdwardsPoint r = BASE.times(NONCE);
     EdwardsPoint small = IDENTITY;
