@@ -79,7 +79,9 @@ record Checkout(Path root) {
   /** Returns its commit, for a report. */
   String describe() throws InterruptedException {
     try {
-      boolean isClean = git("status", "--porcelain", "--untracked-files=no").isEmpty();
+      // Documents affect no figure, and headline rewrites them.
+      boolean isClean =
+          git("status", "--porcelain", "--untracked-files=no", "--", ":!*.md").isEmpty();
       return git("rev-parse", "--short=8", "HEAD") + (isClean ? "" : " with uncommitted changes");
     } catch (IOException e) {
       return "unknown";

@@ -18,8 +18,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -72,7 +74,15 @@ final class Headline extends Series {
       description = "Measure nothing, and write the documents from the samples of an earlier run.")
   @Nullable Path render;
 
-  private final Samples samples = new Samples();
+  @Option(
+      names = "--resume",
+      paramLabel = "FILE",
+      description =
+          "Continue the run with these samples: repeat the starts that are missing, or that other"
+              + " load has disturbed. Needs the same commit, machine and options.")
+  @Nullable Path resume;
+
+  private Samples samples = new Samples();
   private final long begin = System.nanoTime();
 
   /** How long each start took the last time. */
@@ -98,10 +108,12 @@ final class Headline extends Series {
     requireAtLeast("--http-warmup", httpWarmup, 0);
     requireAtLeast("--state-warmup", stateWarmup, 0);
     requireAtLeast("--minutes", minutes, 1);
+    require(render == null || resume == null, "use either --render or --resume");
+    Path earlier = render == null ? resume : render;
     HeadlineReport report;
     try {
-      report =
-          new HeadlineReport(render == null ? samples : Samples.parse(Files.readString(render)));
+      samples = earlier == null ? samples : Samples.parse(Files.readString(earlier));
+      report = new HeadlineReport(samples);
       report.documents(root); // A missing marker must not show only at the end.
     } catch (IOException | IllegalArgumentException e) {
       require(false, "cannot write the documents: " + e);
@@ -120,18 +132,22 @@ final class Headline extends Series {
   }
 
   private void measureAll() throws IOException, InterruptedException {
-    Path directory = root.resolve("target/headline");
-    DurableFiles.createDirectories(directory);
-    file = directory.resolve(Instant.now().toString().replace(":", "") + ".tsv");
-    Measurement.progress("saving the samples to " + file);
-    save(HeadlineReport.ROUNDS, repeat);
-    save("Date", LocalDate.now(ZoneOffset.UTC));
-    save("Commit", new Checkout(root).describe());
-    save("Machine", Environment.machine());
-    save(
+    if (resume == null) {
+      Path directory = root.resolve("target/headline");
+      DurableFiles.createDirectories(directory);
+      file = directory.resolve(Instant.now().toString().replace(":", "") + ".tsv");
+      save(HeadlineReport.ROUNDS, repeat);
+      save("Date", LocalDate.now(ZoneOffset.UTC));
+    } else {
+      file = resume;
+    }
+    condition("Commit", new Checkout(root).describe());
+    condition("Machine", Environment.machine());
+    condition(
         "Command",
         "`headline --repeat %s --warmup %s --http-warmup %s --state-warmup %s --seconds %s --windows %s`"
             .formatted(repeat, warmup, httpWarmup, stateWarmup, seconds, windows));
+    Measurement.progress("saving the samples to " + file);
     if (starts.contains(Start.etcd)) {
       try {
         save(Start.etcd.key(HeadlineReport.PROGRAM), Environment.etcd());
@@ -139,22 +155,45 @@ final class Headline extends Series {
         require(false, "etcd must be on the PATH: " + e.getMessage());
       }
     }
+    List<Start> left = new ArrayList<>();
+    IntStream.rangeClosed(1, repeat).forEach(each -> left.addAll(dueIn(each)));
     for (round = 1; round <= repeat; round++) {
-      for (int i = 0; i < starts.size(); i++) {
-        Start start = starts.get(i);
-        Duration before = elapsed();
-        Duration left =
-            expected(starts)
-                .multipliedBy(repeat - round)
-                .plus(expected(starts.subList(i, starts.size())));
+      for (Start start : dueIn(round)) {
         Measurement.progress(
             "%s min elapsed, about %s min left"
-                .formatted(before.toMinutes(), left.plusSeconds(59).toMinutes()));
+                .formatted(elapsed().toMinutes(), expected(left).plusSeconds(59).toMinutes()));
+        left.remove(start);
+        int failures = failureCount();
         double otherLoad = attempt(start.name(), round, () -> measure(start));
-        save(start.key(HeadlineReport.OTHER_LOAD), otherLoad);
+        if (failureCount() == failures) {
+          save(start.key(HeadlineReport.OTHER_LOAD), otherLoad);
+        }
       }
     }
     Measurement.progress("the samples are in " + file);
+  }
+
+  /** Saves what all starts of a run must share, or checks it if the run is resumed. */
+  private void condition(String name, String value) {
+    if (resume == null) {
+      save(name, value);
+    }
+    require(
+        samples.text(name).equals(Samples.textOf(value)),
+        "cannot resume %s: its %s is %s, but now it is %s. Restore that, or omit --resume"
+            .formatted(file, name.toLowerCase(Locale.ROOT), samples.text(name), value));
+  }
+
+  /** Returns the starts without an undisturbed result. The figures play no part in this choice. */
+  private List<Start> dueIn(int number) {
+    return starts.stream()
+        .filter(
+            start ->
+                samples
+                    .number(number, start.key(HeadlineReport.OTHER_LOAD))
+                    .filter(load -> load <= TOLERATED_OTHER_LOAD)
+                    .isEmpty())
+        .toList();
   }
 
   private Duration elapsed() {
@@ -180,6 +219,9 @@ final class Headline extends Series {
     Duration before = elapsed();
     if (before.plus(expected(List.of(start))).toSeconds() >= 60L * minutes) {
       throw new IOException("skipped, as it would exceed --minutes " + minutes);
+    }
+    if (resume != null) {
+      save(start.key(HeadlineReport.RESUMED), 1);
     }
     HttpParts http =
         new HttpParts(BYTES, HttpParts.WINDOW, (name, value) -> save(start.key(name), value));

@@ -26,8 +26,9 @@ record HeadlineReport(Samples samples) {
   static final String ROUNDS = "Rounds";
   static final String PROGRAM = "program";
   static final String OTHER_LOAD = "other load, %";
+  static final String RESUMED = "resumed";
 
-  /** Saved last, and only if the start has succeeded. */
+  /** Saved after its figures, and only if the start has succeeded. */
   static final String DURATION = "duration, s";
 
   static final String BEGIN = "<!-- begin: written by hotshot-impl/testing/bench/headline -->\n";
@@ -146,12 +147,12 @@ record HeadlineReport(Samples samples) {
   }
 
   private double otherLoad() {
-    return Spread.of(otherLoads()).max();
+    return Spread.of(ofAllStarts(OTHER_LOAD)).max();
   }
 
-  private List<Double> otherLoads() {
+  private List<Double> ofAllStarts(String name) {
     return Stream.of(Start.values())
-        .flatMap(start -> samples.numbers(start.key(OTHER_LOAD)).stream())
+        .flatMap(start -> samples.numbers(start.key(name)).stream())
         .toList();
   }
 
@@ -218,7 +219,10 @@ record HeadlineReport(Samples samples) {
     Map<String, String> facts = new LinkedHashMap<>();
     Stream.of("Command", "Date", "Commit", "Machine")
         .forEach(name -> facts.put(name, samples.text(name)));
-    facts.put("Other load during a start, % of the machine", MarkdownTable.spread(otherLoads()));
+    facts.put(
+        "Other load during a start, % of the machine",
+        MarkdownTable.spread(ofAllStarts(OTHER_LOAD)));
+    facts.put("Starts repeated with `--resume`", "" + ofAllStarts(RESUMED).size());
     facts.put("Engine", samples.text(durable.key(PROGRAM)));
     facts.put("Aeron Cluster", samples.text(aeronDurable.key(PROGRAM)));
     facts.put("Sequencers", samples.text(defaults.key(PROGRAM)));

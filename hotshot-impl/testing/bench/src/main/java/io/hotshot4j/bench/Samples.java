@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,9 +30,18 @@ final class Samples {
 
   /** Adds a value, and returns its line. */
   String add(int round, String name, Object value) {
-    String text = value.toString().replaceAll("\\s+", " ");
+    String text = textOf(value);
     values.computeIfAbsent(name, any -> new TreeMap<>()).put(round, text);
     return round + "\t" + name + "\t" + text + "\n";
+  }
+
+  /** Returns a value as it is stored. */
+  static String textOf(Object value) {
+    return value.toString().replaceAll("\\s+", " ");
+  }
+
+  Optional<Double> number(int round, String name) {
+    return Optional.ofNullable(byRound(name).get(round)).map(Double::valueOf);
   }
 
   /** Returns the first value of this name, or a dash. */

@@ -114,6 +114,10 @@ abstract class Series extends Program {
         - OperatingSystem.treeCpuSeconds(ProcessHandle.current());
   }
 
+  final int failureCount() {
+    return failures.size();
+  }
+
   /** Says below the table which figures are missing; the exit code. */
   final int report() {
     failures.forEach(what -> System.out.println("\nNo result: " + what));

@@ -8,6 +8,7 @@ import io.hotshot4j.bench.Programs.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,10 +146,34 @@ class HeadlineTest {
     assertContains(results, "**Starts are missing:** Engine over the TLS mesh, in memory (0 of 2)");
 
     writePages();
-    try (Stream<Path> files = Files.list(root.resolve("target/headline"))) {
-      headline("--render", files.findFirst().orElseThrow().toString());
-    }
+    headline("--render", samplesOfTheRun().toString());
     assertEquals(results, read(RESULTS));
+  }
+
+  @Test
+  void aResumedRunRepeatsOnlyDisturbedAndMissingStarts() throws IOException {
+    Path bench = root.resolve("hotshot-impl/testing/bench");
+    Programs.bench(bench, "exit 1");
+    headline("--repeat=3", "--starts=memory");
+    rounds("memory: tx/s", 1000, 9000);
+    rounds("memory: other load, %", 5, 66);
+    String resume =
+        "--resume=" + Files.writeString(samplesOfTheRun(), saved, StandardOpenOption.APPEND);
+    assertRefused(headline("--repeat=2", resume), "its command is `headline --repeat 3");
+
+    headline("--repeat=3", "--starts=memory", resume);
+    assertContains(read(RESULTS), "(5.00–66.0)"); // A failed repetition leaves the start disturbed.
+
+    Programs.bench(bench, "rate=2000");
+    headline("--repeat=3", "--starts=memory", resume);
+    assertContains(read(RESULTS), "in memory | 2,000 (1,000–2,000) |");
+    assertContains(read(RESULTS), "| Starts repeated with `--resume` | 2 |");
+  }
+
+  private Path samplesOfTheRun() throws IOException {
+    try (Stream<Path> files = Files.list(root.resolve("target/headline"))) {
+      return files.findFirst().orElseThrow();
+    }
   }
 
   @Test
