@@ -246,7 +246,7 @@ final class Http extends Series {
   private void overload(Sequencers network) throws IOException, InterruptedException {
     Rate sustainable = batches(network);
     record("batches before the overload", sustainable);
-    long before = network.served();
+    long before = network.servedByAny();
     long start = System.nanoTime();
     double perNano = 3 * sustainable.perSecond() / 1e9;
     HttpLoad load =

@@ -31,7 +31,8 @@ final class HttpRun implements AutoCloseable {
     this.network = network;
     this.name = name;
     this.window = window;
-    this.before = network.served();
+    // An earlier load may have waited for only some of the members.
+    this.before = network.servedByAny();
     this.load = new HttpLoad(network.ports(), connections, template, allowed::get, true);
   }
 

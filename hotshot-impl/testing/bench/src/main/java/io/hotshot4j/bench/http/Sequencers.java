@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
@@ -95,16 +96,25 @@ public final class Sequencers implements AutoCloseable {
 
   /** Returns the number of transactions that every member serves. */
   public long served() throws IOException {
-    long least = Long.MAX_VALUE;
-    for (int member = 0; member < MEMBERS; member++) {
-      least = Math.min(least, served(member));
-    }
-    return least;
+    return counts().getMin();
   }
 
   /** Returns the number of transactions that one member serves. */
   public long served(int member) throws IOException {
     return count(member, "/v0/node/transactions/count");
+  }
+
+  /** Returns the number of transactions that at least one member serves. */
+  public long servedByAny() throws IOException {
+    return counts().getMax();
+  }
+
+  private LongSummaryStatistics counts() throws IOException {
+    LongSummaryStatistics counts = new LongSummaryStatistics();
+    for (int member = 0; member < MEMBERS; member++) {
+      counts.accept(served(member));
+    }
+    return counts;
   }
 
   /** Returns the number of blocks that member 0 serves, including empty ones. */
