@@ -140,14 +140,15 @@ record HeadlineReport(Samples samples) {
     if (!missing().isEmpty()) {
       text.append("**Starts are missing:** ").append(String.join("; ", missing())).append(".\n\n");
     }
-    if (otherLoad() > Series.TOLERATED_OTHER_LOAD) {
-      text.append("**Other load on the machine disturbed at least one start.**\n\n");
+    for (Start start : Start.values()) {
+      double most = samples.spread(start.key(OTHER_LOAD)).max();
+      if (most > Series.TOLERATED_OTHER_LOAD) {
+        text.append(
+            "**Other load reached %s %% of the machine:** %s.\n\n"
+                .formatted(number(most), start.title));
+      }
     }
     return text + String.join("\n", ratios(), engine(), state(), http(), conditions());
-  }
-
-  private double otherLoad() {
-    return Spread.of(ofAllStarts(OTHER_LOAD)).max();
   }
 
   private List<Double> ofAllStarts(String name) {

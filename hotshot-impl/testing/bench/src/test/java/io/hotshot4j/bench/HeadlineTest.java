@@ -109,7 +109,8 @@ class HeadlineTest {
     assertFalse(read(RESULTS).contains("**"), "no warning");
     rounds("mesh: other load, %", 0, 6, 0);
     render();
-    assertContains(read(RESULTS), "**Other load");
+    assertContains(
+        read(RESULTS), "**Other load reached 6.00 % of the machine:** Engine over the TLS mesh");
   }
 
   @Test
