@@ -13,6 +13,7 @@ import io.aeron.driver.MinMulticastFlowControlSupplier;
 import io.aeron.driver.ThreadingMode;
 import io.hotshot4j.bench.peer.PeerSetup;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -58,8 +59,18 @@ final class AeronSettings {
     return setup.shared().resolve("driver-client").toString();
   }
 
+  /** On a disk, purging a log that is still being written back stops the cluster for seconds. */
+  private Path home() {
+    return setup.synced() ? setup.directory() : setup.shared().resolve("replica-" + setup.index());
+  }
+
+  /** The first snapshot is slow, so a log in memory has it early in the warm-up. */
+  long snapshotEveryBytes() {
+    return setup.synced() ? 1 << 30 : 256 << 20;
+  }
+
   File clusterDirectory() {
-    return setup.directory().resolve("cluster").toFile();
+    return home().resolve("cluster").toFile();
   }
 
   MediaDriver.Context driver(String directory) {
@@ -81,7 +92,7 @@ final class AeronSettings {
   Archive.Context archive() {
     return new Archive.Context()
         .aeronDirectoryName(driverDirectory(setup.index()))
-        .archiveDir(setup.directory().resolve("archive").toFile())
+        .archiveDir(home().resolve("archive").toFile())
         .controlChannel("aeron:udp?endpoint=" + HOST + setup.port(setup.index(), ARCHIVE))
         .localControlChannel("aeron:ipc?term-length=64k")
         .replicationChannel("aeron:udp?endpoint=" + HOST + "0")

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
  * would fill the disk. The leader asks for a snapshot, every node purges what lies before it.
  */
 final class LogTrimmer {
-  private static final long SNAPSHOT_EVERY_BYTES = 1L << 30;
   private static final long LOOK_EVERY_SECONDS = 2;
   private static final int CONSENSUS_MODULE = -1;
 
@@ -31,7 +30,8 @@ final class LogTrimmer {
         RecordingLog log = new RecordingLog(settings.clusterDirectory(), false)) {
       while (true) {
         TimeUnit.SECONDS.sleep(LOOK_EVERY_SECONDS);
-        if (service.isLeader() && service.position() - lastSnapshotAt > SNAPSHOT_EVERY_BYTES) {
+        if (service.isLeader()
+            && service.position() - lastSnapshotAt > settings.snapshotEveryBytes()) {
           lastSnapshotAt = service.position();
           ClusterControl.ToggleState.SNAPSHOT.toggle(consensus.controlToggleCounter());
         }
