@@ -10,6 +10,7 @@ module io.hotshot4j.support {
   requires static com.fasterxml.jackson.core;
 
   exports io.hotshot4j.support.internal.ethereum to
+      io.hotshot4j.adaptor,
       io.hotshot4j.engine,
       io.hotshot4j.l1,
       io.hotshot4j.node,
@@ -17,6 +18,7 @@ module io.hotshot4j.support {
       io.hotshot4j.runtimesim,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.file to
+      io.hotshot4j.adaptor,
       io.hotshot4j.crypto,
       io.hotshot4j.engine,
       io.hotshot4j.node,
@@ -32,6 +34,7 @@ module io.hotshot4j.support {
       io.hotshot4j.state,
       io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.http to
+      io.hotshot4j.adaptor,
       io.hotshot4j.client,
       io.hotshot4j.engine,
       io.hotshot4j.l1,
@@ -39,6 +42,7 @@ module io.hotshot4j.support {
       io.hotshot4j.runtimesim,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.json to
+      io.hotshot4j.adaptor,
       io.hotshot4j.client,
       io.hotshot4j.engine,
       io.hotshot4j.l1,
@@ -48,15 +52,18 @@ module io.hotshot4j.support {
       io.hotshot4j.settlement,
       io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.l1 to
+      io.hotshot4j.adaptor,
       io.hotshot4j.l1,
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.lifecycle to
+      io.hotshot4j.adaptor,
       io.hotshot4j.node,
       io.hotshot4j.runtimesim,
       io.hotshot4j.state;
   exports io.hotshot4j.support.internal.text to
+      io.hotshot4j.adaptor,
       io.hotshot4j.client,
       io.hotshot4j.crypto,
       io.hotshot4j.engine,
@@ -70,6 +77,7 @@ module io.hotshot4j.support {
       io.hotshot4j.transport.nats,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.time to
+      io.hotshot4j.adaptor,
       io.hotshot4j.client,
       io.hotshot4j.engine,
       io.hotshot4j.l1,
@@ -88,6 +96,7 @@ module io.hotshot4j.support {
       io.hotshot4j.settlement,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.thread to
+      io.hotshot4j.adaptor,
       io.hotshot4j.client,
       io.hotshot4j.engine,
       io.hotshot4j.l1,

@@ -21,7 +21,7 @@ class DependenciesTest {
 
   /** Each library is a version that an embedder has to reconcile with its own. */
   @ParameterizedTest
-  @EnumSource(names = {"SUPPORT", "L1", "NODE", "SETTLEMENT", "ROLLUP"})
+  @EnumSource(names = {"SUPPORT", "L1", "NODE", "SETTLEMENT", "ROLLUP", "ADAPTOR"})
   void needsOnlySlf4jBouncyCastleAndOurModules(Part part) {
     Set<String> libraries = declared(POMS.getOrDefault(part.artifact(), ""));
     libraries.removeAll(POMS.keySet());

@@ -93,6 +93,11 @@ enum Part {
       "rollup..",
       List.of(API, CRYPTO, LIGHT, NODE, L1, SETTLEMENT, STATE, SUPPORT),
       List.of("org.slf4j..")),
+  ADAPTOR(
+      "hotshot-impl/adaptor",
+      "adaptor..",
+      List.of(API, LIGHT, CLIENT, SETTLEMENT, SUPPORT),
+      List.of("org.slf4j..")),
   SPRING(
       "hotshot-impl/spring",
       "spring..",
