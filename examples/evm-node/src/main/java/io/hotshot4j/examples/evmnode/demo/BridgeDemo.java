@@ -234,8 +234,9 @@ public final class BridgeDemo {
     return rounded(await("balance", () -> Optional.of(client.balance(account))));
   }
 
-  private static String rounded(BigInteger wei) {
-    return new BigDecimal(wei, 18).setScale(6, RoundingMode.HALF_UP).toPlainString();
+  /** Rounds down, so that a balance shows a fee however far empty blocks have lowered it. */
+  static String rounded(BigInteger wei) {
+    return new BigDecimal(wei, 18).setScale(6, RoundingMode.DOWN).toPlainString();
   }
 
   /** Polls until a step has a result and does not fail. */
