@@ -1,5 +1,5 @@
 /** A complete node for any application, built on the public API of the engine. */
-@SuppressWarnings("module") // The simulator is built later.
+@SuppressWarnings("module") // The users of the internal package are built later.
 module io.hotshot4j.node {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.crypto;
@@ -17,5 +17,6 @@ module io.hotshot4j.node {
   exports io.hotshot4j.node.members;
   exports io.hotshot4j.node.chain;
   exports io.hotshot4j.node.internal to
-      io.hotshot4j.runtimesim;
+      io.hotshot4j.runtimesim,
+      io.hotshot4j.settlement;
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.api.app;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Payload;
@@ -30,6 +31,17 @@ public interface DispersedApplication extends Application {
    * @param parentState the state after the parent block
    */
   CompletionStage<Verdict> validateHeader(Block block, StateRef parentState);
+
+  /**
+   * Returns whether a member must validate a block's payload before it votes; the default is false.
+   * From protocol version 3 on, the node then fetches the payload and calls {@link
+   * #validateForVote}. Every member does that, so such blocks should be small and rare. A block
+   * that is already certified still goes to {@link #validateHeader}, which must return the same
+   * state. This must be a pure function.
+   */
+  default boolean needsPayload(BlockHeader header) {
+    return false;
+  }
 
   /**
    * Applies a decided block whose payload may be missing (A4). Ordering and failures are as in

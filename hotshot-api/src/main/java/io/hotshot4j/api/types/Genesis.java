@@ -33,7 +33,9 @@ public record Genesis(
      * The same schedule, in a network that starts with protocol version 2. Use {@link
      * Genesis#withProtocolVersion} to select it.
      */
-    ROUND_ROBIN_V2
+    ROUND_ROBIN_V2,
+    /** The same, in a network that starts with protocol version 3. */
+    ROUND_ROBIN_V3
   }
 
   /** The default limit on transactions per block. */
@@ -187,13 +189,14 @@ public record Genesis(
    * Returns a copy whose first epoch has this protocol version. The default is 1. Releases that
    * lack a version cannot read a genesis that names it.
    *
-   * @throws IllegalArgumentException unless the version is 1 or 2
+   * @throws IllegalArgumentException unless the version is 1 to 3
    */
   public Genesis withProtocolVersion(int version) {
     Leaders versioned =
         switch (version) {
           case SigningDomain.PROTOCOL_VERSION -> Leaders.ROUND_ROBIN;
           case SigningDomain.COMMIT_VOTES_VERSION -> Leaders.ROUND_ROBIN_V2;
+          case SigningDomain.DA_SETTLEMENT_VERSION -> Leaders.ROUND_ROBIN_V3;
           default -> throw new IllegalArgumentException(unsupported(Integer.toString(version)));
         };
     return new Genesis(
@@ -212,6 +215,7 @@ public record Genesis(
     return switch (leaders) {
       case ROUND_ROBIN -> SigningDomain.PROTOCOL_VERSION;
       case ROUND_ROBIN_V2 -> SigningDomain.COMMIT_VOTES_VERSION;
+      case ROUND_ROBIN_V3 -> SigningDomain.DA_SETTLEMENT_VERSION;
     };
   }
 
@@ -301,14 +305,14 @@ public record Genesis(
 
   private static int readVersion(CanonicalReader reader) throws DecodeException {
     int version = reader.i32();
-    if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.COMMIT_VOTES_VERSION) {
+    if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.DA_SETTLEMENT_VERSION) {
       throw new DecodeException(unsupported(Integer.toUnsignedString(version)));
     }
     return version;
   }
 
   private static String unsupported(String version) {
-    return "the genesis has protocol version " + version + ", but this release supports 1 and 2";
+    return "the genesis has protocol version " + version + ", but this release supports 1 to 3";
   }
 
   private static Leaders readLeaders(CanonicalReader reader) throws DecodeException {

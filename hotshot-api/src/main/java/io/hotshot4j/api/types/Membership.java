@@ -29,7 +29,7 @@ public final class Membership {
     this.daCommittee = DaCommittee.of(committee, genesis.availability());
     this.proposers =
         switch (genesis.leaders()) {
-          case ROUND_ROBIN, ROUND_ROBIN_V2 -> new RoundRobin(epoch, committee);
+          case ROUND_ROBIN, ROUND_ROBIN_V2, ROUND_ROBIN_V3 -> new RoundRobin(epoch, committee);
         };
   }
 
@@ -117,6 +117,14 @@ public final class Membership {
   /** Returns the epoch's protocol version. */
   public int protocolVersion() {
     return domain.protocolVersion();
+  }
+
+  /**
+   * Returns whether the epoch has a DA committee, and a version whose members sign its verdicts.
+   */
+  public boolean hasSettlementTree() {
+    return genesis.availability().isDispersed()
+        && protocolVersion() >= SigningDomain.DA_SETTLEMENT_VERSION;
   }
 
   /** Returns the signing domain of the epoch's statements. */

@@ -16,13 +16,18 @@ public record SigningDomain(int protocolVersion, long chainId, Hash genesis) {
   public static final int COMMIT_VOTES_VERSION = 2;
 
   /**
+   * The protocol version in which a network with a DA committee can settle, follow L1 and prune.
+   */
+  public static final int DA_SETTLEMENT_VERSION = 3;
+
+  /**
    * Returns the highest protocol version that this release implements. To rehearse an upgrade, the
    * system property {@code hotshot4j.test.protocolVersion} adds versions up to its value, which
-   * differ from version 2 only in their signing domain. Never set it in production: a later release
+   * differ from version 3 only in their signing domain. Never set it in production: a later release
    * gives those versions other rules.
    */
   public static int highestVersion() {
-    return Math.max(COMMIT_VOTES_VERSION, Integer.getInteger("hotshot4j.test.protocolVersion", 0));
+    return Math.max(DA_SETTLEMENT_VERSION, Integer.getInteger("hotshot4j.test.protocolVersion", 0));
   }
 
   /** Returns whether commit votes and commit certificates are valid in this domain. */

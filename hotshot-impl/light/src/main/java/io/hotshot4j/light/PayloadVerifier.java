@@ -1,10 +1,12 @@
 package io.hotshot4j.light;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,6 +33,28 @@ public final class PayloadVerifier {
   public PayloadVerifier(Genesis genesis, Function<Bytes, Hash> dispersal) {
     this.genesis = genesis;
     this.dispersal = dispersal;
+  }
+
+  /**
+   * Returns the empty block that contracts and clients get in place of this one, if its shares
+   * reconstruct no valid payload. Only the fields that describe the payload differ.
+   */
+  public static Block standIn(Block block) {
+    BlockHeader header = block.header();
+    BlockHeader plain =
+        new BlockHeader(
+            Payload.EMPTY.merkleRoot(),
+            0,
+            0,
+            Hash.ZERO,
+            header.timestampMillis(),
+            header.stateCommitment(),
+            header.application());
+    BlockHeader empty = header.end().map(plain::ending).orElse(plain);
+    Leaf leaf = block.leaf();
+    return new Block(
+        new Leaf(leaf.view(), leaf.epoch(), leaf.height(), leaf.parent(), empty.commitment()),
+        empty);
   }
 
   /**

@@ -299,6 +299,11 @@ public final class Settlement implements NodeExtension {
     return BridgeCheck.objection(BridgeKind.EVM, members.get(), bridge, trusted);
   }
 
+  /** Returns the tree that members sign if the network has a DA committee, once the node runs. */
+  public Optional<SettlementTree> tree() {
+    return Optional.empty();
+  }
+
   /** Returns the signatures that this node has for the end of an epoch. */
   public Optional<EndSignatures> endSignatures(Epoch epoch) {
     return exchange.flatMap(it -> it.signatures(epoch));

@@ -1,12 +1,10 @@
 package io.hotshot4j.settlement.types;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
-import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.ethereum.StateHashes;
 import java.util.List;
 
 /**
@@ -30,14 +28,6 @@ public record FinalizedState(
     long timestampMillis,
     long nextEpoch,
     Hash nextCommittee) {
-  private static final Hash TYPE =
-      text(
-          "FinalizedState(uint64 epoch,uint64 height,bytes32 leaf,bytes32 blocks,"
-              + "uint64 timestampMillis,uint64 nextEpoch,bytes32 nextCommittee)");
-  private static final Hash DOMAIN_TYPE =
-      text("EIP712Domain(string name,string version,bytes32 salt)");
-  private static final Hash NAME = text("HotShot");
-  private static final Hash VERSION = text("1");
 
   /**
    * Returns the state at a decided block. At the last block of an epoch it names the next epoch.
@@ -63,28 +53,12 @@ public record FinalizedState(
 
   /** Returns the EIP-712 hash that members of the network with this genesis hash sign. */
   public Hash signingHash(Hash genesis) {
-    Hash domain =
-        Keccak.hash(
-            new CanonicalWriter(4 * Hash.LENGTH)
-                .hash(DOMAIN_TYPE)
-                .hash(NAME)
-                .hash(VERSION)
-                .hash(genesis)
-                .toBytes());
-    return Keccak.hash(
-        new CanonicalWriter(2 + 2 * Hash.LENGTH)
-            .u8(0x19)
-            .u8(0x01)
-            .hash(domain)
-            .hash(hash())
-            .toBytes());
+    return StateHashes.signingHash(genesis, words());
   }
 
   /** Returns the hash that the light client contract stores. */
   public Hash hash() {
-    AbiWriter fields = new AbiWriter().word(TYPE);
-    words().forEach(fields::word);
-    return Keccak.hash(fields.toBytes());
+    return StateHashes.hash(words());
   }
 
   /** Returns the state as an argument of a contract's function: seven words of 32 bytes. */
@@ -101,9 +75,5 @@ public record FinalizedState(
 
   private static Hash word(long number) {
     return Hash.of(new AbiWriter().number(number).toBytes().toByteArray());
-  }
-
-  private static Hash text(String text) {
-    return Keccak.hash(Bytes.ofUtf8(text));
   }
 }

@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.Keccak;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -65,8 +64,7 @@ sealed interface Message {
   default Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(128).u8(MARK);
     if (this instanceof Signatures message) {
-      writer.u8(1).i64(epoch().value()).i32(message.signatures().size());
-      message.signatures().forEach(signature -> writer.raw(signature.encoded()));
+      EthereumSignature.writeAll(writer.u8(1).i64(epoch().value()), message.signatures());
     } else if (this instanceof Receipt receipt) {
       writer.u8(3).i64(epoch().value()).i64(receipt.from().value());
       writer.raw(receipt.signature().encoded());
@@ -77,8 +75,8 @@ sealed interface Message {
     } else if (this instanceof FetchState) {
       writer.u8(7).i64(epoch().value());
     } else if (this instanceof SignedState end) {
-      writer.u8(8).i64(epoch().value()).hash(end.root()).i32(end.signatures().size());
-      end.signatures().forEach(signature -> writer.raw(signature.encoded()));
+      EthereumSignature.writeAll(
+          writer.u8(8).i64(epoch().value()).hash(end.root()), end.signatures());
     } else if (this instanceof WrongKey report) {
       writer.u8(9).i64(epoch().value()).raw(report.address().bytes());
     } else {
@@ -96,14 +94,14 @@ sealed interface Message {
     Epoch epoch = readEpoch(reader);
     Message message =
         switch (kind) {
-          case 1 -> new Signatures(epoch, readSignatures(reader));
+          case 1 -> new Signatures(epoch, EthereumSignature.readAll(reader));
           case 2 -> new Fetch(epoch);
           case 3 -> new Receipt(epoch, readEpoch(reader), readSignature(reader));
           case 4 -> new Poll(epoch);
           case 5 -> new Sign(epoch, reader.counter("height"));
           case 6 -> new Signed(epoch, reader.counter("height"), readSignature(reader));
           case 7 -> new FetchState(epoch);
-          case 8 -> new SignedState(epoch, reader.hash(), readSignatures(reader));
+          case 8 -> new SignedState(epoch, reader.hash(), EthereumSignature.readAll(reader));
           case 9 -> new WrongKey(epoch, new EthereumAddress(reader.raw(EthereumAddress.LENGTH)));
           default -> throw new DecodeException("the kind must be 1 to 9, not " + kind);
         };
@@ -121,14 +119,5 @@ sealed interface Message {
 
   static EthereumSignature readSignature(CanonicalReader reader) throws DecodeException {
     return EthereumSignature.decode(reader.raw(EthereumSignature.LENGTH));
-  }
-
-  private static List<EthereumSignature> readSignatures(CanonicalReader reader)
-      throws DecodeException {
-    List<EthereumSignature> signatures = new ArrayList<>();
-    for (int left = reader.count(Committee.MAX_MEMBERS, "number of signatures"); left > 0; left--) {
-      signatures.add(readSignature(reader));
-    }
-    return signatures;
   }
 }

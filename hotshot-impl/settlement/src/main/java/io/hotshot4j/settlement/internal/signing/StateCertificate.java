@@ -74,8 +74,7 @@ public final class StateCertificate {
 
   /** Returns whether the signers have more than a third of the stake, so that one is honest. */
   boolean hasHonestSigner() {
-    long total = committee.stakes().values().stream().mapToLong(Long::longValue).sum();
-    return signatures.keySet().stream().mapToLong(committee::stakeOf).sum() > total / 3;
+    return committee.hasHonest(signatures.keySet());
   }
 
   /** Returns whether contracts accept it. */

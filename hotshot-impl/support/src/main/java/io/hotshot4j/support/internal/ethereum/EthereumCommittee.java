@@ -142,6 +142,24 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
         : Optional.empty();
   }
 
+  /** Returns whether a trusted genesis names this committee, without verifying its addresses. */
+  boolean isNamedBy(Genesis genesis) {
+    try {
+      return read(genesis)
+          .filter(all -> all.size() == genesis.committee().size())
+          .map(
+              all ->
+                  all.stream()
+                      .map(
+                          it -> it.map(MemberAddress::address).orElse(EthereumAddress.ZERO).bytes())
+                      .toList())
+          .filter(all -> equals(ofAddresses(genesis.committee(), all)))
+          .isPresent();
+    } catch (DecodeException e) {
+      return false;
+    }
+  }
+
   /** What contracts are given: 20 bytes of address and 8 of stake for each seat. */
   public Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(28 * stakes.size());
@@ -164,6 +182,11 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   /** Whether these members, each named once, have more than two thirds of the stake. */
   public boolean isQuorum(Collection<EthereumAddress> signers) {
     return totalOf(signers) >= quorum();
+  }
+
+  /** Returns whether these members, each named once, have more than a third of the stake. */
+  public boolean hasHonest(Collection<EthereumAddress> signers) {
+    return totalOf(signers) > totalOf(stakes.keySet()) / 3;
   }
 
   /** Returns the committee of only those members that have an address. */

@@ -1,10 +1,14 @@
 package io.hotshot4j.support.internal.ethereum;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.math.ec.ECAlgorithms;
 import org.bouncycastle.math.ec.ECPoint;
@@ -72,5 +76,22 @@ public record EthereumSignature(BigInteger r, BigInteger s, int parity) {
     BigInteger ofPoint = s.multiply(inverse).mod(Secp256k1.ORDER);
     ECPoint key = ECAlgorithms.sumOfTwoMultiplies(Secp256k1.CURVE.getG(), ofHash, point, ofPoint);
     return key.isInfinity() ? Optional.empty() : Optional.of(Secp256k1.address(key));
+  }
+
+  /** Writes a count and the signatures. */
+  public static CanonicalWriter writeAll(
+      CanonicalWriter writer, List<EthereumSignature> signatures) {
+    writer.i32(signatures.size());
+    signatures.forEach(signature -> writer.raw(signature.encoded()));
+    return writer;
+  }
+
+  /** Reads what {@link #writeAll} wrote for the members of one committee. */
+  public static List<EthereumSignature> readAll(CanonicalReader reader) throws DecodeException {
+    List<EthereumSignature> signatures = new ArrayList<>();
+    for (int left = reader.count(Committee.MAX_MEMBERS, "number of signatures"); left > 0; left--) {
+      signatures.add(decode(reader.raw(LENGTH)));
+    }
+    return signatures;
   }
 }
