@@ -21,6 +21,7 @@ public record L1Position(Bytes inbox, L1Block block, long next) {
   public static final int PREFIX_BYTES = 1 + BYTES;
 
   private static final int PREFIX_KIND = 3;
+  private static final int ENTRY_MARK = 4;
 
   /** Checks the address and the index. */
   public L1Position {
@@ -58,6 +59,22 @@ public record L1Position(Bytes inbox, L1Block block, long next) {
       return Optional.empty();
     }
     return Optional.of(read(new CanonicalReader(application.slice(1, application.length() - 1))));
+  }
+
+  /** Returns the {@link #headerPrefix}, followed by the byte that {@link #announcesEntry}. */
+  public Bytes announcingPrefix() {
+    return new CanonicalWriter(PREFIX_BYTES + 1).raw(headerPrefix()).u8(ENTRY_MARK).toBytes();
+  }
+
+  /**
+   * Returns whether the application's part of a header announces an entry. In a network with a DA
+   * committee, only such a block has one, and readers must ignore the reserved namespace of all
+   * others. In other networks, no valid header announces one.
+   */
+  public static boolean announcesEntry(Bytes application) {
+    return hasPrefix(application)
+        && application.length() > PREFIX_BYTES
+        && application.get(PREFIX_BYTES) == ENTRY_MARK;
   }
 
   /** Returns what follows the prefix, or the whole part if it has no complete prefix. */

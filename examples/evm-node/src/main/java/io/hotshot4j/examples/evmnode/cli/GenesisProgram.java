@@ -49,7 +49,7 @@ final class GenesisProgram extends Program {
       defaultValue = "1",
       paramLabel = "N",
       converter = GenesisVersion.class,
-      description = "Protocol version in which the chain starts, 1 or 2. [default: 1]")
+      description = "Protocol version in which the chain starts, 1 to 3. [default: 1]")
   private int protocolVersion;
 
   @Option(

@@ -73,8 +73,8 @@ final class CdnServerArguments {
           "Size of the data availability (DA) committee, whose members store full payloads: 1 to"
               + " --num-nodes. Other members store shares; the shares of more than a third of the"
               + " members can reconstruct a payload. The choice is permanent. Such a network cannot"
-              + " use pruning, settlement, L1 messages, staking, the Java client, the L2 adaptor,"
-              + " state machines or EVM chains. [default: all members store all payloads]")
+              + " run state machines or EVM chains, which execute every payload."
+              + " [default: all members store all payloads]")
   @Nullable Integer daCommittee;
 
   @Option(
@@ -82,8 +82,8 @@ final class CdnServerArguments {
       paramLabel = "N",
       converter = GenesisVersion.class,
       description =
-          "Protocol version of a new network, 1 or 2. It does not change an existing network,"
-              + " whose members raise the version. [default: 1]")
+          "Protocol version of a new network, 1 to 3. It does not change an existing network,"
+              + " whose members raise the version. [default: 3 with --da-committee, otherwise 1]")
   @Nullable Integer protocolVersion;
 
   @Option(

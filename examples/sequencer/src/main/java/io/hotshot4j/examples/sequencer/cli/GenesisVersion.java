@@ -10,6 +10,6 @@ public final class GenesisVersion implements ITypeConverter<Integer> {
   public Integer convert(String value) {
     return (int)
         Converters.number(
-            value, SigningDomain.PROTOCOL_VERSION, SigningDomain.COMMIT_VOTES_VERSION);
+            value, SigningDomain.PROTOCOL_VERSION, SigningDomain.DA_SETTLEMENT_VERSION);
   }
 }

@@ -179,8 +179,8 @@ public final class ApplicationSimulation<A extends Application> {
    * on, so a block can be decided before it has a child.
    */
   public ApplicationSimulation<A> protocolVersion(int version) {
-    if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.COMMIT_VOTES_VERSION) {
-      throw new IllegalArgumentException("protocolVersion is " + version + "; it must be 1 or 2");
+    if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.DA_SETTLEMENT_VERSION) {
+      throw new IllegalArgumentException("protocolVersion is " + version + "; it must be 1 to 3");
     }
     protocolVersion = version;
     return this;

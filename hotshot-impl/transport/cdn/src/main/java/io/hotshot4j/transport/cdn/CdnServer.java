@@ -51,11 +51,12 @@ public final class CdnServer implements AutoCloseable {
   public static final class Builder {
     private final CdnServerOptions options;
     private Trust trust;
-    private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
+    private int protocolVersion;
 
     private Builder(CdnServerOptions options, Trust trust) {
       this.options = options;
       this.trust = trust;
+      this.protocolVersion = options.defaultVersion();
     }
 
     /** Sets the network's quorum scheme. The default is a list of the verifier's signatures. */
@@ -80,14 +81,15 @@ public final class CdnServer implements AutoCloseable {
     }
 
     /**
-     * Sets the protocol version of the genesis, if this server creates it (default 1).
+     * Sets the protocol version of the genesis, if this server creates it. The default is 3 with a
+     * DA committee, and otherwise 1.
      *
-     * @throws IllegalArgumentException unless the version is 1 or 2
+     * @throws IllegalArgumentException unless the version is 1 to 3
      */
     public Builder protocolVersion(int version) {
       if (version < SigningDomain.PROTOCOL_VERSION
-          || version > SigningDomain.COMMIT_VOTES_VERSION) {
-        throw new IllegalArgumentException("protocol version must be 1 or 2, not " + version);
+          || version > SigningDomain.DA_SETTLEMENT_VERSION) {
+        throw new IllegalArgumentException("protocol version must be 1 to 3, not " + version);
       }
       protocolVersion = version;
       return this;

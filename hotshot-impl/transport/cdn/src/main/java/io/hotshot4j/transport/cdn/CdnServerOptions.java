@@ -247,7 +247,13 @@ public record CdnServerOptions(
   }
 
   ServerSettings settings() {
-    return settings(SigningDomain.PROTOCOL_VERSION);
+    return settings(defaultVersion());
+  }
+
+  int defaultVersion() {
+    return availability.isDispersed()
+        ? SigningDomain.DA_SETTLEMENT_VERSION
+        : SigningDomain.PROTOCOL_VERSION;
   }
 
   ServerSettings settings(int protocolVersion) {
