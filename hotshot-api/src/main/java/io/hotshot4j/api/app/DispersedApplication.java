@@ -16,10 +16,10 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>If every member stores every payload, it behaves like any other application.
  *
- * <p>Threading: {@link #effective} is called concurrently. The other methods declared here are
- * called on the application thread, one at a time, with one exception: if every member stores every
- * payload, {@link #onPayload} runs on the thread that completes the stage of {@link
- * #onDecideHeader}.
+ * <p>Threading: {@link #effective} and {@link #needsPayload} are called concurrently. The other
+ * methods declared here are called on the application thread, one at a time, with one exception: if
+ * every member stores every payload, {@link #onPayload} runs on the thread that completes the stage
+ * of {@link #onDecideHeader}.
  */
 public interface DispersedApplication extends Application {
   /**
@@ -37,7 +37,9 @@ public interface DispersedApplication extends Application {
    * From protocol version 3 on, the node then fetches the payload and calls {@link
    * #validateForVote}. Every member does that, so such blocks should be small and rare. A block
    * that is already certified still goes to {@link #validateHeader}, which must return the same
-   * state. This must be a pure function.
+   * state. This must be a fast, pure function: it is called on any thread, with headers that nobody
+   * has validated. An exception counts as true. An application that wraps another must forward this
+   * call.
    */
   default boolean needsPayload(BlockHeader header) {
     return false;

@@ -67,6 +67,11 @@ final class Ending {
               ? "V5: a closing block must extend an ending or a closing block"
               : "V5: only a closing block may extend an ending or a closing block");
     }
+    if (header.end().isPresent()
+        && header.payloadLength() > 0
+        && state.membership.hasSettlementTree()) {
+      return Optional.of("W1: an ending block must have no payload");
+    }
     return header.end().flatMap(state.membership::objectionTo).map(why -> "V5: " + why);
   }
 

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
@@ -139,6 +140,11 @@ public final class Replica implements Input.Visitor {
       throw new IllegalArgumentException("the validation spread must be from 0 to 1 h: " + limit);
     }
     schedule.limitSpread(limit.toNanos());
+  }
+
+  /** Sets which dispersed proposals are validated only once their whole payload is held (W2). */
+  public void requirePayloads(Predicate<Block> needed) {
+    synchronizer.requirePayloads(needed);
   }
 
   /**

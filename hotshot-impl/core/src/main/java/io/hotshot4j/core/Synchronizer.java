@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Gets what is missing: a block or payload from whoever proposed or certified it; when the node is
@@ -49,12 +50,21 @@ final class Synchronizer {
   /** The peer that has supplied a block in this step. It probably has the parent too. */
   private Optional<PeerId> supplier = Optional.empty();
 
+  private Predicate<Block> needsPayload = block -> false;
+
+  /** The latest proposal whose whole payload has been fetched for a vote. */
+  private Hash fetchedWhole = Hash.ZERO;
+
   Synchronizer(ReplicaState state, Suppliers suppliers, CatchUp catchUp, ViewSchedule schedule) {
     this.schedule = schedule;
     this.state = state;
     this.suppliers = suppliers;
     this.catchUp = catchUp;
     this.belowGap = state.membership.root();
+  }
+
+  void requirePayloads(Predicate<Block> needed) {
+    needsPayload = needed;
   }
 
   /** The certified block, once it and its undecided ancestors are known and accepted here. */
@@ -92,12 +102,42 @@ final class Synchronizer {
       }
       if (entry.verdict() == Entry.Verdict.UNKNOWN) {
         boolean checkClock = aboutToVote && entry == top && entry.certificate().isEmpty();
+        if (checkClock && awaitsWholePayload(entry)) {
+          wantWholePayload(entry);
+          return false;
+        }
         entry.asked(checkClock);
         state.emit(new Effect.Validate(entry.block(), checkClock));
       }
       return false;
     }
     return false;
+  }
+
+  /**
+   * Whether W2 keeps a proposal from being validated yet. This wait must not count as validation,
+   * which stops the view's clock: a leader could then prolong its view by withholding the payload.
+   */
+  private boolean awaitsWholePayload(Entry entry) {
+    Block block = entry.block();
+    boolean held =
+        state.keepsShares()
+            ? block.header().payloadLength() == 0
+                || state.leads(block.view())
+                || fetchedWhole.equals(block.commitment())
+            : entry.payloadHeld();
+    return !held && !isCertified(entry) && needsPayload.test(block);
+  }
+
+  /** A member that keeps shares asks at once, because no payload is on its way to it. */
+  private void wantWholePayload(Entry entry) {
+    View view = entry.block().view();
+    fetcher.want(
+        entry.commitment(),
+        view,
+        new BlockRequest(entry.commitment(), true),
+        keepers(view),
+        state.now + (state.keepsShares() ? 0 : patienceNanos()));
   }
 
   /** Whether the application is validating this block or one of its ancestors. */
@@ -255,6 +295,10 @@ final class Synchronizer {
     boolean leftOut = state.dispersed() && response.payload().isEmpty();
     if (block.header().payloadLength() > 0 && !leftOut && !state.keepsShares()) {
       state.hold(block.view(), block.header());
+    } else if (!leftOut
+        && state.tree.find(block.commitment()).filter(this::awaitsWholePayload).isPresent()) {
+      fetchedWhole = block.commitment();
+      fetcher.forgetIf((leaf, view) -> leaf.equals(fetchedWhole)); // The share may be missing too.
     }
     fetcher.forgetIf(this::isOfNoUse); // There is room for its parent.
     return true;
@@ -319,7 +363,8 @@ final class Synchronizer {
 
   /** Payloads that are dispersed are needed to vote and for nothing else. */
   private boolean isComplete(Entry entry) {
-    return entry.payloadHeld() || state.dispersed() && isCertified(entry);
+    return entry.payloadHeld() && !awaitsWholePayload(entry)
+        || state.dispersed() && isCertified(entry);
   }
 
   /** The end of an epoch proves that its block is certified, without the certificate. */

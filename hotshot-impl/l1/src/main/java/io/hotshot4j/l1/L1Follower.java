@@ -6,6 +6,8 @@ import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ProviderUrls;
 import io.hotshot4j.support.internal.l1.L1Client;
@@ -35,13 +37,18 @@ import org.slf4j.LoggerFactory;
  * transport, and {@link #start} it after the engine. Thread-safe.
  *
  * <p>A provider that is down or wrong only keeps this member from signing. It affects neither
- * consensus nor readiness; see {@link #status}.
+ * consensus nor readiness; see {@link #status}. With a DA committee, the follower waits for
+ * protocol version 3.
  */
 public final class L1Follower implements L1Source {
   private static final Logger LOG = LoggerFactory.getLogger(L1Follower.class);
 
   /** Nodes that do not follow L1 do not subscribe to it. A lost frame is sent in the next poll. */
   private static final Topic TOPIC = new Topic("l1-signatures");
+
+  private static final String NEEDS_VERSION =
+      "a network with a DA committee follows L1 only from protocol version 3 on; restart the"
+          + " members with --protocol-version 3, or NodeBuilder.protocolVersion(3)";
 
   private record Channel(Transport router, Mailbox mailbox) {}
 
@@ -105,8 +112,8 @@ public final class L1Follower implements L1Source {
    * inbox, up to 10 seconds, and goes on without them.
    *
    * @return what stops the thread; close it before the engine
-   * @throws IllegalStateException if no transport is wrapped, the network has a DA committee, or
-   *     the inbox is not one that this chain can follow
+   * @throws IllegalStateException if no transport is wrapped, or the inbox is not one that this
+   *     chain can follow
    */
   public AutoCloseable start(HotShotNode engine, CryptoSuite crypto) {
     Channel wrapped = channel;
@@ -114,11 +121,7 @@ public final class L1Follower implements L1Source {
       throw new IllegalStateException("wrap the engine's transport before starting the follower");
     }
     Genesis genesis = engine.epochs().latest().genesis();
-    if (genesis.availability().isDispersed()) {
-      throw new IllegalStateException(
-          "a network with a DA committee cannot follow L1, because its members vote without the"
-              + " payload; start the node without an inbox");
-    }
+
     L1Client l1 = SharedClient.open(providers);
     Provider rpc = new PacedProvider(l1, inbox, isPaced);
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge, needsBridge);
@@ -253,7 +256,13 @@ public final class L1Follower implements L1Source {
       if (!hasDecided) {
         return TICK;
       }
-      Committee committee = engine.epochs().latest().committee();
+      Membership epoch = engine.epochs().latest();
+      if (!L1Step.isPossibleIn(epoch)) {
+        run.fail(NEEDS_VERSION);
+        waits.warn(NEEDS_VERSION);
+        return TICK;
+      }
+      Committee committee = epoch.committee();
       Optional<L1Position> position = decided;
       // A node that catches up sees the position move all the time.
       boolean hurries = !position.equals(polled) && run.status(position).problem().isEmpty();

@@ -109,8 +109,12 @@ final class Signing {
 
   /** Reports a failure until the next poll succeeds. */
   void fail(Exception failure) {
+    fail(Problems.text(failure));
+  }
+
+  void fail(String cause) {
     signs = false;
-    problem = Optional.of(Problems.text(failure));
+    problem = Optional.of(cause);
   }
 
   /**

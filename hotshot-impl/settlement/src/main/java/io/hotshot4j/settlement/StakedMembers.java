@@ -48,11 +48,11 @@ import org.slf4j.LoggerFactory;
  * registered key, together with its {@link Members} and its follower, or use {@link
  * Ethereum.Builder#stakeTable}. Thread-safe.
  *
- * <p>The node does not start with a DA committee, or with a bridge and a table that is open or has
- * another light client. Until it has an L1 position, it also does not start with the table of
- * another network. It waits for the provider's answers about that, up to 5 seconds each, and goes
- * on without them. Later, these findings and an address without a table are {@linkplain #status
- * problems}. A provider that is down affects neither consensus nor readiness.
+ * <p>The node does not start with a bridge and a table that is open or has another light client.
+ * Until it has an L1 position, it also does not start with the table of another network. It waits
+ * for the provider's answers about that, up to 5 seconds each, and goes on without them. Later,
+ * these findings and an address without a table are {@linkplain #status problems}. A provider that
+ * is down affects neither consensus nor readiness.
  */
 public final class StakedMembers implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(StakedMembers.class);
@@ -107,10 +107,7 @@ public final class StakedMembers implements NodeExtension {
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport transport) {
-    if (run.genesis().availability().isDispersed()) {
-      throw new NodeException(
-          "a network with a DA committee cannot follow L1; start the node without a stake table");
-    }
+
     follower.restrictBridge(reader::objectionTo);
     SeatChannel wrapped = new SeatChannel(transport);
     channel = wrapped;

@@ -91,9 +91,20 @@ public enum ChainFormat {
         : header.end().isEmpty() && membersData(header).isEmpty();
   }
 
+  /** Returns whether a header has the mark of rule W3, which {@link L1Delivery} validates. */
+  boolean announcesEntry(BlockHeader header) {
+    return this == BLOCK_TREE
+        && header.end().isEmpty()
+        && L1Position.announcesEntry(header.application());
+  }
+
   /** Returns the data of changes in a header. Contracts need an ending one to start with it. */
   Bytes membersData(BlockHeader header) {
     Bytes all = header.application();
+    if (announcesEntry(header)) {
+      int start = L1Position.PREFIX_BYTES + 1;
+      return all.slice(start, all.length() - start);
+    }
     if (this != GENERAL) {
       return header.end().isPresent() ? all : L1Position.afterPrefix(all);
     }

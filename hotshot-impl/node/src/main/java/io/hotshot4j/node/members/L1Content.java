@@ -57,7 +57,11 @@ record L1Content(List<Transaction> transactions) {
    * out, because the copy decides it.
    */
   BuildContext rest(BuildContext block) {
-    int count = block.maxTransactions() - transactions.size();
+    return rest(block, block.maxTransactions() - transactions.size());
+  }
+
+  /** Returns the context for a rest of at most so many transactions. */
+  BuildContext rest(BuildContext block, int count) {
     int bytes = block.maxPayloadBytes() - bytes();
     List<Transaction> pending = new ArrayList<>();
     int free = bytes - FRAMING;

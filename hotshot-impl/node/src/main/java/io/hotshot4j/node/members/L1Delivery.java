@@ -96,11 +96,19 @@ final class L1Delivery {
 
   /** Plans a block. One that ends its epoch has no entry, and its position is in the ending. */
   Plan plan(BuildContext context, MembersState parent, boolean ends) {
-    Optional<L1Entry> entry = source.flatMap(step(parent, ends)::choose);
+    boolean mayHaveEntry =
+        context.maxTransactions() > 0 && L1Step.isPossibleIn(parent.membership());
+    Optional<L1Entry> entry =
+        source.filter(any -> mayHaveEntry).flatMap(step(parent, ends)::choose);
     L1Content content = entry.map(L1Content::of).orElse(L1Content.NONE);
     if (entry.isPresent() && !fits(entry.get(), content, context)) {
       entry = Optional.empty();
       content = L1Content.NONE;
+    }
+    if (entry.isPresent() && genesis.availability().isDispersed()) {
+      // Every member fetches this payload before it votes, so it has nothing else.
+      return new Plan(
+          content.rest(context, 0), content, entry.get().batch().position().announcingPrefix());
     }
     Optional<L1Position> position = L1Step.after(entry, parent.position());
     return new Plan(
@@ -143,14 +151,33 @@ final class L1Delivery {
     if (named.isEmpty() && parent.position().isEmpty()) {
       return Optional.empty();
     }
-    if (payload == null || genesis.availability().isDispersed()) {
-      return Optional.of("a network with a DA committee cannot follow L1");
+    if (!L1Step.isPossibleIn(parent.membership())) {
+      return Optional.of("a network with a DA committee needs protocol version 3 to follow L1");
     }
-    List<Transaction> entries = payload.transactions().stream().filter(L1Entry::isIn).toList();
-    if (entries.isEmpty()) {
+    boolean isDispersed = genesis.availability().isDispersed();
+    boolean announces = ChainFormat.BLOCK_TREE.announcesEntry(block.header());
+    if (!isDispersed && (announces || payload == null)) {
+      return Optional.of(
+          "without a DA committee, only the payload shows whether a block has an L1 entry");
+    }
+    boolean hasEntry =
+        isDispersed
+            ? announces
+            : payload != null && payload.transactions().stream().anyMatch(L1Entry::isIn);
+    if (!hasEntry) {
       return isFallback || named.equals(parent.position())
           ? Optional.empty()
           : Optional.of("a block without an L1 entry must name its parent's L1 position");
+    }
+    // By W2, the voters of a block that comes without its payload have validated the entry.
+    return payload == null ? Optional.empty() : objectionToEntry(block, payload, parent, named);
+  }
+
+  private Optional<String> objectionToEntry(
+      Block block, Payload payload, MembersState parent, Optional<L1Position> named) {
+    List<Transaction> entries = payload.transactions().stream().filter(L1Entry::isIn).toList();
+    if (entries.isEmpty()) {
+      return Optional.of("the header announces an L1 entry, but the payload has none");
     }
     L1Step step = step(parent, block.header().end().isPresent());
     Optional<String> excess = L1Step.objectionToCount(entries.size(), step.endsEpoch());

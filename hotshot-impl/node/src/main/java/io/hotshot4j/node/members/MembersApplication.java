@@ -12,6 +12,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
@@ -175,7 +176,27 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
             context.maxPayloadBytes(),
             context.timeLeft());
     L1Delivery.Plan plan = l1.plan(whole, parent, stamp.end().isPresent());
-    return inner.build(plan.rest(), stamp).thenApply(draft -> plan.complete(withPart(draft, part)));
+    boolean mustBeEmpty = stamp.end().isPresent() && parent.membership().hasSettlementTree();
+    return inner
+        .build(plan.rest(), stamp)
+        .thenApply(
+            draft -> plan.complete(withPart(mustBeEmpty ? emptied(draft, whole) : draft, part)));
+  }
+
+  /**
+   * Keeps rule W1 for an application that ignores the limit of 0 transactions. The engine's own
+   * substitute would lack the next addresses, so the epoch could never end.
+   */
+  private BlockDraft emptied(BlockDraft draft, BuildContext context) {
+    if (draft.payload().transactions().isEmpty()) {
+      return draft;
+    }
+    // The block tree does not depend on the payload. The engine corrects a repeated state.
+    Hash state =
+        host.format() == ChainFormat.BLOCK_TREE
+            ? draft.stateCommitment()
+            : context.parentState().commitment();
+    return new BlockDraft(Payload.EMPTY, state, Bytes.EMPTY);
   }
 
   private BlockDraft withPart(BlockDraft draft, Bytes part) {
@@ -209,6 +230,12 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   public final CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
     return validate(
         block, null, parentState, false, parent -> dispersed().validateHeader(block, parent));
+  }
+
+  @Override
+  public final boolean needsPayload(BlockHeader header) {
+    return host.format().announcesEntry(header)
+        || inner instanceof DispersedApplication && dispersed().needsPayload(header);
   }
 
   /** The members come first, because the application's stage may end on another thread. */
@@ -261,6 +288,12 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     Optional<String> objection = l1.objectionTo(block, payload, parent, isFallback, named);
     if (objection.isPresent()) {
       throw ChangeException.invalid(objection.get());
+    }
+    if (payload != null
+        && host.format().announcesEntry(block.header())
+        && !effective(payload).equals(payload)) {
+      throw ChangeException.invalid(
+          "the application would discard transactions of a block with an L1 entry");
     }
     return after.at(named);
   }

@@ -111,13 +111,14 @@ public final class Proposal {
           "the next committee tolerates fewer faults: %d failed members instead of %d"
               .formatted(after, before));
     }
-    if (!genesis.availability().isDispersed()) {
-      if (current.ethereum().canSign() && !roster.ethereum().canSign()) {
-        warnings.add(
-            "the next members with an Ethereum address are not a quorum, so contracts on L1 would"
-                + " stop following this network permanently; use entries from 'keygen --member'");
-      }
-    } else if (!keepers(roster.committee()).containsAll(keepers(current.committee()))) {
+
+    if (current.ethereum().canSign() && !roster.ethereum().canSign()) {
+      warnings.add(
+          "the next members with an Ethereum address are not a quorum, so contracts on L1 would"
+              + " stop following this network permanently; use entries from 'keygen --member'");
+    }
+    if (genesis.availability().isDispersed()
+        && !keepers(roster.committee()).containsAll(keepers(current.committee()))) {
       warnings.add(
           "members leave the DA committee: keep them running until the others have every payload");
     }

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.runtime.internal.apply.Execution;
 import io.hotshot4j.runtime.internal.apply.HeadersFirst;
+import io.hotshot4j.runtime.internal.apply.PayloadNeed;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.disperse.Inventory;
@@ -63,6 +64,7 @@ record DispersedMode(
     Execution execution =
         new HeadersFirst(
             application,
+            new PayloadNeed(application, node.epochs().history()),
             retrieval::want,
             retrieves,
             pool.unseen()::isOnlySearched,

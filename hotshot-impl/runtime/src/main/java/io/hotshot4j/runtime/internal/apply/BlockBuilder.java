@@ -35,9 +35,10 @@ import org.jspecify.annotations.Nullable;
  * commitment, although the block may change the state. The builder corrects such a header with the
  * commitment that {@code validate} returns.
  *
- * <p>While {@link PayloadAttempts} allows no payload, a draft with transactions is replaced by that
- * empty block, with the end of the epoch if one is due. Nothing of the draft is kept, because its
- * state commitment and header may depend on its payload in ways that validation cannot check.
+ * <p>While {@link PayloadAttempts} or rule W1 allows no payload, a draft with transactions is
+ * replaced by that empty block, with the end of the epoch if one is due. Nothing of the draft is
+ * kept, because its state commitment and header may depend on its payload in ways that validation
+ * cannot check.
  */
 final class BlockBuilder {
   /** After a build has held the lane past its deadline, so many have their empty block ready. */
@@ -135,7 +136,7 @@ final class BlockBuilder {
       long began = scheduling.nanoTime();
       Optional<NextEpoch> end = epochs.endToPropose(membership.epoch(), parent.reference());
       int maxPayloadBytes = maker.maxPayloadBytes(end);
-      boolean allowsPayload = attempts.allowsPayload(end.isPresent());
+      boolean allowsPayload = !mustBeEmpty(end) && attempts.allowsPayload(end.isPresent());
       int maxTransactions = allowsPayload ? genesis.maxTransactions() : 0;
       screening.ifPresent(
           it -> Priorities.sort(context.pool(), it, maxTransactions, maxPayloadBytes));
@@ -176,6 +177,11 @@ final class BlockBuilder {
       guardedBuilds = heldLane ? GUARDED_BUILDS : Math.max(0, guardedBuilds - 1);
     }
 
+    /** Rule W1. */
+    private boolean mustBeEmpty(Optional<NextEpoch> end) {
+      return end.isPresent() && membership.hasSettlementTree();
+    }
+
     /** Validation runs the application's hooks, so it waits until the empty block is needed. */
     private void prepareEmpty(BlockHeader empty, States.State parent) {
       long generation = reads.generation();
@@ -213,7 +219,8 @@ final class BlockBuilder {
         answerEmpty();
         return;
       }
-      uncorrected = changes.needsCorrection(header) ? null : asBuilt;
+      boolean isInvalid = mustBeEmpty(end) && header.payloadLength() > 0;
+      uncorrected = isInvalid || changes.needsCorrection(header) ? null : asBuilt;
       Consumer<BlockHeader> propose =
           right ->
               answer.accept(
@@ -226,10 +233,12 @@ final class BlockBuilder {
       context
           .trouble()
           .accept(
-              "the block for view %s has transactions although the DA committee may have no quorum;"
-                      .formatted(effect.view())
+              "the block for view %s has transactions although %s;"
+                      .formatted(
+                          effect.view(),
+                          isInvalid ? "it ends the epoch" : "the DA committee may have no quorum")
                   + " make build return an empty payload when maxTransactions is 0");
-      substituteOr(parent, proposeDraft);
+      substituteOr(parent, isInvalid ? this::answerEmpty : proposeDraft);
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
@@ -16,6 +18,7 @@ import java.util.function.Predicate;
 /**
  * Payloads are dispersed: the application gets headers, and payloads as they come.
  *
+ * @param needsPayload whether a vote for a block requires the validation of its payload
  * @param retrieval fetches the payload of a block that was applied without
  * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
  * @param onlySearched whether a retrieved payload is kept from the application
@@ -24,6 +27,7 @@ import java.util.function.Predicate;
  */
 public record HeadersFirst(
     DispersedApplication application,
+    Predicate<Block> needsPayload,
     Consumer<BlockHeight> retrieval,
     boolean retrievesAll,
     Predicate<BlockHeight> onlySearched,
@@ -34,6 +38,19 @@ public record HeadersFirst(
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {
     return application.validateHeader(block, parentState);
+  }
+
+  @Override
+  public CompletionStage<Verdict> validateForVote(
+      Block block, Payload payload, StateRef parentState, VoteContext vote) {
+    if (!needsPayload.test(block)) {
+      return validate(block, payload, parentState);
+    }
+    // The empty payload stands for one that is not held. Any other has been checked on arrival.
+    return payload.encoded().length() == block.header().payloadLength()
+        ? application.validateForVote(new ProposedBlock(block, payload, parentState), vote)
+        : CompletableFuture.failedStage(
+            new IllegalStateException("its payload is no longer in memory"));
   }
 
   @Override

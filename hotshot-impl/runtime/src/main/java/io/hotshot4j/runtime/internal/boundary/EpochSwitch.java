@@ -20,6 +20,7 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.runtime.internal.apply.PayloadNeed;
 import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -118,6 +119,7 @@ public final class EpochSwitch implements EpochSink {
             components.pacing().spacing(),
             components.pacing().trailingBlock());
     components.application().validationSpread().ifPresent(replica::limitValidationSpread);
+    replica.requirePayloads(new PayloadNeed(components.application(), node.epochs().history()));
     return replica;
   }
 

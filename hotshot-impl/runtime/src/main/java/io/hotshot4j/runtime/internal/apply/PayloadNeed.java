@@ -1,0 +1,27 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.EpochHistory;
+import java.util.function.Predicate;
+
+/**
+ * Selects the blocks whose dispersed payload a member validates before it votes (W2). Any thread.
+ */
+public record PayloadNeed(Application application, EpochHistory epochs)
+    implements Predicate<Block> {
+  @Override
+  public boolean test(Block block) {
+    if (!(application instanceof DispersedApplication dispersed)
+        || !epochs.membership(block.leaf().epoch()).orElseThrow().hasSettlementTree()) {
+      return false;
+    }
+    try {
+      return dispersed.needsPayload(block.header());
+    } catch (RuntimeException e) {
+      // Failure policy: a leader's malformed header must neither stop this node nor avoid W2.
+      return true;
+    }
+  }
+}
