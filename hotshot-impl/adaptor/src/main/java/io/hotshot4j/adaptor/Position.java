@@ -16,6 +16,10 @@ import java.util.Optional;
 public record Position(Hash genesis, long namespace, long height, Optional<Checkpoint> checkpoint) {
   /** Checks that the height is not negative. */
   public Position {
+    requireHeight(height);
+  }
+
+  static void requireHeight(long height) {
     if (height < 0) {
       throw new IllegalArgumentException("a height must be 0 or above, not " + height);
     }

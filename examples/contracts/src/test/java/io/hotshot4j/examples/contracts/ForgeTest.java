@@ -47,6 +47,10 @@ class ForgeTest {
         () -> assertIsCommitted("StakeTable", PUBLISHED),
         () -> assertIsCommitted("Balances", Path.of("src/test/vectors")),
         () -> assertIsCommitted("Rollup", COMMITTED),
+        () ->
+            assertIsCommitted(
+                "Rollup",
+                Path.of("../../hotshot-impl/adaptor/src/main/resources/io/hotshot4j/adaptor")),
         () -> assertIsCommitted("ExecutionBlocks", COMMITTED));
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor;
 
+import io.hotshot4j.adaptor.internal.writer.Phases;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.seats.TableSettings;
@@ -8,6 +9,7 @@ import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
+import io.hotshot4j.examples.l2adaptor.feed.RollupNode;
 import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.examples.l2adaptor.rpc.Backend;
@@ -34,6 +36,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +59,24 @@ public final class Adaptor implements AutoCloseable {
    * @throws IllegalArgumentException with a message for the operator if a component cannot start
    */
   public Adaptor(AdaptorSettings settings, Optional<Checkpoint> checkpoint) {
+    this(settings, checkpoint, AnvilNode::new);
+  }
+
+  /**
+   * Starts an adaptor that feeds this node instead of anvil. Reads, such as those of nonces and
+   * balances, go to {@link AdaptorSettings#rollup}, which must serve the node's state. A rollup
+   * that needs no JSON-RPC uses {@link io.hotshot4j.adaptor.Adaptor}.
+   *
+   * @throws IllegalArgumentException with a message for the operator if a component cannot start
+   */
+  public Adaptor(AdaptorSettings settings, Optional<Checkpoint> checkpoint, RollupNode node) {
+    this(settings, checkpoint, any -> node);
+  }
+
+  private Adaptor(
+      AdaptorSettings settings,
+      Optional<Checkpoint> checkpoint,
+      Function<JsonRpc, RollupNode> node) {
     try {
       Hash genesis =
           KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers());
@@ -80,7 +101,7 @@ public final class Adaptor implements AutoCloseable {
       RollupId id = new RollupId(genesis, namespace, rules.chainId(), firstHeight, contract);
       Optional<Terms> opening =
           contract.isPresent() ? Optional.empty() : Optional.of(settings.opening());
-      Feed feed = new Feed(hotshot, id, rules, new AnvilNode(rollup), opening, settings.storage());
+      Feed feed = new Feed(hotshot, id, rules, node.apply(rollup), opening, settings.storage());
       Outbox outbox =
           parts.add(Outbox.open(Hotshot.of(hotshot, namespace), rollup, feed, settings.storage()));
       parts.add(feed).start(outbox);
@@ -93,7 +114,9 @@ public final class Adaptor implements AutoCloseable {
         L1Client client = l1.orElseThrow();
         Payer payer = Payer.of(settings.key().orElseThrow());
         LightClientCalls calls =
-            calls(client, hotshot, () -> KnownNetwork.all(settings.sequencers(), seats));
+            parts.add(
+                Phases.calls(
+                    client, hotshot, () -> KnownNetwork.all(settings.sequencers(), seats)));
         BatchWriter started =
             RollupPhases.startWriter(
                 client, settings.writer().get(), payer, hotshot, id, feed, phase1.get(), calls);
@@ -160,13 +183,6 @@ public final class Adaptor implements AutoCloseable {
       throw new IllegalArgumentException(
           "cannot get the chain id from " + rollup.server() + ": " + e.getMessage(), e);
     }
-  }
-
-  private LightClientCalls calls(L1Client l1, HotShotClient hotshot, Supplier<List<URI>> nodes) {
-    List<URI> shared = new SharedClient(l1);
-    return parts.add(
-        new LightClientCalls(
-            hotshot.genesis(), hotshot::epochs, hotshot::block, hotshot::auditPath, nodes, shared));
   }
 
   @Override

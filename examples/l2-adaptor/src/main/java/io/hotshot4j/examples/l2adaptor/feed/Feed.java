@@ -1,12 +1,12 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
+import io.hotshot4j.adaptor.internal.Namespace;
+import io.hotshot4j.adaptor.internal.feed.Follower;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.client.OrderedTransaction;
-import io.hotshot4j.client.UpgradeRequiredException;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.chain.Derivation;
 import io.hotshot4j.examples.l2adaptor.chain.Inputs;
@@ -16,9 +16,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.thread.Worker;
-import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,15 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Feed implements Progress, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
-  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
   private static final Duration NODE_CHECK = Duration.ofMillis(500);
-  private static final Duration HEIGHT_CHECK = Duration.ofSeconds(2);
-  private static final Duration TICK = Duration.ofMillis(100);
-
-  /** Only a newer release can go on. The adaptor keeps answering reads, and is not ready. */
-  private static final Duration UNTIL_UPGRADED = Duration.ofHours(1);
 
   /** How long to wait for old blocks before concluding that HotShot's nodes have pruned them. */
   private static final Duration HISTORY_PATIENCE = Duration.ofSeconds(20);
@@ -56,12 +46,11 @@ public final class Feed implements Progress, AutoCloseable {
   private final RollupNode node;
   private final Optional<Terms> opening;
   private final Pulse pulse = new Pulse(System.nanoTime());
-  private final Worker feeder = new Worker("rollup-feed", this::round, this::failed);
-  private final Worker ticker = new Worker("rollup-heartbeat", this::tick, this::tickFailed);
+  private final Follower follower;
   private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
   private volatile @Nullable FeedListener listener;
-  private volatile String nodeProblem = "the rollup node has not been contacted yet";
+
   private volatile Optional<Stage> stage = Optional.empty();
   private volatile Optional<EthereumAddress> unverifiedUpgrade = Optional.empty();
   private volatile boolean activating;
@@ -70,11 +59,6 @@ public final class Feed implements Progress, AutoCloseable {
   // Only the feeding thread uses these.
   private final RulesOneRange rulesOne;
   private long checkedAt;
-  private long warnedAt = System.nanoTime() - WARNING_INTERVAL.toNanos();
-  private boolean warned;
-
-  // Only the heartbeat thread uses this.
-  private long askedAt = System.nanoTime() - HEIGHT_CHECK.toNanos();
 
   /**
    * Creates a feed.
@@ -100,6 +84,9 @@ public final class Feed implements Progress, AutoCloseable {
     this.rules = rules;
     this.node = node;
     this.opening = opening;
+    this.follower =
+        new Follower(
+            Namespace.of(hotshot, id.namespace()), Scheduler.SYSTEM, this::round, this::tick);
   }
 
   /**
@@ -112,8 +99,7 @@ public final class Feed implements Progress, AutoCloseable {
       blocks.requireSetup(id.chainId());
     }
     this.listener = listener;
-    ticker.start();
-    feeder.start();
+    follower.start();
   }
 
   /**
@@ -133,8 +119,7 @@ public final class Feed implements Progress, AutoCloseable {
 
   @Override
   public String problem() {
-    String own = nodeProblem;
-    return own.isEmpty() ? pulse.problem(stage.isPresent(), System.nanoTime()) : own;
+    return follower.problem(stage.isPresent());
   }
 
   @Override
@@ -149,12 +134,12 @@ public final class Feed implements Progress, AutoCloseable {
 
   @Override
   public long reached() {
-    return pulse.reached();
+    return follower.reached();
   }
 
   @Override
   public long networkHeight() {
-    return pulse.networkHeight();
+    return follower.networkHeight();
   }
 
   @Override
@@ -182,9 +167,9 @@ public final class Feed implements Progress, AutoCloseable {
   }
 
   /** Feeds the node from its position until it loses blocks. */
-  private Duration round() throws InterruptedException {
+  private void round() throws InterruptedException {
     stage = Optional.empty();
-    pulse.reached(0);
+    follower.reached(0);
     ChainBuilder builder = new ChainBuilder(node, id.chainId(), new Reporter());
     try {
       Position last = persist(builder, builder::check);
@@ -198,19 +183,7 @@ public final class Feed implements Progress, AutoCloseable {
       }
     } catch (IOException e) {
       LOG.warn("the rollup node has lost blocks; feeding it again");
-    } catch (UpgradeRequiredException e) {
-      nodeProblem = "upgrade the adaptor: " + e.getMessage();
-      LOG.error("the feed has stopped; upgrade the adaptor: {}", e.getMessage());
-      return UNTIL_UPGRADED;
     }
-    return Duration.ZERO;
-  }
-
-  /** A defect of ours, or of what the rollup node says. */
-  private Duration failed(RuntimeException defect) {
-    LOG.error("feeding the rollup node failed", defect);
-    nodeProblem = "feeding the rollup node failed: " + defect;
-    return LONGEST_PAUSE;
   }
 
   /**
@@ -240,7 +213,7 @@ public final class Feed implements Progress, AutoCloseable {
                   .toList());
         } else if (node instanceof BlockNode
             && System.nanoTime() - heardAt > HISTORY_PATIENCE.toNanos()
-            && pulse.responding(System.nanoTime())) {
+            && follower.responding()) {
           LOG.info("HotShot's nodes do not serve height {}; going on under rules 1", next);
           derivation = new Derivation(id, rules, Stage.USED);
           verified = false;
@@ -259,30 +232,26 @@ public final class Feed implements Progress, AutoCloseable {
       throws IOException, InterruptedException {
     Derivation derivation = new Derivation(id, rules, before);
     FeedListener told = Objects.requireNonNull(listener);
-    pulse.reached(from);
-    // snippet:follow
-    try (NamespaceStream stream = hotshot.stream(id.namespace(), from)) {
-      while (!feeder.isClosed()) {
-        Optional<NamespaceBlocks> blocks = stream.next(stage.isPresent() ? NODE_CHECK : TICK);
-        if (blocks.isPresent()) {
-          execute(builder, derivation, blocks.get().transactions());
-          publish(derivation.stage(), blocks.get().until());
-          told.reached(blocks.get().until());
-        } else {
-          publish(derivation.stage(), pulse.reached());
-        }
-        if (certain) {
-          rulesOne.add(derivation, pulse.reached());
-        }
-        watch(builder);
-      }
-    }
-    // end:follow
+    follower.follow(
+        from,
+        blocks -> {
+          if (blocks.isPresent()) {
+            execute(builder, derivation, blocks.get().transactions());
+            publish(derivation.stage(), blocks.get().until());
+            told.reached(blocks.get().until());
+          } else {
+            publish(derivation.stage(), follower.reached());
+          }
+          if (certain) {
+            rulesOne.add(derivation, follower.reached());
+          }
+          watch(builder);
+        });
   }
 
   private void execute(ChainBuilder builder, Derivation derivation, List<OrderedTransaction> blocks)
       throws IOException, InterruptedException {
-    pulse.heard(System.nanoTime());
+
     for (Inputs inputs : derivation.read(blocks)) {
       persist(
           builder,
@@ -305,10 +274,10 @@ public final class Feed implements Progress, AutoCloseable {
 
   /** The stage comes first, so that it is never older than a height that was read before it. */
   private void publish(Stage now, long until) {
-    if (stage.isPresent() || pulse.caughtUp(until)) {
+    if (stage.isPresent() || follower.caughtUp(until)) {
       stage = Optional.of(now);
     }
-    pulse.reached(until);
+    follower.reached(until);
   }
 
   /** Notices a restarted node although there is nothing to execute. */
@@ -318,65 +287,20 @@ public final class Feed implements Progress, AutoCloseable {
     }
   }
 
-  private interface NodeCall<T> {
-    T call() throws IOException;
-  }
-
   /**
    * Repeats a call until it succeeds.
    *
    * @throws IOException only if the node has lost blocks
    */
-  private <T> T persist(ChainBuilder builder, NodeCall<T> call)
+  private <T> T persist(ChainBuilder builder, Follower.NodeCall<T> call)
       throws IOException, InterruptedException {
-    Backoff pauses = new Backoff(FIRST_PAUSE.toMillis(), LONGEST_PAUSE.toMillis());
-    while (true) {
-      try {
-        T result = call.call();
-        checkedAt = System.nanoTime();
-        nodeProblem = "";
-        if (warned) {
-          warned = false;
-          LOG.info("the rollup node is being fed again");
-        }
-        return result;
-      } catch (IOException e) {
-        if (feeder.isClosed()) {
-          throw new InterruptedException();
-        }
-        String reason =
-            Objects.requireNonNullElse(
-                e.getMessage(), "no connection (" + Problems.describe(e) + ")");
-        nodeProblem = "cannot feed the rollup node: " + reason;
-        if (builder.rewound()) {
-          throw e;
-        }
-        warn(reason);
-      }
-      Thread.sleep(pauses.next());
-    }
+    T result = follower.persist(call, builder::rewound);
+    checkedAt = System.nanoTime();
+    return result;
   }
 
-  private void warn(String reason) {
-    if (System.nanoTime() - warnedAt >= WARNING_INTERVAL.toNanos()) {
-      LOG.warn("cannot feed the rollup node, retrying: {}", reason);
-      warnedAt = System.nanoTime();
-      warned = true;
-    }
-  }
-
-  private Duration tick() {
-    try {
-      if (System.nanoTime() - askedAt >= HEIGHT_CHECK.toNanos()) {
-        askedAt = System.nanoTime();
-        pulse.heard(hotshot.height(), System.nanoTime());
-      }
-      due().ifPresent(message -> hotshot.submit(id.namespace(), message.encoded()));
-    } catch (ClientException e) {
-      // The client logs which nodes failed, and problem() tells if it lasts.
-      LOG.debug("HotShot did not take a request: {}", e.getMessage());
-    }
-    return TICK;
+  private void tick() {
+    due().ifPresent(message -> hotshot.submit(id.namespace(), message.encoded()));
   }
 
   private Optional<Message> due() {
@@ -391,11 +315,6 @@ public final class Feed implements Progress, AutoCloseable {
         .activation()
         .filter(any -> node instanceof BlockNode)
         .flatMap(since -> pulse.heartbeat(since.terms(), System.nanoTime()));
-  }
-
-  private Duration tickFailed(RuntimeException defect) {
-    LOG.error("submitting a heartbeat failed", defect);
-    return LONGEST_PAUSE;
   }
 
   private final class Reporter implements ChainBuilder.Observer {
@@ -415,7 +334,6 @@ public final class Feed implements Progress, AutoCloseable {
 
   @Override
   public void close() {
-    feeder.close();
-    ticker.close();
+    follower.close();
   }
 }

@@ -7,22 +7,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides when the feed asks HotShot for its height and what it submits, and whether it is keeping
- * up. Times are in nanoseconds of a monotonic clock. Thread-safe.
+ * Decides when the feed submits a heartbeat or an activation. Times are in nanoseconds of a
+ * monotonic clock. Thread-safe.
  */
 final class Pulse {
-  private static final Duration SILENCE = Duration.ofSeconds(15);
-  private static final Duration LAG = Duration.ofSeconds(10);
+
   private static final Duration ACTIVATION_RETRY = Duration.ofSeconds(2);
-
-  private long heardAt;
-  private long networkHeight = -1;
-  private long reached;
-
-  /** A decided height that the feed is on its way to, and when it was first seen. */
-  private long goal = -1;
-
-  private long goalSince;
 
   /** Identifies the namespace's last block. It is the same for all adaptors. */
   private long lastInputs;
@@ -32,32 +22,8 @@ final class Pulse {
   private long submissions;
 
   Pulse(long now) {
-    heardAt = now;
+
     quietSince = now;
-  }
-
-  /** Notes a node's claim about the height. */
-  synchronized void heard(long height, long now) {
-    heardAt = now;
-    networkHeight = height;
-    if (reached > goal) {
-      goalSince = now;
-    }
-    goal = reached > goal ? height : Math.min(goal, height);
-  }
-
-  /** Notes that verified blocks have arrived. */
-  synchronized void heard(long now) {
-    heardAt = now;
-  }
-
-  /** Notes that all blocks below a height have been executed. */
-  synchronized void reached(long height) {
-    reached = height;
-  }
-
-  synchronized long reached() {
-    return reached;
   }
 
   /** Notes that a block with something in the namespace has been executed. */
@@ -65,34 +31,6 @@ final class Pulse {
     lastInputs = (inputs.timeSeconds() << 32) ^ (inputs.height() << 8);
     quietSince = now;
     submissions = 0;
-  }
-
-  synchronized long networkHeight() {
-    return Math.max(0, Math.max(networkHeight, reached - 1));
-  }
-
-  /** Returns whether the blocks below a height include the highest that the feed has heard of. */
-  synchronized boolean caughtUp(long until) {
-    return networkHeight >= 0 && until > networkHeight;
-  }
-
-  /** Returns whether a HotShot node has responded lately. */
-  synchronized boolean responding(long now) {
-    return networkHeight >= 0 && now - heardAt <= SILENCE.toNanos();
-  }
-
-  /** Returns why HotShot's latest blocks may be missing, or an empty string. */
-  synchronized String problem(boolean hasCaughtUp, long now) {
-    if (now - heardAt > SILENCE.toNanos()) {
-      long seconds = Duration.ofNanos(now - heardAt).toSeconds();
-      return "no HotShot node has responded for " + seconds + " s";
-    }
-    if (networkHeight < 0) {
-      return "no HotShot node has responded yet";
-    }
-    return !hasCaughtUp || (reached <= goal && now - goalSince > LAG.toNanos())
-        ? "catching up with HotShot: at height " + reached + " of " + networkHeight()
-        : "";
   }
 
   /** Returns a heartbeat if the namespace has been quiet for the block time. */

@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
+import io.hotshot4j.adaptor.internal.outbox.Courier;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.chain.Message;
 import java.util.ArrayList;
@@ -9,18 +11,15 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /** An envelope on its way through HotShot. Guarded by its outbox. */
-final class Flight {
+final class Flight implements Courier.Parcel {
   /** The size of a bundle without transactions. */
   private static final int HEAD_BYTES = new Message.Bundle(0, List.of()).encoded().length();
 
   /** What an envelope adds to a single transaction, at most. */
   static final int OVERHEAD_BYTES = HEAD_BYTES + Integer.BYTES;
 
-  final Bytes envelope;
+  private final Bytes envelope;
   private final List<Waiting> members;
-
-  /** When HotShot was last given it, or asked about it. */
-  long lastTryNanos;
 
   private Flight(Bytes envelope, List<Waiting> members) {
     this.envelope = envelope;
@@ -68,6 +67,16 @@ final class Flight {
     Waiting head() {
       return run.get(index);
     }
+  }
+
+  @Override
+  public Bytes envelope() {
+    return envelope;
+  }
+
+  @Override
+  public List<Hash> pending() {
+    return outstanding().stream().map(member -> member.hash).toList();
   }
 
   /** Returns the transactions whose outcome is still unknown. */

@@ -1,10 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import io.hotshot4j.adaptor.internal.outbox.Courier;
+import io.hotshot4j.adaptor.internal.outbox.OutboxLog;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
-import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
@@ -21,17 +22,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,10 +49,10 @@ public final class Outbox implements FeedListener, AutoCloseable {
 
   private static final long TICK_MILLIS = 250;
 
-  /** After this, HotShot is asked about an envelope, and the rollup node about an account. */
+  /** After this, the rollup node is asked about an account. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** The pause after a failed submission, and the first one after a skip. */
+  /** The first pause after a skip. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Each skip doubles the pause, this often at most: every attempt costs space on L1. */
@@ -73,7 +73,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
   private final Hotshot hotshot;
   private final AccountState.Source rollup;
   private final Progress progress;
-  private final OutboxFile file;
+  private final OutboxLog<SignedTransaction> file;
   private final Host host;
   private volatile Consumer<SignedTransaction> onAccepted = transaction -> {};
 
@@ -86,17 +86,15 @@ public final class Outbox implements FeedListener, AutoCloseable {
   /** The accounts that may be ready, in the order in which they became so. */
   private final Set<EthereumAddress> ready = new LinkedHashSet<>();
 
-  private final Set<Flight> flights = new LinkedHashSet<>();
-  private boolean sending;
-  private long pausedUntilNanos;
+  private final Courier<Flight> courier;
   private long salt;
-  private long fedUntil;
+
   private long executions;
 
   /** Opens an outbox, which resumes any transactions that are stored in {@code directory}. */
   public static Outbox open(
       Hotshot hotshot, JsonRpc rollup, Progress progress, Optional<Path> directory) {
-    OutboxFile file = OutboxFile.open(directory);
+    OutboxLog<SignedTransaction> file = OutboxFile.open(directory);
     // One thread each for submitting, checking and syncing, since any of them may block.
     ScheduledExecutorService threads =
         Executors.newScheduledThreadPool(3, task -> new Thread(task, "rollup-outbox"));
@@ -118,7 +116,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
       Hotshot hotshot,
       AccountState.Source rollup,
       Progress progress,
-      OutboxFile file,
+      OutboxLog<SignedTransaction> file,
       Pool.Limits limits,
       Host host) {
     this.hotshot = hotshot;
@@ -128,7 +126,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
     this.host = host;
     this.pool = new Pool(limits, file);
     this.salt = host.firstSalt();
-    this.pausedUntilNanos = now();
+    this.courier = new Courier<>(hotshot, new Packer(), this, host.sender(), host.nanoClock());
     this.quietUntilNanos = now();
     for (SignedTransaction stored : file.read()) {
       Waiting waiting = new Waiting(stored, now());
@@ -255,13 +253,12 @@ public final class Outbox implements FeedListener, AutoCloseable {
 
   @Override
   public synchronized void reached(long height) {
-    fedUntil = height;
-    send();
+    courier.reached(height);
   }
 
   private void changed(EthereumAddress address) {
     if (markIfReady(address)) {
-      send();
+      courier.send();
     }
   }
 
@@ -273,62 +270,31 @@ public final class Outbox implements FeedListener, AutoCloseable {
     return isReady;
   }
 
-  private void send() {
-    if (sending || ready.isEmpty() || now() - pausedUntilNanos < 0) {
-      return;
-    }
-    sending = true;
-    try {
-      host.sender().execute(this::submitAll);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("shutting down; {} transactions remain in the outbox", pool.size());
-    }
-  }
-
   // ---------------------------------------------------------------- submitting
 
-  /** Whatever becomes ready during one wave shares the next. */
-  private void submitAll() {
-    for (Wave wave = nextWave(); !wave.isEmpty(); wave = nextWave()) {
-      failed(wave.submit(hotshot));
+  private final class Packer implements Courier.Source<Flight> {
+    @Override
+    public boolean mayHaveMore() {
+      return !ready.isEmpty();
     }
-  }
 
-  private synchronized void failed(Map<Flight, Throwable> failures) {
-    if (failures.isEmpty()) {
-      return;
-    }
-    List<Waiting> left = new ArrayList<>();
-    failures.keySet().forEach(flight -> left.addAll(recall(flight)));
-    Throwable first = failures.values().iterator().next();
-    LOG.warn("cannot submit {}, will retry: {}", describe(left), first.getMessage());
-    pausedUntilNanos = now() + RETRY_NANOS;
-  }
-
-  private static String describe(List<Waiting> some) {
-    return some.size() == 1 ? some.get(0).hash.toString() : some.size() + " transactions";
-  }
-
-  private Wave nextWave() {
-    // Outside the lock, which the feed takes too.
-    Optional<Stage> stage = progress.stage();
-    if (stage.equals(Optional.of(Stage.NEW)) && hasReady() && progress.activate()) {
-      stage = Optional.empty();
-    }
-    synchronized (this) {
-      Wave wave = new Wave();
-      // Packing makes an account unready, so it is in one envelope at most.
-      while (now() - pausedUntilNanos >= 0 && !wave.isFull()) {
-        Optional<Flight> next = stage.flatMap(this::pack);
-        if (next.isEmpty()) {
-          break;
-        }
-        next.get().lastTryNanos = now();
-        flights.add(next.get());
-        wave.add(next.get());
+    @Override
+    public Supplier<Optional<Flight>> wave() {
+      Optional<Stage> stage = progress.stage();
+      if (stage.equals(Optional.of(Stage.NEW)) && hasReady() && progress.activate()) {
+        return Optional::empty;
       }
-      sending = !wave.isEmpty();
-      return wave;
+      // Packing makes an account unready, so it is in one envelope at most.
+      return () -> stage.flatMap(Outbox.this::pack);
+    }
+
+    @Override
+    public void recall(Flight flight, boolean wasDecided) {
+      for (Waiting waiting : flight.outstanding()) {
+        waiting.flight = null;
+        waiting.ordered |= wasDecided;
+        markIfReady(waiting.transaction.sender());
+      }
     }
   }
 
@@ -364,17 +330,6 @@ public final class Outbox implements FeedListener, AutoCloseable {
     return accounts;
   }
 
-  /** Gives up an envelope, and returns its transactions that need another. */
-  private List<Waiting> recall(Flight flight) {
-    List<Waiting> left = flight.outstanding();
-    flights.remove(flight);
-    for (Waiting waiting : left) {
-      waiting.flight = null;
-      markIfReady(waiting.transaction.sender());
-    }
-    return left;
-  }
-
   // ---------------------------------------------------------------- checking
 
   /** Expires what is too old, and asks about what takes too long. */
@@ -384,7 +339,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
       // Until the feed has caught up, the rollup node may have any earlier state.
       if (progress.stage().isPresent()) {
         checkAccounts();
-        checkFlights();
+        courier.check();
       }
     } catch (ClientException e) {
       LOG.debug("cannot check pending transactions: {}", e.getMessage());
@@ -397,10 +352,10 @@ public final class Outbox implements FeedListener, AutoCloseable {
   }
 
   private synchronized void tidy() {
-    flights.removeIf(flight -> flight.outstanding().isEmpty());
+
     pool.expire(now());
     pool.compact();
-    send();
+    courier.tidy();
   }
 
   /** The feed reports nothing of what was executed before a restart, or during a node failure. */
@@ -436,42 +391,6 @@ public final class Outbox implements FeedListener, AutoCloseable {
         .ifPresent(first -> first.held = false);
     changed(address);
     notifyAll();
-  }
-
-  private synchronized List<Flight> overdueFlights() {
-    long now = now();
-    List<Flight> overdue =
-        flights.stream()
-            .filter(it -> now - it.lastTryNanos >= PATIENCE_NANOS && !it.outstanding().isEmpty())
-            .sorted(Comparator.comparingLong(flight -> flight.lastTryNanos - now))
-            .limit(MAX_QUESTIONS)
-            .toList();
-    overdue.forEach(flight -> flight.lastTryNanos = now);
-    return overdue;
-  }
-
-  private void checkFlights() {
-    Wave again = new Wave();
-    try {
-      for (Flight flight : overdueFlights()) {
-        TransactionStatus status = hotshot.status(flight.envelope);
-        if (status.isDecided()) {
-          decided(flight, status.height());
-        } else {
-          again.add(flight); // The node that took it may have lost it.
-        }
-      }
-    } finally {
-      failed(again.submit(hotshot));
-    }
-  }
-
-  /** If the feed is past an envelope and said nothing, it was decided before it was sent here. */
-  private synchronized void decided(Flight flight, long height) {
-    if (height < fedUntil) {
-      recall(flight).forEach(waiting -> waiting.ordered = true);
-      send();
-    }
   }
 
   @Override

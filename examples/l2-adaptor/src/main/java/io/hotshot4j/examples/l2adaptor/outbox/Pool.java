@@ -2,6 +2,7 @@ package io.hotshot4j.examples.l2adaptor.outbox;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.hotshot4j.adaptor.internal.outbox.OutboxLog;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
@@ -39,7 +40,7 @@ final class Pool {
   }
 
   private final Limits limits;
-  private final OutboxFile file;
+  private final OutboxLog<SignedTransaction> file;
   private final Map<EthereumAddress, Account> accounts = new HashMap<>();
   private final Map<Hash, Waiting> all = new HashMap<>();
   private long bytes;
@@ -48,7 +49,7 @@ final class Pool {
   private final Cache<EthereumAddress, Long> nonces =
       CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(REMEMBERED_NONCES).build();
 
-  Pool(Limits limits, OutboxFile file) {
+  Pool(Limits limits, OutboxLog<SignedTransaction> file) {
     this.limits = limits;
     this.file = file;
   }

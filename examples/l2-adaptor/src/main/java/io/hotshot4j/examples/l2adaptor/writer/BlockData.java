@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
+import io.hotshot4j.adaptor.internal.writer.Records;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -23,8 +24,6 @@ final class BlockData {
   /** The first byte. Data of release 2 begins with a length, whose first byte is 0. */
   private static final int FORMAT = 1;
 
-  private static final int HEADER = 1 + Integer.BYTES;
-
   private BlockData() {}
 
   /** Returns a block's parts; none if it has neither a transaction nor the activation. */
@@ -38,12 +37,7 @@ final class BlockData {
     for (Inputs.Entry entry : inputs.transactions()) {
       body.i32(entry.position().index()).bytes(entry.transaction().encoded());
     }
-    Bytes data = new CanonicalWriter(1024).u8(FORMAT).bytes(body.toBytes()).toBytes();
-    List<Bytes> parts = new ArrayList<>();
-    for (int from = 0; from < data.length(); from += ForcedParts.MAX_BYTES) {
-      parts.add(data.slice(from, Math.min(ForcedParts.MAX_BYTES, data.length() - from)));
-    }
-    return parts;
+    return Records.cut(FORMAT, body.toBytes());
   }
 
   /** Returns a block's parts for a contract of release 2: whole transactions and nothing else. */
@@ -53,7 +47,7 @@ final class BlockData {
     int length = 0;
     for (Inputs.Entry entry : inputs.transactions()) {
       Bytes raw = entry.transaction().encoded();
-      if (length + Integer.BYTES + raw.length() > ForcedParts.MAX_BYTES) {
+      if (length + Integer.BYTES + raw.length() > Records.PART_BYTES) {
         parts.add(part.toBytes());
         part = new CanonicalWriter(1024);
         length = 0;
@@ -71,9 +65,7 @@ final class BlockData {
   static final class Reader {
     private final Rules rules;
     private Optional<Terms> terms = Optional.empty();
-    private CanonicalWriter joined = new CanonicalWriter(1024);
-    private long missing;
-    private long height;
+    private final Records records = new Records(FORMAT);
 
     Reader(Rules rules) {
       this.rules = rules;
@@ -81,34 +73,11 @@ final class BlockData {
 
     /** Takes the next part, and returns its block if the part completes it. */
     Optional<Inputs> add(long height, Bytes part) throws DecodeException {
-      if (missing > 0 && height != this.height) {
-        throw new DecodeException("the last part of block " + this.height + " is missing");
-      }
-      this.height = height;
-      Bytes content = missing > 0 ? part : begin(part);
-      missing -= content.length();
-      if (missing < 0) {
-        throw new DecodeException("it is longer than its header says");
-      }
-      joined.raw(content);
-      return missing > 0 ? Optional.empty() : Optional.of(decode(joined.toBytes()));
+      Optional<Bytes> body = records.add(height, part);
+      return body.isEmpty() ? Optional.empty() : Optional.of(decode(height, body.get()));
     }
 
-    private Bytes begin(Bytes part) throws DecodeException {
-      CanonicalReader header = new CanonicalReader(part);
-      int format = header.u8();
-      if (format != FORMAT) {
-        throw new DecodeException(
-            format == 0
-                ? "an adaptor of release 2 wrote it, without the block's time"
-                : "it has format " + format + "; this release reads format " + FORMAT);
-      }
-      missing = Integer.toUnsignedLong(header.i32());
-      joined = new CanonicalWriter(1024);
-      return part.slice(HEADER, part.length() - HEADER);
-    }
-
-    private Inputs decode(Bytes body) throws DecodeException {
+    private Inputs decode(long height, Bytes body) throws DecodeException {
       CanonicalReader reader = new CanonicalReader(body);
       long time = reader.counter("the time");
       int activates = reader.u8();

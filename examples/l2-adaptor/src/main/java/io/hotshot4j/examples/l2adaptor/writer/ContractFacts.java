@@ -1,12 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
+import io.hotshot4j.adaptor.internal.writer.Identity;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -19,34 +17,14 @@ import java.util.Optional;
  */
 public record ContractFacts(
     EthereumAddress address, long namespace, Optional<Hash> genesis, Optional<Long> firstHeight) {
-  private static final String FIRST_HEIGHT = "firstHeight()";
-  private static final String PUSH4 = "63";
-
-  /**
-   * Reads a contract. Its code shows which functions it has, because a failed call does not: that
-   * may be the provider's fault.
-   */
+  /** Reads a contract. */
   public static ContractFacts read(Rpc provider, EthereumAddress address) throws IOException {
-    String code =
-        provider.call("eth_getCode", address.toString(), "latest").text().toLowerCase(Locale.ROOT);
-    if (!has(code, "sequencedUntil()")) {
-      throw new IOException(
-          provider.server()
-              + " has no rollup contract at "
-              + address
-              + "; set --rollup-address to the 'rollup' address that 'l2-adaptor deploy' printed, on the same L1");
-    }
-    Contract rollup = new Contract(provider, address);
-    long namespace = rollup.read("namespace()", 1).asReadOnlyBuffer().getLong(Hash.LENGTH - 8);
-    if (has(code, FIRST_HEIGHT)) {
-      long firstHeight = rollup.number(FIRST_HEIGHT);
-      return new ContractFacts(address, namespace, genesis(rollup), Optional.of(firstHeight));
-    }
-    Optional<Hash> genesis = Optional.empty();
-    if (operator(rollup).isEmpty()) {
-      genesis = genesis(new Contract(provider, rollup.address("lightClient()")));
-    }
-    return new ContractFacts(address, namespace, genesis, Optional.empty());
+    Identity found =
+        Identity.read(
+            provider,
+            address,
+            "set --rollup-address to the 'rollup' address that 'l2-adaptor deploy' printed, on the same L1");
+    return new ContractFacts(address, found.namespace(), found.genesis(), found.firstHeight());
   }
 
   /** Returns whether this is a contract of release 2 (c486f2dc). */
@@ -57,19 +35,5 @@ public record ContractFacts(
   /** Returns the first height. Release 2 read a namespace from height 1, whatever the contract. */
   public long start() {
     return firstHeight.orElse(1L);
-  }
-
-  /** Returns a rollup contract's operator; empty in phase 2. */
-  static Optional<EthereumAddress> operator(Contract rollup) throws IOException {
-    return Optional.of(rollup.address("operator()"))
-        .filter(operator -> !operator.equals(EthereumAddress.ZERO));
-  }
-
-  private static boolean has(String code, String function) {
-    return code.contains(PUSH4 + AbiWriter.selector(function).toHex());
-  }
-
-  private static Optional<Hash> genesis(Contract contract) throws IOException {
-    return Optional.of(contract.hash("genesis()"));
   }
 }

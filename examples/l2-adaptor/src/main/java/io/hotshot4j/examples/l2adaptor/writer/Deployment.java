@@ -1,12 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
+import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.l1.Payment;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -29,16 +27,10 @@ public record Deployment(L1Contracts contracts) {
   public EthereumAddress rollup(
       long namespace, EthereumAddress lightClient, long firstHeight, Hash genesis)
       throws IOException, InterruptedException {
-    EthereumAddress none = EthereumAddress.ZERO;
-    EthereumAddress operator =
-        lightClient.equals(none) ? EthereumAddress.parse(contracts.payer()) : none;
-    AbiWriter arguments =
-        new AbiWriter()
-            .number(namespace)
-            .address(lightClient)
-            .address(operator)
-            .number(firstHeight)
-            .word(genesis);
-    return EthereumAddress.parse(contracts.deploy(Payment.creation(Contracts.rollup(), arguments)));
+    return EthereumAddress.parse(
+        lightClient.equals(EthereumAddress.ZERO)
+            ? RollupContract.deployOperated(contracts, genesis, namespace, firstHeight)
+            : RollupContract.deploy(
+                contracts, genesis, namespace, firstHeight, lightClient.toString()));
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
+import io.hotshot4j.adaptor.internal.writer.Identity;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -15,7 +16,7 @@ public record OperatorRole(Contract contract, boolean isFixed) {
   public static OperatorRole of(Rpc provider, EthereumAddress rollup) throws IOException {
     boolean isFixed = ContractFacts.read(provider, rollup).isOfRelease2();
     Contract contract = new Contract(provider, rollup);
-    if (ContractFacts.operator(contract).isEmpty()) {
+    if (Identity.operator(contract).isEmpty()) {
       throw new IOException(rollup + " is a phase 2 contract: it has no operator");
     }
     return new OperatorRole(contract, isFixed);

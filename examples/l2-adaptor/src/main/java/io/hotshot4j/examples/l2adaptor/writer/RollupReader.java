@@ -1,13 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import io.hotshot4j.client.ClientException;
+import io.hotshot4j.adaptor.internal.writer.CursorReader;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
-import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
-import io.hotshot4j.support.internal.l1.FinalizedValue;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** Reads how far a rollup contract is written in L1's finalized block. */
@@ -19,40 +16,16 @@ public final class RollupReader implements FinalityPoller.Reader {
     int of(long height) throws IOException, InterruptedException;
   }
 
-  private final EthereumAddress address;
-  private final Parts parts;
-  private final FinalizedValue<Cursor> finalized = new FinalizedValue<>();
-
-  /** Read again after a failure. */
-  private Optional<Boolean> phase1 = Optional.empty();
+  private final CursorReader reader;
 
   /** Creates a reader for the contract at an address. */
   public RollupReader(EthereumAddress address, Parts parts) {
-    this.address = address;
-    this.parts = parts;
+    reader = new CursorReader(address, parts::of);
   }
 
   @Override
   public void read(Rpc provider, long known, LongConsumer found)
       throws IOException, InterruptedException {
-    Contract rollup = new Contract(provider, address);
-    boolean operated =
-        phase1.isPresent() ? phase1.get() : ContractFacts.operator(rollup).isPresent();
-    phase1 = Optional.empty();
-    Cursor cursor =
-        finalized
-            .read(provider, block -> Optional.of(Cursor.read(rollup, operated, block)))
-            .orElse(Cursor.NONE);
-    found.accept(cursor.height());
-    try {
-      if (cursor.height() >= known
-          && cursor.parts() > 0
-          && cursor.parts() >= parts.of(cursor.height())) {
-        found.accept(cursor.height() + 1);
-      }
-    } catch (ClientException e) {
-      throw new IOException(e.getMessage(), e);
-    }
-    phase1 = Optional.of(operated);
+    reader.read(provider, known, found);
   }
 }

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** When heartbeats are due, and when the feed counts as out of date. */
+/** When heartbeats are due. */
 class PulseTest {
   private static final Terms TERMS = new Terms(EthereumAddress.ZERO, 2);
 
@@ -45,33 +44,6 @@ class PulseTest {
       distinct.add(pulse.heartbeat(TERMS, at(2 * i)).orElseThrow());
     }
     assertEquals(10, distinct.size());
-  }
-
-  @Test
-  void silenceIsAProblem() {
-    assertEquals("no HotShot node has responded yet", pulse.problem(false, 0));
-    pulse.reached(6);
-    pulse.heard(5, at(1));
-    assertEquals("", pulse.problem(true, at(16)));
-    assertEquals("no HotShot node has responded for 16 s", pulse.problem(true, at(17)));
-    pulse.heard(at(17));
-    assertEquals("", pulse.problem(true, at(17)));
-  }
-
-  @Test
-  void onlyALastingLagIsAProblem() {
-    assertFalse(pulse.caughtUp(6));
-    pulse.heard(5, 0);
-    assertFalse(pulse.caughtUp(5));
-    assertTrue(pulse.caughtUp(6));
-    assertEquals("catching up with HotShot: at height 0 of 5", pulse.problem(false, 0));
-    for (int second = 1; second < 30; second++) {
-      pulse.reached(5 + second);
-      pulse.heard(6 + second, at(second));
-      assertEquals("", pulse.problem(true, at(second)));
-    }
-    pulse.heard(50, at(45));
-    assertEquals("catching up with HotShot: at height 34 of 50", pulse.problem(true, at(45)));
   }
 
   private static long at(int seconds) {

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.adaptor.internal.writer.Backlog;
+import io.hotshot4j.adaptor.internal.writer.StateBatches;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
@@ -25,7 +27,6 @@ import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.l2adaptor.Envelope;
-import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.SignedStates;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
@@ -244,7 +245,7 @@ class EpochEndsTest {
         };
     return new StateBatches(
         () -> height,
-        new Backlog(source, id, new Rules(Wallet.CHAIN), () -> Optional.of(Stage.USED)),
+        new Backlog(source, new ValidTransactions(id, () -> Optional.of(Stage.USED))),
         new LightClientCalls(
                 genesis,
                 this::fetchEpochs,

@@ -8,12 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.adaptor.internal.writer.Backlog;
+import io.hotshot4j.adaptor.internal.writer.StateBatches;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.examples.l2adaptor.Envelope;
-import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Message;
@@ -93,7 +94,7 @@ class WriterRoundsTest {
             List.of(new JsonRpc(l1.url(), PATIENCE)), time());
     Sender sender = Sender.writer(client, Payer.of(KEY), PATIENCE, 50 * GWEI, 2 * GAS_LIMIT);
     RollupId id = new RollupId(HASH, Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(ROLLUP));
-    Backlog backlog = new Backlog(this::read, id, new Rules(Wallet.CHAIN), () -> stage);
+    Backlog backlog = new Backlog(this::read, new ValidTransactions(id, () -> stage));
     return new BatchWriter(
         client,
         ROLLUP,

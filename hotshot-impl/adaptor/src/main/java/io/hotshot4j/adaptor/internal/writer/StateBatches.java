@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.l2adaptor.writer;
+package io.hotshot4j.adaptor.internal.writer;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -7,6 +7,7 @@ import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Batches;
+import io.hotshot4j.support.internal.l1.Batches.Batch;
 import io.hotshot4j.support.internal.l1.Contract;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,14 +19,15 @@ import java.util.function.LongSupplier;
  * no rollup transaction, states go only to the light client, to keep its escape hatch closed. The
  * ends of epochs come first, whether or not there is a batch.
  */
-record StateBatches(
+public record StateBatches(
     LongSupplier hotshotHeight, Backlog backlog, Updates updates, Duration maxStateAge)
     implements Batches {
   private static final String SEQUENCE =
       "sequence((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)";
 
   /** See {@link io.hotshot4j.settlement.LightClientCalls#update}. */
-  interface Updates {
+  public interface Updates {
+    /** Returns the next call of {@code update}, if one is due. */
     Optional<Bytes> towards(String lightClient, long height)
         throws IOException, InterruptedException;
   }

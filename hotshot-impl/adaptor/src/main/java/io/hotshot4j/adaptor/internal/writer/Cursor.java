@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.l2adaptor.writer;
+package io.hotshot4j.adaptor.internal.writer;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;

@@ -1,7 +1,6 @@
-package io.hotshot4j.examples.l2adaptor.writer;
+package io.hotshot4j.adaptor.internal.writer;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,7 @@ final class ForcedParts {
   private static final String FORCE = "forceBatches(uint64,uint32,(uint64,uint32,bytes)[])";
 
   /** The contract's bound on transactions, which has room for the longest one. */
-  static final int MAX_BYTES = Rules.MAX_BYTES + 4;
+  static final int MAX_BYTES = Records.PART_BYTES;
 
   /**
    * Most data of the call. Nodes take no transaction above 128 KiB, and a short part is longer in a

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.l2adaptor.outbox;
+package io.hotshot4j.adaptor.internal.outbox;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,17 +9,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** Envelopes that are submitted at once, and so share requests. One thread. */
-final class Wave {
+final class Wave<F extends Courier.Parcel> {
   // These limit how long the outbox is locked to fill a wave.
   static final int MAX_ENVELOPES = 256;
   private static final int MAX_BYTES = 4 << 20;
 
-  private final List<Flight> flights = new ArrayList<>();
+  private final List<F> flights = new ArrayList<>();
   private long bytes;
 
-  void add(Flight flight) {
+  void add(F flight) {
     flights.add(flight);
-    bytes += flight.envelope.length();
+    bytes += flight.envelope().length();
   }
 
   boolean isEmpty() {
@@ -31,16 +31,16 @@ final class Wave {
   }
 
   /** Submits all envelopes, waits for the results, and returns those that failed with the cause. */
-  Map<Flight, Throwable> submit(Hotshot hotshot) {
+  Map<F, Throwable> submit(Submitter hotshot) {
     List<CompletableFuture<?>> results = new ArrayList<>();
-    for (Flight flight : flights) {
+    for (F flight : flights) {
       try {
-        results.add(hotshot.submitAsync(flight.envelope));
+        results.add(hotshot.submitAsync(flight.envelope()));
       } catch (RuntimeException e) {
         results.add(CompletableFuture.failedFuture(e));
       }
     }
-    Map<Flight, Throwable> failures = new LinkedHashMap<>();
+    Map<F, Throwable> failures = new LinkedHashMap<>();
     for (int i = 0; i < flights.size(); i++) {
       try {
         results.get(i).get();

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.l2adaptor.writer;
+package io.hotshot4j.adaptor.internal.writer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,0 +1,352 @@
+package io.hotshot4j.adaptor;
+
+import io.hotshot4j.adaptor.internal.Namespace;
+import io.hotshot4j.adaptor.internal.feed.Follower;
+import io.hotshot4j.adaptor.internal.feed.NodeFeed;
+import io.hotshot4j.adaptor.internal.outbox.OpaqueOutbox;
+import io.hotshot4j.adaptor.internal.outbox.Submitter;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.client.ClientException;
+import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.file.DirectoryLock;
+import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects a {@link RollupNode} to a HotShot network, whose nodes it does not trust. It gives the
+ * rollup node each verified transaction of its namespace once and in order, submits transactions,
+ * and posts batches to L1. It runs on its own threads until it is closed. Thread-safe.
+ */
+public final class Adaptor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Adaptor.class);
+  private static final Duration TICK = Duration.ofMillis(250);
+  private static final Duration AFTER_DEFECT = Duration.ofSeconds(5);
+
+  private final Resources parts;
+  private final OpaqueOutbox outbox;
+  private final NodeFeed feed;
+  private final Optional<ContractLink> contract;
+
+  private Adaptor(Builder settings, Resources parts) throws IOException {
+    this.parts = parts;
+    Hash genesis = settings.genesis;
+    long namespace = settings.namespace;
+    if (settings.storage.isPresent()) {
+      parts.add(lock(settings.storage.get()));
+    }
+    Optional<Position> position = settings.node.position();
+    position.ifPresent(it -> NodeFeed.requireOwn(it, genesis, namespace));
+    HotShotClient hotshot = settings.connect(parts, position.flatMap(Position::checkpoint));
+    contract =
+        settings
+            .writer()
+            .map(
+                it ->
+                    new ContractLink(
+                        parts.add(L1Client.open(settings.providers)),
+                        it,
+                        hotshot,
+                        namespace,
+                        settings.firstHeight));
+    long given = settings.firstHeight.orElse(1L);
+    Follower.NodeCall<Long> firstHeight =
+        contract.isPresent() ? contract.get()::firstHeight : () -> given;
+    if (position.isEmpty()) {
+      firstHeight.call();
+    }
+
+    ExecutorService sender =
+        Executors.newSingleThreadExecutor(task -> new Thread(task, "rollup-submit"));
+    outbox =
+        parts.add(
+            new OpaqueOutbox(
+                Submitter.of(hotshot, namespace),
+                genesis,
+                namespace,
+                settings.storage,
+                sender,
+                System::nanoTime));
+    parts.add(
+        () -> {
+          sender.shutdownNow();
+          sender.awaitTermination(10, TimeUnit.SECONDS);
+        });
+    feed =
+        new NodeFeed(
+            Namespace.of(hotshot, namespace),
+            settings.node,
+            firstHeight,
+            height -> new Position(genesis, namespace, height, hotshot.checkpoint()),
+            outbox::decided,
+            Scheduler.SYSTEM);
+    parts.add(new Worker("rollup-outbox", this::tick, Adaptor::tickFailed)).start();
+    contract.ifPresent(link -> link.start(parts, settings.payer, settings.allNodes()));
+    parts.add(feed).follower().start();
+  }
+
+  /**
+   * Returns a builder.
+   *
+   * @param genesis the network's genesis hash, from a source that you trust
+   * @param nodes API URLs of HotShot nodes, in the order in which to try them
+   * @param namespace the rollup's namespace, an unsigned number
+   */
+  public static Builder builder(Hash genesis, List<URI> nodes, long namespace, RollupNode node) {
+    return new Builder(genesis, nodes, namespace, node);
+  }
+
+  private static DirectoryLock lock(Path directory) throws IOException {
+    DurableFiles.createDirectories(directory);
+    return DirectoryLock.tryLock(directory, "outbox.lock")
+        .orElseThrow(() -> new IOException("another adaptor is using " + directory));
+  }
+
+  private Duration tick() {
+    outbox.tick(feed.hasCaughtUp());
+    return TICK;
+  }
+
+  private static Duration tickFailed(RuntimeException defect) {
+    LOG.error("checking pending transactions failed", defect);
+    return AFTER_DEFECT;
+  }
+
+  /**
+   * Accepts a transaction, and submits it until it is decided. With {@link Builder#storage} it is
+   * on disk when this method returns; concurrent calls share a sync.
+   *
+   * <p>Transactions may be decided in another order, and after a failover more than once. Equal
+   * bytes count as one transaction while HotShot remembers them. So give each one a nonce.
+   *
+   * @return the hash with which the rollup node will get it
+   * @throws IOException if the outbox is full, or cannot be written; in the second case the
+   *     transaction may still be decided
+   * @throws IllegalArgumentException if it exceeds 512 KiB, or the network's block size
+   * @throws IllegalStateException if the adaptor is closed
+   */
+  public Hash submit(Bytes transaction) throws IOException {
+    return outbox.add(transaction);
+  }
+
+  /** Returns the current status. It sends no request. */
+  public AdaptorStatus status() {
+    Optional<String> problem = reason(parts.isClosed() ? "the adaptor is closed" : feed.problem());
+    return new AdaptorStatus(
+        feed.follower().reached(),
+        feed.follower().networkHeight(),
+        contract.map(ContractLink::finalizedUntil).orElse(0L),
+        outbox.size(),
+        problem,
+        reason(outbox.problem()),
+        contract.map(ContractLink::problem).flatMap(Adaptor::reason));
+  }
+
+  private static Optional<String> reason(String text) {
+    return Optional.of(text).filter(it -> !it.isEmpty());
+  }
+
+  /**
+   * Stops the adaptor and waits for its threads. A running call to the rollup node is interrupted
+   * only after 10 seconds. Pending transactions stay in the storage directory.
+   */
+  @Override
+  public void close() {
+    parts.close();
+  }
+
+  /** The settings of an adaptor. Not thread-safe. */
+  public static final class Builder {
+    private final Hash genesis;
+    private final List<URI> nodes;
+    private final long namespace;
+    private final RollupNode node;
+    private Supplier<List<URI>> further = List::of;
+    private UnaryOperator<HotShotClient> client = UnaryOperator.identity();
+    private Optional<Path> storage = Optional.empty();
+    private Optional<Long> firstHeight = Optional.empty();
+    private Optional<EthereumAddress> contract = Optional.empty();
+    private List<URI> providers = List.of();
+    private Optional<Payer> payer = Optional.empty();
+    private Optional<EthereumAddress> inbox = Optional.empty();
+    private Duration interval = Duration.ofMinutes(1);
+    private Optional<Duration> maxStateAge = Optional.empty();
+    private long gasPerDay = WriterSettings.GAS_PER_DAY;
+    private long maxGasPrice = WriterSettings.MAX_GAS_PRICE;
+
+    private Builder(Hash genesis, List<URI> nodes, long namespace, RollupNode node) {
+      this.genesis = Objects.requireNonNull(genesis);
+      this.nodes = List.copyOf(nodes);
+      this.namespace = namespace;
+      this.node = Objects.requireNonNull(node);
+      require(!nodes.isEmpty(), "an adaptor needs the URL of at least one HotShot node");
+    }
+
+    /** Keeps pending transactions in this directory. By default they are only in memory. */
+    public Builder storage(Path directory) {
+      storage = Optional.of(directory);
+      return this;
+    }
+
+    /** Sets the rollup's first HotShot block. The default is the contract's, or else 1. */
+    public Builder firstHeight(long height) {
+      Position.requireHeight(height);
+      firstHeight = Optional.of(height);
+      return this;
+    }
+
+    /**
+     * Configures the client, for example with a token or a checkpoint. If the rollup node's
+     * position has a later checkpoint, that one is used.
+     */
+    public Builder client(UnaryOperator<HotShotClient> settings) {
+      client = Objects.requireNonNull(settings);
+      return this;
+    }
+
+    /**
+     * Adds a changing list of nodes, as for {@link HotShotClient#withFurtherNodes}. The writer also
+     * asks them for signatures.
+     */
+    public Builder furtherNodes(Supplier<List<URI>> nodes) {
+      further = Objects.requireNonNull(nodes);
+      return this;
+    }
+
+    /**
+     * Follows the rollup's {@linkplain RollupContract contract} through these JSON-RPC URLs of L1.
+     */
+    public Builder contract(String address, List<URI> providers) {
+      require(!providers.isEmpty(), "a contract needs the URL of at least one L1 provider");
+      this.contract = Optional.of(EthereumAddress.parse(address));
+      this.providers = List.copyOf(providers);
+      return this;
+    }
+
+    /**
+     * Posts batches to the contract. In phase 1, the payer must be its operator. In phase 2, the
+     * nodes must include members with more than two thirds of the stake.
+     *
+     * @param secret a private key in hex, or a mnemonic, whose first account is used
+     */
+    public Builder payer(String secret) {
+      payer = Optional.of(Payer.of(secret));
+      return this;
+    }
+
+    /** Makes the writer also confirm the deliveries of the network's inbox. */
+    public Builder inbox(String address) {
+      inbox = Optional.of(EthereumAddress.parse(address));
+      return this;
+    }
+
+    /** Sets the time between batches, and between reads of the contract (default 1 minute). */
+    public Builder interval(Duration time) {
+      require(time.toMillis() > 0, "the interval must be at least 1 ms, not " + time);
+      interval = time;
+      return this;
+    }
+
+    /**
+     * Sets the age at which an idle rollup's light client gets a new state; zero for never. The
+     * default is five intervals.
+     */
+    public Builder maxStateAge(Duration age) {
+      require(!age.isNegative(), "the age must be zero or more, not " + age);
+      maxStateAge = Optional.of(age);
+      return this;
+    }
+
+    /** Limits the gas that the writer uses in 24 hours (default 500,000,000). */
+    public Builder gasPerDay(long gas) {
+      require(gas > 0, "the gas per day must be at least 1, not " + gas);
+      gasPerDay = gas;
+      return this;
+    }
+
+    /** Limits the gas price, in wei (default 500 gwei). Above it, batches wait. */
+    public Builder maxGasPrice(long wei) {
+      require(wei > 0, "the gas price must be at least 1 wei, not " + wei);
+      maxGasPrice = wei;
+      return this;
+    }
+
+    /**
+     * Starts an adaptor. Later failures are retried, and shown by {@link Adaptor#status}.
+     *
+     * @throws IOException if no node has the genesis, if the directory or the position cannot be
+     *     used, or if the rollup node is new and the contract is unreadable or another rollup's
+     * @throws IllegalArgumentException if the position or the directory belongs to another rollup,
+     *     or a setting lacks one that it needs
+     */
+    public Adaptor start() throws IOException {
+      require(payer.isEmpty() || contract.isPresent(), "a payer needs a contract to write to");
+      require(inbox.isEmpty() || payer.isPresent(), "confirming an inbox needs a payer");
+      Resources parts = new Resources(e -> LOG.warn("closing failed", e));
+      try {
+        return new Adaptor(this, parts);
+      } catch (IOException | RuntimeException e) {
+        // Failure policy: a failed start leaves no thread or lock behind.
+        parts.close();
+        throw e;
+      }
+    }
+
+    private HotShotClient connect(Resources parts, Optional<Checkpoint> stored) throws IOException {
+      // Fixed nodes would get the token, so only the first client has the further ones among them.
+      try (HotShotClient first = HotShotClient.connect(genesis, allNodes().get())) {
+        HotShotClient own =
+            client.apply(
+                parts.add(HotShotClient.of(first.genesis(), nodes)).withFurtherNodes(further));
+        long given = own.checkpoint().map(it -> it.height().value()).orElse(-1L);
+        return stored
+            .filter(it -> it.height().value() > given)
+            .map(own::withCheckpoint)
+            .orElse(own);
+      } catch (ClientException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
+
+    private Supplier<List<URI>> allNodes() {
+      Supplier<List<URI>> more = further;
+      return () -> Stream.concat(nodes.stream(), more.get().stream()).distinct().toList();
+    }
+
+    private Optional<WriterSettings> writer() {
+      Duration age = maxStateAge.orElse(interval.multipliedBy(5));
+      return contract.map(
+          at ->
+              new WriterSettings(
+                  at, interval, WriterSettings.PATIENCE, gasPerDay, maxGasPrice, age, inbox));
+    }
+
+    private static void require(boolean condition, String message) {
+      if (!condition) {
+        throw new IllegalArgumentException(message);
+      }
+    }
+  }
+}

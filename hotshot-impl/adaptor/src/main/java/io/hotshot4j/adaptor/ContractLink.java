@@ -1,0 +1,147 @@
+package io.hotshot4j.adaptor;
+
+import io.hotshot4j.adaptor.internal.Namespace;
+import io.hotshot4j.adaptor.internal.writer.Backlog;
+import io.hotshot4j.adaptor.internal.writer.CursorReader;
+import io.hotshot4j.adaptor.internal.writer.Identity;
+import io.hotshot4j.adaptor.internal.writer.OpaqueData;
+import io.hotshot4j.adaptor.internal.writer.Phases;
+import io.hotshot4j.adaptor.internal.writer.StateBatches;
+import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.settlement.LightClientCalls;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Batches;
+import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** An adaptor's use of its contract. Nothing is read or written until that proves to be its own. */
+final class ContractLink {
+  private final L1Client l1;
+  private final WriterSettings settings;
+  private final HotShotClient hotshot;
+  private final long namespace;
+  private final Optional<Long> expectedHeight;
+  private final FinalityPoller poller;
+  private volatile Optional<Long> firstHeight = Optional.empty();
+  private volatile Optional<BatchWriter> writer = Optional.empty();
+
+  ContractLink(
+      L1Client l1,
+      WriterSettings settings,
+      HotShotClient hotshot,
+      long namespace,
+      Optional<Long> expectedHeight) {
+    this.l1 = l1;
+    this.settings = settings;
+    this.hotshot = hotshot;
+    this.namespace = namespace;
+    this.expectedHeight = expectedHeight;
+    CursorReader reader =
+        new CursorReader(
+            settings.contract(), OpaqueData.batches(Namespace.of(hotshot, namespace))::parts);
+    poller =
+        new FinalityPoller(
+            l1,
+            Optional.of(settings.interval()),
+            (provider, known, found) -> {
+              firstHeight();
+              reader.read(provider, known, found);
+            });
+  }
+
+  /** Reads a contract. At least one provider must answer, and all that do must agree. */
+  static Identity identify(L1Client l1, EthereumAddress address) throws IOException {
+    Set<Identity> answers = new HashSet<>();
+    List<String> problems = new ArrayList<>();
+    for (Rpc provider : l1.patientProviders()) {
+      try {
+        answers.add(Identity.read(provider, address, "check the address and the provider's chain"));
+      } catch (IOException e) {
+        problems.add(Problems.text(e));
+      }
+    }
+    if (answers.size() != 1) {
+      throw new IOException(
+          answers.isEmpty()
+              ? "cannot read the rollup contract: " + String.join("; ", problems)
+              : "the L1 providers describe different contracts at " + address);
+    }
+    Identity identity = answers.iterator().next();
+    if (identity.firstHeight().isEmpty()) {
+      throw new IOException(
+          address + " was deployed with release 2, for an EVM rollup: deploy a new contract");
+    }
+    return identity;
+  }
+
+  /** Returns the rollup's first height. The first successful call checks the contract. */
+  long firstHeight() throws IOException {
+    if (firstHeight.isEmpty()) {
+      Identity found = identify(l1, settings.contract());
+      Identity own =
+          new Identity(
+              settings.contract(),
+              namespace,
+              Optional.of(hotshot.genesis().hash()),
+              expectedHeight.or(found::firstHeight));
+      if (!found.equals(own)) {
+        throw new IOException(
+            "the contract %s is for %s, but this adaptor for %s"
+                .formatted(found.address(), describe(found), describe(own)));
+      }
+      firstHeight = found.firstHeight();
+    }
+    return firstHeight.orElseThrow();
+  }
+
+  private static String describe(Identity rollup) {
+    return "namespace %s of network %s from height %d"
+        .formatted(
+            Long.toUnsignedString(rollup.namespace()),
+            rollup.genesis().orElseThrow(),
+            rollup.firstHeight().orElseThrow());
+  }
+
+  /** Starts the poller and, with a payer, the writer. */
+  void start(Resources parts, Optional<Payer> payer, Supplier<List<URI>> nodes) {
+    if (payer.isPresent()) {
+      Namespace source = Namespace.of(hotshot, namespace);
+      LightClientCalls calls = parts.add(Phases.calls(l1, hotshot, nodes));
+      Backlog backlog = new Backlog(Backlog.of(source), () -> Backlog.Filter.ALL);
+      Batches states =
+          new StateBatches(source::height, backlog, calls::update, settings.maxStateAge());
+      Phases phases = new Phases(payer.get(), checked(OpaqueData.batches(source)), checked(states));
+      writer = Optional.of(parts.add(Phases.startWriter(l1, settings, payer.get(), phases, calls)));
+    }
+    parts.add(poller).start();
+  }
+
+  private Batches checked(Batches batches) {
+    return contract -> {
+      firstHeight();
+      return batches.next(contract);
+    };
+  }
+
+  long finalizedUntil() {
+    return poller.finalizedUntil();
+  }
+
+  String problem() {
+    return writer.map(BatchWriter::problem).filter(it -> !it.isEmpty()).orElseGet(poller::problem);
+  }
+}

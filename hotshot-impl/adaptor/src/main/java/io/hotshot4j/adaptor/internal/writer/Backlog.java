@@ -1,0 +1,113 @@
+package io.hotshot4j.adaptor.internal.writer;
+
+import io.hotshot4j.adaptor.internal.Namespace;
+import io.hotshot4j.client.NamespaceBlocks;
+import io.hotshot4j.client.OrderedTransaction;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Finds out whether a range of HotShot blocks has a rollup transaction. It remembers one range that
+ * has none. That is a fact about HotShot, so it stays true when L1 is reorganised. Not thread-safe.
+ */
+public final class Backlog {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** The rollup's namespace. */
+  @FunctionalInterface
+  public interface Source {
+    /** Passes on the blocks from this height, in order, until {@code more} returns false. */
+    void read(long from, Predicate<NamespaceBlocks> more) throws IOException, InterruptedException;
+  }
+
+  /** Decides what counts as a rollup transaction. Equal filters decide alike. */
+  @FunctionalInterface
+  public interface Filter {
+    /** Counts everything in the namespace. */
+    Filter ALL = () -> any -> true;
+
+    /** Returns a test that is given the entries of a range in order. */
+    Predicate<OrderedTransaction> begin();
+  }
+
+  /** Signals that no node serves a block, usually because all have pruned it. */
+  static final class Unavailable extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Unavailable(long height) {
+      super("no HotShot node returns block " + height + "; it may have been pruned");
+    }
+  }
+
+  private final Source source;
+  private final Supplier<Filter> filter;
+
+  /** The filter when the range was begun. */
+  private Filter assumed = Filter.ALL;
+
+  private Predicate<OrderedTransaction> counts = assumed.begin();
+  private long emptyFrom;
+  private long emptyUntil;
+
+  /** Whether the block at {@link #emptyUntil} is known to have a transaction. */
+  private boolean found;
+
+  /** Creates a backlog, which reads its range again whenever the filter changes. */
+  public Backlog(Source source, Supplier<Filter> filter) {
+    this.source = source;
+    this.filter = filter;
+  }
+
+  /** Reads a namespace from a network. */
+  public static Source of(Namespace namespace) {
+    return (from, more) -> {
+      try (Namespace.Reader stream = namespace.read(from)) {
+        NamespaceBlocks blocks = new NamespaceBlocks(from, from, List.of());
+        do {
+          long next = blocks.until();
+          blocks = stream.next(TIMEOUT).orElseThrow(() -> new Unavailable(next));
+        } while (more.test(blocks));
+      }
+    };
+  }
+
+  /** Returns whether a block from {@code from} up to but excluding {@code until} may have one. */
+  boolean hasTransaction(long from, long until) throws IOException, InterruptedException {
+    if (from >= until) {
+      return false;
+    }
+    Filter current = filter.get();
+    if (from < emptyFrom || from > emptyUntil || !current.equals(assumed)) {
+      assumed = current;
+      counts = current.begin();
+      emptyFrom = from;
+      emptyUntil = from;
+      found = false;
+    }
+    if (!found && emptyUntil < until) {
+      try {
+        source.read(emptyUntil, blocks -> extend(blocks) && emptyUntil < until);
+      } catch (Unavailable e) {
+        // A needless commitment only costs gas, and moves the contract past the pruned blocks.
+        return true;
+      }
+    }
+    return emptyUntil < until;
+  }
+
+  /** Stops at the first block with a transaction, since checking signatures is expensive. */
+  private boolean extend(NamespaceBlocks blocks) {
+    for (OrderedTransaction envelope : blocks.transactions()) {
+      if (counts.test(envelope)) {
+        emptyUntil = envelope.height();
+        found = true;
+        return false;
+      }
+    }
+    emptyUntil = blocks.until();
+    return true;
+  }
+}

@@ -1,0 +1,97 @@
+package io.hotshot4j.adaptor.internal.writer;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.client.ClientException;
+import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.settlement.LightClientCalls;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.BatchWriter;
+import io.hotshot4j.support.internal.l1.Batches;
+import io.hotshot4j.support.internal.l1.Batches.Batch;
+import io.hotshot4j.support.internal.l1.ConfirmCalls;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.l1.Destination;
+import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.SharedClient;
+import io.hotshot4j.support.internal.l1.WriterSettings;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A rollup contract, which takes the batches of phase 1 if it has an operator. */
+public final class Phases implements Destination {
+  private final Payer payer;
+  private final Batches phase1;
+  private final Batches phase2;
+  private Optional<EthereumAddress> operator = Optional.empty();
+
+  /** Creates a destination that asks the contract for its phase. */
+  public Phases(Payer payer, Batches phase1, Batches phase2) {
+    this.payer = payer;
+    this.phase1 = phase1;
+    this.phase2 = phase2;
+  }
+
+  /** Returns the builder of calls for a client's network. The caller closes it. */
+  public static LightClientCalls calls(
+      L1Client l1, HotShotClient hotshot, Supplier<List<URI>> nodes) {
+    return new LightClientCalls(
+        hotshot.genesis(),
+        hotshot::epochs,
+        hotshot::block,
+        hotshot::auditPath,
+        nodes,
+        new SharedClient(l1));
+  }
+
+  /** Starts a rollup's writer. */
+  public static BatchWriter startWriter(
+      L1Client l1,
+      WriterSettings settings,
+      Payer payer,
+      Destination phases,
+      LightClientCalls calls) {
+    BatchWriter writer = settings.writer(l1, payer, phases);
+    settings.inbox().ifPresent(inbox -> writer.confirming(new Confirms(inbox, calls)));
+    return writer.start();
+  }
+
+  private record Confirms(EthereumAddress inbox, LightClientCalls calls) implements ConfirmCalls {
+    @Override
+    public Optional<Bytes> next(Rpc provider) throws IOException {
+      try {
+        return calls.confirm(inbox.toString());
+      } catch (ClientException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
+  }
+
+  @Override
+  public long writtenUntil(Contract rollup) throws IOException {
+    operator = Identity.operator(rollup);
+    return Cursor.read(rollup, operator.isPresent(), "latest").height();
+  }
+
+  @Override
+  public long heightOf(Batch batch) throws IOException {
+    return operator.isPresent() ? 0 : batch.stateHeight();
+  }
+
+  @Override
+  public Optional<Batch> next(Contract rollup) throws IOException, InterruptedException {
+    EthereumAddress account = payer.key(rollup.provider()).address();
+    if (operator.isPresent() && !operator.get().equals(account)) {
+      throw new IOException("the contract's operator is " + operator.get() + ", not " + account);
+    }
+    try {
+      return (operator.isPresent() ? phase1 : phase2).next(rollup);
+    } catch (ClientException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}
