@@ -118,7 +118,12 @@ public final class SampleChain {
 
   /** The next block, after which the same members use protocol version 2. */
   public DecidedBlock upgrading() {
-    return end(2, committees.get(committees.size() - 1), Bytes.EMPTY);
+    return upgrading(2);
+  }
+
+  /** The same for any version. */
+  public DecidedBlock upgrading(int version) {
+    return end(version, committees.get(committees.size() - 1), Bytes.EMPTY);
   }
 
   private DecidedBlock end(

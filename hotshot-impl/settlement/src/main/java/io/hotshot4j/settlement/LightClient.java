@@ -139,6 +139,7 @@ public final class LightClient implements AutoCloseable {
       throws IOException, InterruptedException {
     OwnChain chain = node.exchange().requireRunning().chain();
     Membership current = chain.epochs().latest();
+    Committees.requireStates(current);
     Hash committee = Committees.hashOf(chain.committee(current.epoch()), current.epoch());
     return deploy(provider, payer, current, committee);
   }
@@ -291,7 +292,7 @@ public final class LightClient implements AutoCloseable {
      * Close the result before the node. Do not wait for the node to be ready first: after a forced
      * rejoin, it is held until this has found the latest state in its chain.
      *
-     * @throws IllegalStateException if the node has not started, or its network has a DA committee
+     * @throws IllegalStateException if the node has not started
      */
     public LightClient start(Settlement node) {
       node.exchange(); // It throws before anything is open.

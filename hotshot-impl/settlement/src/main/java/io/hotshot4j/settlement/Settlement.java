@@ -62,7 +62,8 @@ import org.slf4j.LoggerFactory;
  * Makes a node sign {@linkplain FinalizedState finalized states} for contracts, and keep each
  * committee's signatures on the end of its epoch. A member signs only blocks that it has decided
  * itself. Add one instance to each node, and an {@link Ethereum} with a payer to at least one of
- * them. In a network with a DA committee it signs nothing. Thread-safe.
+ * them. With a DA committee, it signs the {@link #tree} from protocol version 3 on, in place of any
+ * {@link Builder#root}. Thread-safe.
  */
 public final class Settlement implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Settlement.class);
@@ -83,12 +84,13 @@ public final class Settlement implements NodeExtension {
   private volatile Optional<HotShotNode> latestEngine = Optional.empty();
   private volatile Optional<KeyCheck> keys = Optional.empty();
 
-  /** False with a DA committee, or if no later committee's addresses can be known. */
+  /** False if no later committee's addresses can be known. */
   private volatile boolean signsEnds;
 
   private volatile Optional<Epoch> uncertified = Optional.empty();
 
   final ChainGuard guard = new ChainGuard();
+  private final TreeExtension trees = new TreeExtension();
 
   private Settlement(Builder builder) {
     members = builder.members;
@@ -124,6 +126,7 @@ public final class Settlement implements NodeExtension {
   public void prepare(Node.Builder node) {
     node.engine(
         engine -> engine.stayWhile(this::obstacle).discountInChanges(this::unable).hold(guard));
+    node.with(trees);
   }
 
   private Optional<String> obstacle() {
@@ -135,8 +138,11 @@ public final class Settlement implements NodeExtension {
   }
 
   private Map<PublicKey, String> unable(Committee committee) {
-    Optional<Epoch> current = latestEngine.map(it -> it.epochs().latest().epoch());
-    boolean isAllowed = current.isPresent() && current.equals(uncertified);
+    boolean isAllowed =
+        latestEngine
+            .map(it -> it.epochs().latest())
+            .filter(it -> !OwnChain.signsStates(it) || uncertified.equals(Optional.of(it.epoch())))
+            .isPresent();
     return signsEnds && !isAllowed ? keys.orElseThrow().unable(committee) : Map.of();
   }
 
@@ -170,8 +176,8 @@ public final class Settlement implements NodeExtension {
     SharedTransport shared = new SharedTransport(inner);
     Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
     KeyCheck check = new KeyCheck(run.crypto().signer().publicKey(), own.address(), rosters(run));
-    keys = Optional.of(check).filter(any -> !run.genesis().availability().isDispersed());
-    signsEnds = keys.isPresent() && members.isPresent();
+    keys = Optional.of(check);
+    signsEnds = members.isPresent();
     prepared = chain -> new SignatureExchange(time, chain, own, file, shared, check, this::maySign);
     rootCheck = RootCheck.on(shared, time, own.address());
     return shared.transport();
@@ -196,9 +202,7 @@ public final class Settlement implements NodeExtension {
   @Override
   public void attach(NodeRun run, HotShotNode engine) {
     latestEngine = Optional.of(engine);
-    if (run.genesis().availability().isDispersed()) {
-      return;
-    }
+
     OwnChain chain =
         new OwnChain(
             engine.epochs(),
@@ -207,6 +211,9 @@ public final class Settlement implements NodeExtension {
             epoch -> committee(run.genesis(), epoch),
             roots,
             height -> engine.decided(new BlockHeight(height)).map(DecidedBlock::payload));
+    if (run.genesis().availability().isDispersed()) {
+      chain = trees.start(run, engine, chain);
+    }
     exchange = Optional.of(run.own(Objects.requireNonNull(prepared).apply(chain)));
   }
 
@@ -301,7 +308,7 @@ public final class Settlement implements NodeExtension {
 
   /** Returns the tree that members sign if the network has a DA committee, once the node runs. */
   public Optional<SettlementTree> tree() {
-    return Optional.empty();
+    return exchange.flatMap(SignatureExchange::tree);
   }
 
   /** Returns the signatures that this node has for the end of an epoch. */
@@ -397,8 +404,9 @@ public final class Settlement implements NodeExtension {
 
       @Override
       public List<Hash> path(long height, long until) throws IOException {
-        return paths
-            .apply(new BlockHeight(height), new BlockHeight(until))
+        return tree()
+            .map(it -> it.path(height, until))
+            .orElseGet(() -> paths.apply(new BlockHeight(height), new BlockHeight(until)))
             .orElseThrow(
                 () ->
                     new IOException(
@@ -411,9 +419,7 @@ public final class Settlement implements NodeExtension {
   /** Returns the latest run, which may have ended. */
   SignatureExchange exchange() {
     return exchange.orElseThrow(
-        () ->
-            new IllegalStateException(
-                "Start the node with this Settlement first. Its network must have no DA committee"));
+        () -> new IllegalStateException("Start the node with this Settlement first"));
   }
 
   /** Configures the extension. Not thread-safe. */

@@ -2,6 +2,7 @@ package io.hotshot4j.settlement.internal.l1;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.settlement.internal.signing.OwnTree;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -68,6 +69,16 @@ public record AcceptedState(
       }
     }
     return OptionalLong.empty();
+  }
+
+  /** Returns a block or its stand-in, whichever this state names. */
+  Optional<Block> formOf(Block block) throws IOException {
+    for (Block form : OwnTree.forms(block)) {
+      if (slotOf(state(form), 0).isPresent()) {
+        return Optional.of(form);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Puts the state together from its block, because the members that signed it may be gone. */

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ public final class Committees {
 
   /** Returns the hash of an epoch's committee, from the genesis or the previous epoch's end. */
   public static Hash hashOf(Membership membership) {
+    requireStates(membership);
     Epoch epoch = membership.epoch();
     if (epoch.equals(Epoch.FIRST)) {
       return hashOf(first(membership.genesis()), epoch);
@@ -54,6 +56,16 @@ public final class Committees {
             () ->
                 new IllegalArgumentException(
                     "the block before epoch " + epoch + " names no Ethereum addresses"));
+  }
+
+  /** Throws if the members of an epoch sign no states. */
+  public static void requireStates(Membership membership) {
+    if (!OwnChain.signsStates(membership)) {
+      throw new IllegalArgumentException(
+          ("epoch %s has a DA committee and protocol version %d, so its members sign nothing for"
+                  + " contracts; start in an epoch of version 3 (--protocol-version 3 on all members)")
+              .formatted(membership.epoch(), membership.protocolVersion()));
+    }
   }
 
   static EthereumCommittee first(Genesis genesis) {

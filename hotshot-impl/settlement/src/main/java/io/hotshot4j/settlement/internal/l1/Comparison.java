@@ -181,7 +181,7 @@ public record Comparison(
             .filter(it -> it.newest().equals(state))
             .orElseThrow(
                 () -> new IOException("the light client's state changed while it was read"));
-    return accepted.slotOf(accepted.state(block), 0).isPresent();
+    return accepted.formOf(block).isPresent();
   }
 
   private static long timeOf(Block block) {

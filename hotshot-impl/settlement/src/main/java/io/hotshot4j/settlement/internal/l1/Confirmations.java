@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
+import io.hotshot4j.settlement.internal.signing.OwnTree;
 import io.hotshot4j.support.internal.chain.PositionSearch;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -82,10 +83,14 @@ public final class Confirmations implements ConfirmCalls {
         AcceptedState.read(provider, lightClient.get(), genesis, provider.head());
     Optional<SettledBlock> proof = Optional.empty();
     if (state.isPresent()) {
-      Block top = chain.block(state.get().height());
-      if (state.get().slotOf(state.get().state(top), 0).isEmpty()) {
-        throw new IOException("a node returned another block than the light client has accepted");
-      }
+      Block top =
+          state
+              .get()
+              .formOf(chain.block(state.get().height()))
+              .orElseThrow(
+                  () ->
+                      new IOException(
+                          "a node returned another block than the light client has accepted"));
       proof = proof(state.get(), top, next);
       reached = Optional.empty();
     }
@@ -114,16 +119,22 @@ public final class Confirmations implements ConfirmCalls {
     Bytes path = Bytes.EMPTY;
     if (!block.equals(top)) {
       List<Hash> hashes = chain.path(block.height().value(), state.height());
-      Hash leaf = BlockTree.leafHash(block.commitment());
-      if (!MerklePath.root(leaf, block.height().value(), state.height(), hashes)
-          .equals(Optional.of(state.state(top).blocks()))) {
-        throw new IOException("a node returned a false audit path");
-      }
+      block =
+          OwnTree.forms(block).stream()
+              .filter(form -> leadsTo(state, form, hashes))
+              .findFirst()
+              .orElseThrow(() -> new IOException("a node returned a false audit path"));
       CanonicalWriter writer = new CanonicalWriter(1024).i32(hashes.size());
       hashes.forEach(writer::hash);
       path = writer.toBytes();
     }
     return Optional.of(new SettledBlock(state.state(top), state.slot(), block, path));
+  }
+
+  private static boolean leadsTo(AcceptedState state, Block block, List<Hash> path) {
+    Hash leaf = BlockTree.leafHash(block.commitment());
+    return MerklePath.root(leaf, block.height().value(), state.height(), path)
+        .equals(Optional.of(state.newest().blocks()));
   }
 
   /** Stops early at a header that would have a position if the chain followed L1. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.settlement.internal.l1;
 
+import io.hotshot4j.settlement.internal.signing.Aim;
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -29,6 +30,7 @@ public final class StateUpdates implements Destination {
   private final SettledHeights.Source node;
   private final Supplier<Certificates> certificates;
   private final Optional<EthereumAddress> onDemand;
+  private final Aim aim = new Aim();
   private Demand demand = new Demand(Demand::isIdleEvm);
 
   // As read in the last round. Without a heartbeat, each round posts.
@@ -120,7 +122,7 @@ public final class StateUpdates implements Destination {
                   settled = newest;
                   boolean isDue = heartbeat.map(it -> demand.isDue(chain, newest, it)).orElse(true);
                   long height =
-                      isDue || isWanted.test(newest) ? chosen.orElseGet(chain.decidedHeight()) : 0;
+                      isDue || isWanted.test(newest) ? chosen.orElseGet(() -> top(chain)) : 0;
                   scheduler.sleep(height > newest ? HEAD_START : Duration.ZERO);
                   return height;
                 });
@@ -128,6 +130,14 @@ public final class StateUpdates implements Destination {
       requireInChain(lightClient, lightClient.requireNewest("latest"));
     }
     return call;
+  }
+
+  private long top(OwnChain chain) {
+    if (chain.tree().isEmpty()) {
+      return chain.decidedHeight().getAsLong();
+    }
+    long top = chain.tree().get().size() - 1;
+    return chain.tree().get().covers(top) ? aim.next(settled, top) : 0;
   }
 
   /** Throws unless the light client's latest state is in the node's chain. */

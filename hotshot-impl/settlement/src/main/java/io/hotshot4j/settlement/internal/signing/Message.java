@@ -7,10 +7,12 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.node.internal.CertifiedTree;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.Keccak;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A message between nodes about signatures for contracts. Its frame is {@code 0xE5 | kind u8 |
@@ -18,7 +20,12 @@ import java.util.List;
  */
 sealed interface Message {
   int MARK = 0xE5;
-  int MAX_BYTES = 14 + Hash.LENGTH + Committee.MAX_MEMBERS * EthereumSignature.LENGTH;
+
+  /** A certified tree has each member's address, stake and signature. */
+  int MAX_BYTES =
+      4096
+          + Committee.MAX_MEMBERS
+              * (EthereumAddress.LENGTH + Long.BYTES + EthereumSignature.LENGTH);
 
   /** Returns the epoch whose end, or other block, the message is about. */
   Epoch epoch();
@@ -61,6 +68,12 @@ sealed interface Message {
   /** The sender's Ethereum key has this address, which is not that of its seat. */
   record WrongKey(Epoch epoch, EthereumAddress address) implements Message {}
 
+  /** The sender has no verdict on a block. */
+  record Lacking(Epoch epoch, long height) implements Message {}
+
+  /** The answer to {@link Lacking} from a node that is past that block and cannot serve it. */
+  record Pruned(Epoch epoch, long height, Optional<CertifiedTree> tree) implements Message {}
+
   default Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(128).u8(MARK);
     if (this instanceof Signatures message) {
@@ -79,6 +92,11 @@ sealed interface Message {
           writer.u8(8).i64(epoch().value()).hash(end.root()), end.signatures());
     } else if (this instanceof WrongKey report) {
       writer.u8(9).i64(epoch().value()).raw(report.address().bytes());
+    } else if (this instanceof Lacking request) {
+      writer.u8(10).i64(epoch().value()).i64(request.height());
+    } else if (this instanceof Pruned answer) {
+      writer.u8(11).i64(epoch().value()).i64(answer.height());
+      answer.tree().map(CertifiedTree::encoded).ifPresent(writer::raw);
     } else {
       writer.u8(this instanceof Fetch ? 2 : 4).i64(epoch().value());
     }
@@ -103,10 +121,18 @@ sealed interface Message {
           case 7 -> new FetchState(epoch);
           case 8 -> new SignedState(epoch, reader.hash(), EthereumSignature.readAll(reader));
           case 9 -> new WrongKey(epoch, new EthereumAddress(reader.raw(EthereumAddress.LENGTH)));
-          default -> throw new DecodeException("the kind must be 1 to 9, not " + kind);
+          case 10 -> new Lacking(epoch, reader.counter("height"));
+          case 11 -> new Pruned(epoch, reader.counter("height"), readTree(reader));
+          default -> throw new DecodeException("the kind must be 1 to 11, not " + kind);
         };
     reader.end();
     return message;
+  }
+
+  private static Optional<CertifiedTree> readTree(CanonicalReader reader) throws DecodeException {
+    return reader.remaining() == 0
+        ? Optional.empty()
+        : Optional.of(CertifiedTree.decode(reader.raw(reader.remaining())));
   }
 
   static Epoch readEpoch(CanonicalReader reader) throws DecodeException {

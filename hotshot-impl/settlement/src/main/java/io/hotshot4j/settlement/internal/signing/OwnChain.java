@@ -4,7 +4,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.function.LongSupplier;
  * @param committees gives an epoch's committee as contracts know it
  * @param roots gives {@link FinalizedState#blocks} for a final block
  * @param payloads gives the payload of the block at a height
+ * @param tree the settlement tree, if the network has a DA committee
  */
 public record OwnChain(
     EpochHistory epochs,
@@ -27,7 +30,36 @@ public record OwnChain(
     LongFunction<Optional<Block>> blocks,
     Function<Epoch, Optional<EthereumCommittee>> committees,
     Function<Block, Optional<Hash>> roots,
-    LongFunction<Optional<Payload>> payloads) {
+    LongFunction<Optional<Payload>> payloads,
+    Optional<OwnTree> tree) {
+
+  /** Creates a chain without a DA committee. */
+  public OwnChain(
+      EpochHistory epochs,
+      LongSupplier decidedHeight,
+      LongFunction<Optional<Block>> blocks,
+      Function<Epoch, Optional<EthereumCommittee>> committees,
+      Function<Block, Optional<Hash>> roots,
+      LongFunction<Optional<Payload>> payloads) {
+    this(epochs, decidedHeight, blocks, committees, roots, payloads, Optional.empty());
+  }
+
+  /** Returns this chain with the roots of a settlement tree. Blocks below it count as pruned. */
+  public OwnChain with(OwnTree own) {
+    return new OwnChain(
+        epochs,
+        decidedHeight,
+        height -> own.covers(height) ? own.log.block(height) : Optional.empty(),
+        committees,
+        block -> own.below(block.height().value()).map(BlockTree::root),
+        payloads,
+        Optional.of(own));
+  }
+
+  /** Returns false for an epoch with a DA committee before protocol version 3. */
+  public static boolean signsStates(Membership epoch) {
+    return !epoch.genesis().availability().isDispersed() || epoch.hasSettlementTree();
+  }
 
   /** Returns the hash of the genesis. */
   public Hash genesis() {
@@ -47,6 +79,10 @@ public record OwnChain(
 
   /** Returns the state that members sign for a decided block. */
   public Optional<FinalizedState> stateAt(Block block) {
+    return tree.map(it -> it.settled(block)).orElse(Optional.of(block)).flatMap(this::stateOf);
+  }
+
+  private Optional<FinalizedState> stateOf(Block block) {
     return committees
         .apply(FinalizedState.epochAfter(block))
         .flatMap(

@@ -3,6 +3,7 @@ package io.hotshot4j.settlement.internal.signing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.settlement.SettlementTree;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -13,12 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges signatures with other nodes during one run of the engine. It sends nothing until an
- * epoch has ended or a writer asks, unless its key is wrong. Thread-safe.
+ * epoch has ended or something needs a certificate, unless its key is wrong. Thread-safe.
  */
 public final class SignatureExchange implements AutoCloseable {
   /** Why a node may not leave before it has started, or after it has stopped. */
@@ -33,6 +35,9 @@ public final class SignatureExchange implements AutoCloseable {
   private final StateSigner signer;
   private final PeerCertificates certificates;
   private final KeyCheck keys;
+  private final Optional<ClientCertificates> clients;
+  private final Optional<PrunedVerdicts> pruned;
+  private final Supplier<Optional<EthereumKey>> usableKey;
   private final Peers peers;
   private final BooleanSupplier maySign;
   private final Worker worker;
@@ -56,6 +61,9 @@ public final class SignatureExchange implements AutoCloseable {
     ends = new EndCollector(chain, key, file, inbox, transport, random);
     signer = new StateSigner(chain, key, transport, random);
     certificates = new PeerCertificates(time, chain, ends::signatures, key, transport, maySign);
+    usableKey = () -> Optional.of(key).filter(any -> maySign.getAsBoolean());
+    clients = chain.tree().map(any -> new ClientCertificates(chain, usableKey, transport));
+    pruned = chain.tree().map(any -> new PrunedVerdicts(chain, transport, random));
     worker = new Worker(time, "hotshot-settlement-signer", this::tick, this::failed);
     worker.start();
   }
@@ -66,6 +74,9 @@ public final class SignatureExchange implements AutoCloseable {
     keys.tick(messages, chain.epochs().latest().epoch(), peers);
     ends.tick(messages, signs);
     certificates.tick(messages);
+    clients.ifPresent(it -> it.tick(messages));
+    pruned.ifPresent(it -> it.tick(messages));
+    chain.tree().ifPresent(it -> it.certifier().tick(messages, chain, usableKey.get(), peers));
     if (signs) {
       signer.tick(messages);
     }
@@ -92,6 +103,11 @@ public final class SignatureExchange implements AutoCloseable {
       throw new IOException("the node is not running");
     }
     return this;
+  }
+
+  /** Returns the settlement tree, if the network has a DA committee. */
+  public Optional<SettlementTree> tree() {
+    return clients.map(it -> it);
   }
 
   /** Returns the source of certificates for writers. */
@@ -123,5 +139,6 @@ public final class SignatureExchange implements AutoCloseable {
   @Override
   public void close() {
     worker.close();
+    clients.ifPresent(ClientCertificates::close);
   }
 }

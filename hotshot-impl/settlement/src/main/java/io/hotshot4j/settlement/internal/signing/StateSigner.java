@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +25,15 @@ import java.util.stream.Stream;
 final class StateSigner {
   static final int FOR_MEMBERS_PER_TICK = 8;
   static final int FOR_OTHERS_PER_TICK = 2;
+  private static final int MAX_RECENT = 256;
 
   private final OwnChain chain;
   private final EthereumKey key;
   private final Peers peers;
   private final Random random;
+
+  /** With a DA committee, the nodes of all readers ask for the same few states. */
+  private final Map<Sign, Signed> recent = new LinkedHashMap<>();
 
   StateSigner(OwnChain chain, EthereumKey key, Peers peers, Random random) {
     this.chain = chain;
@@ -38,12 +43,36 @@ final class StateSigner {
   }
 
   void tick(List<Received> messages) {
-    serve(messages, true, FOR_MEMBERS_PER_TICK);
-    serve(messages, false, FOR_OTHERS_PER_TICK);
+    if (chain.tree().isEmpty()) {
+      choose(messages)
+          .forEach(it -> sign(it.getValue()).ifPresent(answer -> peers.send(it.getKey(), answer)));
+      return;
+    }
+    List<Received> unsigned = new ArrayList<>(messages);
+    unsigned.removeIf(it -> recent.containsKey(it.message()));
+    // A peer may ask for its readers, its snapshot and its writer at once.
+    Collections.shuffle(unsigned, random);
+    choose(unsigned)
+        .map(Map.Entry::getValue)
+        .distinct()
+        .forEach(request -> sign(request).ifPresent(answer -> recent.put(request, answer)));
+    for (Received received : messages) {
+      Optional.ofNullable(recent.get(received.message()))
+          .ifPresent(answer -> peers.send(received.from(), answer));
+    }
+    while (recent.size() > MAX_RECENT) {
+      recent.remove(recent.keySet().iterator().next());
+    }
+  }
+
+  private Stream<Map.Entry<PeerId, Sign>> choose(List<Received> messages) {
+    return Stream.concat(
+        choose(messages, true, FOR_MEMBERS_PER_TICK), choose(messages, false, FOR_OTHERS_PER_TICK));
   }
 
   /** Chooses at random, so that no peer can keep another from being served. */
-  private void serve(List<Received> messages, boolean members, int limit) {
+  private Stream<Map.Entry<PeerId, Sign>> choose(
+      List<Received> messages, boolean members, int limit) {
     Map<PeerId, Sign> latest = new HashMap<>();
     for (Received received : messages) {
       if (received.isMember() == members && received.message() instanceof Sign request) {
@@ -52,12 +81,12 @@ final class StateSigner {
     }
     List<Map.Entry<PeerId, Sign>> requests = new ArrayList<>(latest.entrySet());
     Collections.shuffle(requests, random);
-    requests.stream().limit(limit).forEach(it -> answer(it.getKey(), it.getValue()));
+    return requests.stream().limit(limit);
   }
 
-  private void answer(PeerId to, Sign request) {
+  private Optional<Signed> sign(Sign request) {
     // The present members also vouch for a root of an earlier epoch, to a node that joins there.
-    Stream.of(request.epoch(), chain.epochs().latest().epoch())
+    return Stream.of(request.epoch(), chain.epochs().latest().epoch())
         .flatMap(epoch -> chain.committees().apply(epoch).stream())
         .filter(committee -> committee.stakeOf(key.address()) > 0)
         .findFirst()
@@ -65,7 +94,7 @@ final class StateSigner {
         .filter(block -> block.leaf().epoch().equals(request.epoch()))
         .flatMap(chain::stateAt)
         .map(state -> key.sign(state.signingHash(chain.genesis())))
-        .ifPresent(it -> peers.send(to, new Signed(request.epoch(), request.height(), it)));
+        .map(it -> new Signed(request.epoch(), request.height(), it));
   }
 
   /** A peer must not be able to fill the log by asking for a damaged block. */

@@ -1,0 +1,71 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.TreeFiles;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Adds the certified settlement tree to an application's snapshots, and accepts none without. */
+final class SnapshotTreeApplication extends TreeApplication implements SnapshotApplication {
+  private final SnapshotApplication inner;
+
+  SnapshotTreeApplication(SnapshotApplication inner, ConsensusStorage storage, TreeFiles files) {
+    super((DispersedApplication) inner, storage, files);
+    this.inner = inner;
+  }
+
+  @Override
+  public boolean canSnapshot(Block at) {
+    return inner.canSnapshot(at);
+  }
+
+  @Override
+  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+    return inner
+        .snapshot(at)
+        .thenCompose(
+            own ->
+                tree()
+                    .certifier()
+                    .certify(at.height().value())
+                    .thenApply(it -> it.appendedTo(own)));
+  }
+
+  @Override
+  public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
+    return split(at, snapshot).thenCompose(parts -> inner.checkSnapshot(at, parts.own()));
+  }
+
+  @Override
+  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    return split(at, snapshot).thenCompose(parts -> restore(at, parts));
+  }
+
+  private CompletionStage<Hash> restore(Block at, CertifiedTree.Parts parts) {
+    return inner
+        .restore(at, parts.own())
+        .thenApply(
+            commitment -> {
+              if (commitment.equals(at.header().stateCommitment())) {
+                tree().adopt(parts.tree());
+              }
+              return commitment;
+            });
+  }
+
+  private CompletionStage<CertifiedTree.Parts> split(Block at, Bytes snapshot) {
+    try {
+      return CompletableFuture.completedStage(CertifiedTree.split(at, snapshot, tree().epochs()));
+    } catch (DecodeException e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.hotshot4j.settlement;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.settlement.internal.signing.OwnChain;
+import io.hotshot4j.settlement.internal.signing.OwnTree;
+import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the settlement tree in each run of a node whose network has a DA committee. It follows all
+ * other extensions, because their parts of a snapshot cannot wait for a certificate.
+ */
+final class TreeExtension implements NodeExtension {
+  private static final Logger LOG = LoggerFactory.getLogger(TreeExtension.class);
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final long MOST_UNCERTIFIED = 500;
+
+  private volatile @Nullable TreeApplication current;
+
+  @Override
+  public Application wrapApplication(NodeRun run, Application application) {
+    if (!run.genesis().availability().isDispersed()
+        || !(application instanceof DispersedApplication dispersed)) {
+      return application;
+    }
+    TreeFiles files = new TreeFiles(run.file(TreeFiles.NAME));
+    TreeApplication wrapped =
+        application instanceof SnapshotApplication able
+            ? new SnapshotTreeApplication(able, run.storage(), files)
+            : new TreeApplication(dispersed, run.storage(), files);
+    current = wrapped;
+    return wrapped;
+  }
+
+  /** Starts to grow the tree, and returns a chain whose states come from it. */
+  OwnChain start(NodeRun run, HotShotNode engine, OwnChain chain) {
+    TreeApplication application = Objects.requireNonNull(current);
+    OwnTree tree = application.tree();
+    application.use(engine);
+    run.own(tree::close);
+    long retained = run.options().retainedBlocks();
+    if (retained != NodeOptions.RETAIN_ALL && run.options().snapshotEvery() == 0) {
+      tree.certifier().repeatEvery(MOST_UNCERTIFIED);
+    }
+    Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
+    run.own(
+            new Worker(
+                time,
+                "hotshot-settlement-tree",
+                () -> tree.grow() ? Duration.ZERO : POLL,
+                TreeExtension::failed))
+        .start();
+    return chain.with(tree);
+  }
+
+  private static Duration failed(RuntimeException failure) {
+    LOG.error("cannot store the settlement tree; trying again", failure);
+    return Duration.ofSeconds(10);
+  }
+}

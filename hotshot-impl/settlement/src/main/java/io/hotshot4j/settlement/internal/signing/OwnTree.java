@@ -1,0 +1,231 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.MerklePath;
+import io.hotshot4j.light.PayloadVerifier;
+import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.TreeFiles;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/**
+ * This node's settlement tree during one run. It grows by the verdicts in the log, and jumps only
+ * to a tree that a quorum has certified. See doc/spec/committee.md. Thread-safe.
+ */
+public final class OwnTree {
+  /** The most blocks that one call reads. */
+  private static final int STEP = 32;
+
+  /** After a crash, at most this many blocks are read again. */
+  private static final int SAVE_EVERY = 256;
+
+  /** The node's log. Its methods throw an {@link UncheckedIOException} for a damaged block. */
+  public interface Log {
+    /** Returns a decided block, with or without a verdict. */
+    Optional<Block> block(long height);
+
+    /** Returns a decided block or its stand-in, if the log has the payload or the evidence. */
+    Optional<Block> settled(long height);
+  }
+
+  final Log log;
+  private final EpochHistory epochs;
+  private final TreeFiles files;
+  private final TreeCertifier certifier = new TreeCertifier();
+  private boolean isClosed;
+  private volatile OptionalLong start = OptionalLong.empty();
+
+  private volatile Optional<CertifiedTree> certified = Optional.empty();
+
+  /** Creates the tree from its files. */
+  public OwnTree(TreeFiles files, EpochHistory epochs, Log log) {
+    this.files = files;
+    this.epochs = epochs;
+    this.log = log;
+  }
+
+  /** Returns the first height of protocol version 3, once that is known. */
+  private OptionalLong start() {
+    if (start.isEmpty() && epochs.latest().hasSettlementTree()) {
+      Membership first =
+          Stream.iterate(Epoch.FIRST, Epoch::next)
+              .map(epoch -> epochs.membership(epoch).orElseThrow())
+              .filter(Membership::hasSettlementTree)
+              .findFirst()
+              .orElseThrow();
+      start =
+          OptionalLong.of(
+              first.epoch().equals(Epoch.FIRST) ? 0 : first.root().height().value() + 1);
+    }
+    return start;
+  }
+
+  /** Returns the lowest height that the tree has or will have; empty before version 3. */
+  public OptionalLong first() {
+    return start().stream().map(height -> Math.max(height, files.first())).findAny();
+  }
+
+  /** Returns whether a height is at or above the first. */
+  public boolean covers(long height) {
+    return height >= first().orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns the lowest height without a verdict. */
+  public long size() {
+    return Math.max(files.size(), start().orElse(0));
+  }
+
+  /** Drops what the log does not confirm, because a restored log may continue with other blocks. */
+  public synchronized void resume(long lastDecided) {
+    files.truncate(lastDecided + 1);
+    long last = files.size() - 1;
+    Optional<Block> block = files.entry(last).flatMap(any -> readable(log::block, last));
+    if (block.isPresent() && settled(block.get()).isEmpty()) {
+      files.reset(BlockTree.EMPTY);
+    }
+  }
+
+  /** Adds some of the next verdicts, and returns whether more may be available. */
+  public synchronized boolean grow() {
+    if (isClosed || start().isEmpty()) {
+      return false;
+    }
+    if (files.size() < start.getAsLong()) {
+      files.reset(BlockTree.of(start.getAsLong(), (level, index) -> blank(level)));
+    }
+    for (int i = 0; i < STEP; i++) {
+      long height = files.size();
+      Optional<Block> next =
+          height == 0
+              ? Optional.of(epochs.latest().genesis().block())
+              : readable(log::settled, height);
+      if (next.isEmpty()) {
+        Optional<CertifiedTree> later =
+            certified.filter(it -> it.height() >= height && isPruned(height));
+        later.ifPresent(this::adopt);
+        return later.isPresent();
+      }
+      files.append(height, next.get().commitment());
+      if ((height + 1) % SAVE_EVERY == 0) {
+        files.save();
+      }
+    }
+    return true;
+  }
+
+  /** Returns the root of a complete subtree whose entries are all zero. */
+  private static Hash blank(int level) {
+    Hash root = BlockTree.leafHash(Hash.ZERO);
+    for (int i = 0; i < level; i++) {
+      root = MerklePath.root(root, 0, 2, List.of(root)).orElseThrow();
+    }
+    return root;
+  }
+
+  /** The engine reports and repairs a damaged block. */
+  static Optional<Block> readable(LongFunction<Optional<Block>> blocks, long height) {
+    try {
+      return blocks.apply(height);
+    } catch (UncheckedIOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Grows the tree without waiting for the background task, if it is just short of a size. */
+  private void reach(long size) {
+    if (files.size() < size && size - size() <= STEP) {
+      grow();
+    }
+  }
+
+  /** Returns a decided block or its stand-in, whichever is in the tree. */
+  public Optional<Block> settled(Block decided) {
+    reach(decided.height().value() + 1);
+    return files
+        .entry(decided.height().value())
+        .flatMap(
+            entry ->
+                forms(decided).stream()
+                    .filter(form -> form.commitment().equals(entry))
+                    .findFirst());
+  }
+
+  /** Returns the forms in which a contract may know a block: itself, and a possible stand-in. */
+  public static List<Block> forms(Block block) {
+    return block.header().vidCommitment().equals(Hash.ZERO)
+        ? List.of(block)
+        : List.of(block, PayloadVerifier.standIn(block));
+  }
+
+  /** Returns the tree of the entries below a height. */
+  public Optional<BlockTree> below(long height) {
+    reach(height);
+    return covers(height) ? files.below(height) : Optional.empty();
+  }
+
+  /** Returns the audit path of a block in the tree below a greater height. */
+  public Optional<List<Hash>> path(long height, long until) {
+    reach(until);
+    return files.path(height, until);
+  }
+
+  /** Returns the network's epochs. */
+  public EpochHistory epochs() {
+    return epochs;
+  }
+
+  /** Returns the source of certified trees. */
+  public TreeCertifier certifier() {
+    return certifier;
+  }
+
+  /** Stops growing, because the next run opens the same files. */
+  public synchronized void close() {
+    isClosed = true;
+  }
+
+  /** Returns the lowest height that the log must keep. Does not block. */
+  public OptionalLong neededFrom() {
+    return certified.map(it -> OptionalLong.of(it.height())).orElseGet(this::start);
+  }
+
+  Optional<CertifiedTree> certified() {
+    return certified;
+  }
+
+  /** Keeps a verified tree, to continue from it if the log lacks the blocks below. */
+  public synchronized void remember(CertifiedTree tree) {
+    certified = certified.filter(it -> it.height() > tree.height()).or(() -> Optional.of(tree));
+  }
+
+  /** Continues from a verified tree unless this one contains it, and allows pruning below it. */
+  public synchronized void adopt(CertifiedTree tree) {
+    long height = tree.height();
+    Hash entry = tree.certificate().leaf();
+    Optional<Hash> root = files.below(height + 1).map(BlockTree::root);
+    if (height >= files.first() && !root.equals(Optional.of(tree.below().append(entry).root()))) {
+      files.reset(tree.below());
+      files.append(height, entry);
+    }
+    files.save();
+    remember(tree);
+    files.prune(last -> last < height && isPruned(last));
+  }
+
+  private boolean isPruned(long height) {
+    try {
+      return log.block(height).isEmpty();
+    } catch (UncheckedIOException e) {
+      return false;
+    }
+  }
+}

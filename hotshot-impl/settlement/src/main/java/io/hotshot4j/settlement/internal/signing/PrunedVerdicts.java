@@ -1,0 +1,137 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the settlement tree past a block whose payload the members have pruned before this node
+ * could retrieve it, and does that for others. Not thread-safe.
+ */
+final class PrunedVerdicts {
+  private static final Logger LOG = LoggerFactory.getLogger(PrunedVerdicts.class);
+  static final int PATIENCE_TICKS = 120;
+  static final int REPEAT_TICKS = 20;
+
+  /** Each costs a read of a block. */
+  private static final int ANSWERS_PER_TICK = 4;
+
+  private final OwnChain chain;
+  private final OwnTree tree;
+  private final Peers peers;
+  private final Random random;
+
+  /** The current members that cannot serve the awaited block, with their unverified trees. */
+  private final Map<Member, Optional<CertifiedTree>> answers = new LinkedHashMap<>();
+
+  private long awaited;
+  private long ticks;
+
+  PrunedVerdicts(OwnChain chain, Peers peers, Random random) {
+    this.chain = chain;
+    this.tree = chain.tree().orElseThrow();
+    this.peers = peers;
+    this.random = random;
+  }
+
+  void tick(List<Inbox.Received> messages) {
+    Membership present = chain.epochs().latest();
+    serve(messages, present.epoch());
+    if (awaited != tree.size()
+        || !tree.covers(awaited)
+        || awaited > chain.decidedHeight().getAsLong()) {
+      awaited = tree.size();
+      ticks = 0;
+      answers.clear();
+    }
+    if (++ticks < PATIENCE_TICKS) {
+      return;
+    }
+    if (ticks == PATIENCE_TICKS) {
+      LOG.warn(
+          "this node signs no state from block {} on, because it lacks that payload: check that"
+              + " retrieval is on, and that the members are running",
+          awaited);
+    }
+    for (Inbox.Received received : messages) {
+      if (received.message() instanceof Message.Pruned answer && answer.height() == awaited) {
+        present.committee().members().stream()
+            .filter(member -> member.key().toPeerId().equals(received.from()))
+            .forEach(member -> answers.put(member, answer.tree()));
+      }
+    }
+    if (ticks % REPEAT_TICKS == 0) {
+      peers.broadcast(new Message.Lacking(present.epoch(), awaited));
+    } else if (ticks % REPEAT_TICKS == REPEAT_TICKS / 4) {
+      skip(present.committee());
+    }
+  }
+
+  /** A jump loses the proofs of older blocks, so faulty members alone must not cause one. */
+  private void skip(Committee committee) {
+    answers.keySet().retainAll(Set.copyOf(committee.members()));
+    if (answers.keySet().stream().mapToLong(Member::stake).sum() < committee.oneHonest()) {
+      return;
+    }
+    Optional<CertifiedTree> best =
+        answers.values().stream()
+            .flatMap(Optional::stream)
+            .filter(it -> it.height() >= awaited)
+            .sorted(Comparator.comparingLong(CertifiedTree::height).reversed())
+            .filter(this::isValid)
+            .findFirst();
+    if (best.isPresent()) {
+      tree.adopt(best.get());
+      LOG.info(
+          "block {} is pruned, so the settlement tree continues from block {}",
+          awaited,
+          best.get().height());
+    }
+  }
+
+  private boolean isValid(CertifiedTree offered) {
+    Optional<Block> block = OwnTree.readable(chain.blocks(), offered.height());
+    try {
+      if (block.isPresent()) {
+        offered.verify(block.get(), chain.epochs());
+      }
+      return block.isPresent();
+    } catch (DecodeException e) {
+      return false;
+    }
+  }
+
+  private void serve(List<Inbox.Received> messages, Epoch epoch) {
+    Map<PeerId, Long> heights = new LinkedHashMap<>();
+    for (Inbox.Received received : messages) {
+      if (received.message() instanceof Message.Lacking request && request.height() < tree.size()) {
+        heights.put(received.from(), request.height());
+      }
+    }
+    List<Map.Entry<PeerId, Long>> requests = new ArrayList<>(heights.entrySet());
+    Collections.shuffle(requests, random);
+    requests.stream()
+        .limit(ANSWERS_PER_TICK)
+        .filter(it -> OwnTree.readable(tree.log::settled, it.getValue()).isEmpty())
+        .forEach(
+            it ->
+                peers.send(
+                    it.getKey(), new Message.Pruned(epoch, it.getValue(), tree.certified())));
+  }
+}

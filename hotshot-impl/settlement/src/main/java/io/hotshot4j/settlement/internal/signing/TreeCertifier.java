@@ -1,0 +1,90 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.TreeCertificate;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has a quorum certify the settlement tree, for a snapshot or before pruning. Any thread may ask,
+ * also before the engine runs, and one thread ticks.
+ */
+public final class TreeCertifier {
+  private static final Logger LOG = LoggerFactory.getLogger(TreeCertifier.class);
+
+  /** The members of an epoch that has ended may be gone, so a round must end too. */
+  private static final int MAX_TICKS = 240;
+
+  private record Request(long height, CompletableFuture<CertifiedTree> result) {}
+
+  private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+  private volatile long every = Long.MAX_VALUE;
+  private long lastHeight;
+  private @Nullable TreeRound round;
+
+  /** Certifies the tree after so many blocks, for a node that prunes without snapshots. */
+  public void repeatEvery(long blocks) {
+    every = blocks;
+  }
+
+  /** Returns the tree up to a decided height, once this node and a quorum have all verdicts. */
+  public CompletionStage<CertifiedTree> certify(long height) {
+    Request request = new Request(height, new CompletableFuture<>());
+    requests.add(request);
+    return request.result();
+  }
+
+  void tick(List<Inbox.Received> messages, OwnChain chain, Optional<EthereumKey> key, Peers peers) {
+    OwnTree tree = chain.tree().orElseThrow();
+    long top = tree.size() - 1;
+    if (requests.isEmpty() && tree.covers(top) && top - lastHeight >= every) {
+      lastHeight = top;
+      certify(top).whenComplete((done, failure) -> warn(failure));
+    }
+    Request request = requests.peek();
+    if (request == null || request.height() > top) {
+      return;
+    }
+    long height = request.height();
+    try {
+      if (round == null) {
+        round =
+            new TreeRound(chain, height, chain.epochs().at(new BlockHeight(height)), key, peers);
+      }
+      Optional<TreeCertificate> found =
+          round.tick(messages, StateCertificate::isComplete, MAX_TICKS);
+      if (found.isEmpty()) {
+        return;
+      }
+      BlockTree below =
+          tree.below(height)
+              .orElseThrow(() -> new IOException("this node has skipped block " + height));
+      CertifiedTree certified = new CertifiedTree(below, found.get());
+      tree.adopt(certified);
+      request.result().complete(certified);
+    } catch (IOException | UncheckedIOException e) {
+      request.result().completeExceptionally(e);
+    }
+    requests.remove();
+    round = null;
+  }
+
+  private static void warn(@Nullable Throwable failure) {
+    if (failure != null) {
+      LOG.warn("pruning waits for a certified settlement tree: {}", Problems.describe(failure));
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.TreeCertificate;
+import io.hotshot4j.transport.PeerId;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Collects one epoch's signatures on one state of the settlement tree. Not thread-safe. */
+final class TreeRound {
+  private final StateCertificate signed;
+  private final Epoch signers;
+  private final EthereumCommittee committee;
+  private final Peers peers;
+  private final Message.Sign request;
+
+  /** Only a member's first answer is verified. */
+  private final Set<PeerId> silent = new LinkedHashSet<>();
+
+  private int ticks;
+
+  /**
+   * Asks for the signatures.
+   *
+   * @param own this node's key, if it may sign
+   */
+  TreeRound(OwnChain chain, long height, Membership signers, Optional<EthereumKey> own, Peers peers)
+      throws IOException {
+    this.signers = signers.epoch();
+    this.committee = chain.committee(signers.epoch());
+    this.peers = peers;
+    if (!committee.canSign()) {
+      throw new IOException(
+          "too few members have Ethereum addresses; add them with a change of members");
+    }
+    FinalizedState state =
+        OwnTree.readable(chain.blocks(), height)
+            .flatMap(chain::stateAt)
+            .orElseThrow(() -> new IOException("this node has no state at height " + height));
+    signed = new StateCertificate(chain.genesis(), state, committee);
+    own.filter(key -> committee.stakeOf(key.address()) > 0)
+        .ifPresent(key -> signed.add(key.sign(state.signingHash(chain.genesis()))));
+    signers.committee().members().forEach(member -> silent.add(member.key().toPeerId()));
+    request = new Message.Sign(new Epoch(state.epoch()), height);
+    peers.broadcast(request);
+  }
+
+  /** Returns the certificate once it suffices, or throws after so many ticks. */
+  Optional<TreeCertificate> tick(
+      List<Inbox.Received> messages, Predicate<StateCertificate> suffices, int maxTicks)
+      throws IOException {
+    for (Inbox.Received received : messages) {
+      if (received.message() instanceof Message.Signed answer
+          && answer.height() == request.height()
+          && !suffices.test(signed)
+          && silent.remove(received.from())) {
+        signed.add(answer.signature());
+      }
+    }
+    if (suffices.test(signed)) {
+      return Optional.of(
+          new TreeCertificate(signed.state().words(), signers, committee, signed.signatures()));
+    }
+    if (++ticks >= maxTicks) {
+      throw new IOException(
+          ("too few members have signed block %d (%s). If this lasts, check that they are running,"
+                  + " and retrieve payloads")
+              .formatted(request.height(), signed.progress()));
+    }
+    if (ticks % PeerCertificates.REPEAT_TICKS == 0) {
+      silent.forEach(member -> peers.send(member, request));
+    }
+    return Optional.empty();
+  }
+}

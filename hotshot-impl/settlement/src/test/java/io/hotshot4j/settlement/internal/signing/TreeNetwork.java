@@ -1,0 +1,148 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.PayloadVerifier;
+import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
+
+/** Four members with a DA committee that share one chain, in which every third block is void. */
+final class TreeNetwork {
+  final SampleChain sample;
+  final EthereumCommittee committee;
+  final List<Block> blocks = new ArrayList<>();
+  final List<Site> sites = new ArrayList<>();
+
+  TreeNetwork(int version) throws DecodeException {
+    Genesis genesis = Settlement.genesis(SampleChain.KEYS.stream().map(Seat::of).toList());
+    sample =
+        new SampleChain(
+            genesis.withAvailability(Availability.committee(1)).withProtocolVersion(version));
+    committee = EthereumCommittee.of(genesis).orElseThrow();
+    blocks.add(sample.genesis().block());
+    SampleChain.KEYS.forEach(key -> sites.add(new Site(key)));
+    decide(10);
+  }
+
+  void decide(int count) {
+    for (int i = 0; i < count; i++) {
+      blocks.add(sample.next(SampleChain.transaction(1, "a" + i)).block());
+    }
+  }
+
+  Block settled(long height) {
+    Block block = blocks.get((int) height);
+    return height > 0 && height % 3 == 0 ? PayloadVerifier.standIn(block) : block;
+  }
+
+  /** Returns the root below a height, computed without the product's tree. */
+  Hash root(long first, long height) {
+    BlockTree tree = BlockTree.EMPTY;
+    while (tree.size() < height) {
+      tree = tree.append(tree.size() < first ? Hash.ZERO : settled(tree.size()).commitment());
+    }
+    return tree.root();
+  }
+
+  void tick(int count) {
+    for (int i = 0; i < count; i++) {
+      sites.forEach(Site::tick);
+    }
+  }
+
+  final class Site implements OwnTree.Log, Peers {
+    final PeerId id;
+    final TreeFiles files = new TreeFiles(Optional.empty());
+    final OwnTree tree = new OwnTree(files, sample.epochs(), this);
+    final OwnChain chain =
+        new OwnChain(
+                sample.epochs(),
+                () -> blocks.size() - 1,
+                any -> Optional.empty(),
+                any -> Optional.of(committee),
+                any -> Optional.empty(),
+                any -> Optional.empty())
+            .with(tree);
+    final ClientCertificates clients;
+
+    /** The heights whose payloads the log lacks. */
+    LongPredicate lacks = height -> false;
+
+    long prunedBelow;
+    UnaryOperator<Message> forgery = UnaryOperator.identity();
+
+    private final EthereumKey key;
+    private final Inbox inbox = new Inbox();
+    private final StateSigner signer;
+    private final PrunedVerdicts pruned = new PrunedVerdicts(chain, this, new Random(1));
+
+    Site(KeyPair pair) {
+      id = pair.publicKey().toPeerId();
+      key = EthereumKey.ofMember(pair::deriveSecret);
+      inbox.admit(sample.genesis().committee());
+      signer = new StateSigner(chain, key, this, new Random(1));
+      clients = new ClientCertificates(chain, () -> Optional.of(key), this);
+    }
+
+    CompletableFuture<CertifiedTree> certify(long height) {
+      return tree.certifier().certify(height).toCompletableFuture();
+    }
+
+    private void tick() {
+      List<Inbox.Received> messages = inbox.drain();
+      tree.grow();
+      clients.tick(messages);
+      pruned.tick(messages);
+      tree.certifier().tick(messages, chain, Optional.of(key), this);
+      signer.tick(messages);
+    }
+
+    @Override
+    public Optional<Block> block(long height) {
+      return prunedBelow <= height && height < blocks.size()
+          ? Optional.of(blocks.get((int) height))
+          : Optional.empty();
+    }
+
+    @Override
+    public Optional<Block> settled(long height) {
+      return block(height)
+          .filter(any -> !lacks.test(height))
+          .map(any -> TreeNetwork.this.settled(height));
+    }
+
+    @Override
+    public void send(PeerId to, Message message) {
+      sites.stream()
+          .filter(site -> site.id.equals(to) && !to.equals(id))
+          .forEach(
+              site ->
+                  site.inbox.offer(
+                      id, ByteBuffer.wrap(forgery.apply(message).encoded().toByteArray())));
+    }
+
+    @Override
+    public void broadcast(Message message) {
+      sites.forEach(site -> send(site.id, message));
+    }
+  }
+}
