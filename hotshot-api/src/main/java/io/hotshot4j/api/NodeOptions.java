@@ -34,7 +34,8 @@ public record NodeOptions(
 
   /**
    * The value of {@link #retainedBlocks} or {@link #snapshotEvery} that goes by time and bytes. It
-   * is the default of a state machine, and is not available with dispersed payloads.
+   * is the default of a state machine. Automatic retention is not available with dispersed
+   * payloads.
    *
    * <p>The node retains the blocks of the last hour, up to 1 GiB or a quarter of the free disk
    * space, and in any case the last 64 MiB, and without snapshots the last 10,000 blocks. An

@@ -69,9 +69,9 @@ public interface DispersedApplication extends Application {
 
   /**
    * Delivers the verified payload of a decided block. Called after {@link #onDecideHeader} for that
-   * height, one call at a time, with heights in any order. A height may be repeated after a
-   * restart, and is omitted if this node does not retrieve its payload. If this method throws or
-   * the stage fails, the node stops.
+   * height, or after a snapshot at that height was restored, one call at a time, with heights in
+   * any order. A height may be repeated after a restart, and is omitted if this node does not
+   * retrieve its payload. If this method throws or the stage fails, the node stops.
    *
    * @param height the height of the block
    * @param payload the {@linkplain #effective effective} payload, identical on every node; empty if

@@ -17,6 +17,11 @@ public interface SnapshotApplication extends Application {
    * next block is not applied until the stage completes. If it fails, the node reports the error
    * and skips this snapshot.
    *
+   * <p>With a DA committee, it is called only from protocol version 3 on, right after {@link
+   * DispersedApplication#onDecideHeader} and with an empty payload. It must then capture the state
+   * before it returns, because later blocks and payloads are applied while the stage is pending. No
+   * other snapshot is taken meanwhile, unless a {@link #restore} makes this one obsolete.
+   *
    * @return at most {@link io.hotshot4j.api.NodeOptions#maxSnapshotBytes} bytes
    */
   CompletionStage<Bytes> snapshot(DecidedBlock at);

@@ -4,19 +4,24 @@ import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.custody.Shares;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
+import io.hotshot4j.vid.VidScheme;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Decodes and creates the records that nodes store, for tools that inspect a storage or populate a
@@ -29,10 +34,12 @@ public final class StoredRecords {
    * A stored block.
    *
    * @param block the leaf and header
-   * @param payload the encoded payload; empty if the node does not have it
+   * @param payload the encoded payload; absent if the node does not have it, and without bytes if
+   *     the record has {@linkplain #provesVoid evidence} instead
    * @param own the parts of the record to store for the same node; it omits the parent's
    *     certificate, which a decided block does not need
-   * @param common the parts of the record to store for any node; it also omits this node's share
+   * @param common the parts of the record to store for any node; it also omits this node's share,
+   *     unless that is part of the evidence
    */
   public record Kept(Block block, Optional<Bytes> payload, List<Bytes> own, List<Bytes> common) {}
 
@@ -77,8 +84,31 @@ public final class StoredRecords {
     return new Kept(
         block,
         stored.hasPayload() ? Optional.of(stored.payload()) : Optional.empty(),
-        new BlockRecord(block, Optional.empty(), stored.payload(), stored.share()).parts(),
-        new BlockRecord(block, Optional.empty(), stored.payload()).parts());
+        stored.withJustify(Optional.empty()).parts(),
+        new BlockRecord(
+                block, Optional.empty(), stored.payload(), Optional.empty(), stored.evidence())
+            .parts());
+  }
+
+  /**
+   * Returns whether a block is stored with valid evidence: shares which prove that no payload
+   * matches its header. Only epochs with a settlement tree have evidence.
+   *
+   * @param epoch the block's epoch
+   * @param matches tests whether bytes are the payload that the header describes
+   */
+  public static boolean provesVoid(Kept kept, Membership epoch, Predicate<Bytes> matches) {
+    CanonicalWriter record = new CanonicalWriter(1024);
+    kept.common().forEach(record::raw);
+    try {
+      return epoch.hasSettlementTree()
+          && Shares.proveVoid(
+              BlockRecord.decode(record.toBytes()),
+              VidScheme.of(epoch.committee()),
+              (header, bytes) -> matches.test(bytes));
+    } catch (DecodeException e) {
+      return false;
+    }
   }
 
   /** Decodes a proof record. */

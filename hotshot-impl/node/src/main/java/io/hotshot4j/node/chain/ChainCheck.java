@@ -136,7 +136,13 @@ final class ChainCheck {
           ? Optional.empty()
           : Optional.of("its payload is missing");
     }
-    return matches(membership, kept.block().header(), kept.payload().get())
+    BlockHeader header = kept.block().header();
+    if (kept.payload().get().isEmpty() && header.payloadLength() > 0) {
+      return StoredRecords.provesVoid(kept, membership, bytes -> matches(membership, header, bytes))
+          ? Optional.empty()
+          : Optional.of("its shares do not prove that it is void");
+    }
+    return matches(membership, header, kept.payload().get())
         ? Optional.empty()
         : Optional.of("its payload does not match the commitment in its header" + FOREIGN);
   }

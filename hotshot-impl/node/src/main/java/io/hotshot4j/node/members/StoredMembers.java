@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.node.internal.CertifiedTree;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -152,7 +153,11 @@ final class StoredMembers {
       }
       StoredRecords.Snapshot snapshot = StoredRecords.snapshot(record.get());
       Block at = snapshot.block();
-      MembersState state = MembersSnapshot.split(format, at, snapshot.state(), epochs).state();
+      Bytes own = snapshot.state();
+      if (epochs.at(at.height()).hasSettlementTree() && CertifiedTree.isIn(own)) {
+        own = CertifiedTree.split(at, own, epochs).own();
+      }
+      MembersState state = MembersSnapshot.split(format, at, own, epochs).state();
       return Optional.of(new At(at.height().value(), state));
     } catch (IOException | DecodeException e) {
       return Optional.empty(); // The engine reports it, and the blocks may be enough.

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.node.internal.CertifiedTree;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -14,15 +15,21 @@ public final class TreeSnapshots {
 
   /**
    * Verifies the members' state in a snapshot, and returns the encoded block tree, which the caller
-   * has to check against the block.
+   * has to check against the block. With a DA committee, the snapshot must end with a valid
+   * certified settlement tree.
    */
   public static Bytes verify(Block at, Bytes snapshot, EpochHistory epochs) throws DecodeException {
-    return MembersSnapshot.split(ChainFormat.BLOCK_TREE, at, snapshot, epochs).own();
+    Bytes own =
+        epochs.latest().genesis().availability().isDispersed()
+            ? CertifiedTree.split(at, snapshot, epochs).own()
+            : snapshot;
+    return MembersSnapshot.split(ChainFormat.BLOCK_TREE, at, own, epochs).own();
   }
 
   /**
    * Returns the snapshot at a block that commits to an encoded tree. It also suits a block of
-   * {@link ChainFormat#EXECUTED} that has a payload.
+   * {@link ChainFormat#EXECUTED} that has a payload. It does not suit a network with a DA
+   * committee, whose snapshots need a certificate.
    *
    * @param copies finds the decided blocks that the storage cannot read
    * @throws DecodeException if a block that is needed is missing or damaged

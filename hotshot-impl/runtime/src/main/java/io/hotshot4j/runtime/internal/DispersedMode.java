@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
@@ -8,6 +9,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.runtime.internal.apply.Execution;
+import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.apply.HeadersFirst;
 import io.hotshot4j.runtime.internal.apply.PayloadNeed;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -20,11 +22,13 @@ import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -35,11 +39,13 @@ record DispersedMode(
     DispersedApplication application,
     BlockLog log,
     Lane applicationLane,
-    ReplicaLoop loop)
+    ReplicaLoop loop,
+    TransactionPool pool,
+    Snapshots snapshots)
     implements Retrieval.Destination {
 
-  /** Makes the parts; called once. */
-  AvailabilityMode assemble(TransactionPool pool) {
+  /** Makes the parts for an application that starts at a height; called once. */
+  AvailabilityMode assemble(BlockHeight applied) {
     // Copying the shares of a large block takes longer than the replica should wait.
     Lane lane = node.lane("disperse");
     BiConsumer<View, Payload> sender =
@@ -69,9 +75,22 @@ record DispersedMode(
             retrieves,
             pool.unseen()::isOnlySearched,
             retrieval::delivered,
+            this::snapshot,
             applicationLane);
+    if (retrieves && snapshots.keptHeight() == applied.value()) {
+      retrieval.want(applied); // A snapshot lacks the payload of its block.
+    }
     Optional<Inventory> inventory = Optional.of(new Inventory(log, retrieval));
     return new AvailabilityMode(execution, sender, retrieval, inventory, retrieval::start);
+  }
+
+  /** Nothing waits for the snapshot, which may itself wait for later blocks and payloads. */
+  private void snapshot(FinalBlock applied, BlockHeight decided) {
+    Block block = applied.block();
+    if (node.components().options().snapshotEvery() > 0
+        && node.epochs().history().at(block.height()).hasSettlementTree()) {
+      snapshots.onApplied(new DecidedBlock(block, Payload.EMPTY, applied.proof()), decided);
+    }
   }
 
   private void send(EpochParts epoch, View view, Payload payload) {
@@ -85,14 +104,20 @@ record DispersedMode(
   }
 
   @Override
-  public void store(Block block, Payload payload, Runnable then) {
-    Optional<BlockRecord> without = stored(block).filter(stored -> !stored.hasPayload());
-    if (without.isPresent() && !payload.encoded().isEmpty()) {
-      var whole = new BlockRecord(block, without.get().justify(), payload.encoded());
-      loop.post(new LoopEvent.PayloadRetrieved(whole, then));
+  public void store(BlockRecord retrieved, Runnable then) {
+    Optional<BlockRecord> without =
+        stored(retrieved.block()).filter(stored -> !stored.hasPayload());
+    if (without.isPresent() && retrieved.hasPayload()) {
+      loop.post(
+          new LoopEvent.PayloadRetrieved(retrieved.withJustify(without.get().justify()), then));
     } else {
       then.run();
     }
+  }
+
+  @Override
+  public void onPruned(BlockHeight height) {
+    pool.unseen().forgetUpTo(height);
   }
 
   @Override
@@ -114,7 +139,10 @@ record DispersedMode(
     applicationLane.execute(
         () -> {
           List<BlockHeight> heights = application.missingPayloads(Retrieval.MAX_WAITING);
-          retrieval.want(heights, heights.size() >= Retrieval.MAX_WAITING);
+          // If all are pruned, asking again would return the same ones.
+          retrieval.want(
+              heights,
+              heights.size() >= Retrieval.MAX_WAITING && log.keeps(Collections.max(heights)));
         });
   }
 }

@@ -274,9 +274,18 @@ public final class NodeRuntime implements HotShotNode {
   @Override
   public Optional<DecidedBlock> decided(BlockHeight height) {
     Objects.requireNonNull(height, "height");
-    return height.isAfter(base.log.last().height())
-        ? Optional.empty()
-        : base.log.decidedBlock(height);
+    if (height.isAfter(base.log.last().height())) {
+      return Optional.empty();
+    }
+    Optional<DecidedBlock> block = base.log.decidedBlock(height);
+    // Settlement needs every verdict, also if the application got the payload elsewhere.
+    if (block.isEmpty()
+        && lifecycle.isRunning()
+        && node.components().options().retrieval()
+        && node.epochs().history().at(height).hasSettlementTree()) {
+      applying.mode.inventory().ifPresent(inventory -> inventory.complete(height));
+    }
+    return block;
   }
 
   @Override

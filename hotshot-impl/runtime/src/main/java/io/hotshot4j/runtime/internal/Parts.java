@@ -158,8 +158,15 @@ final class Parts {
       States states = new States(log.last(), height);
       mode =
           own.custody().isDispersed()
-              ? new DispersedMode(node, (DispersedApplication) app, log, lane, base.loop)
-                  .assemble(base.pool)
+              ? new DispersedMode(
+                      node,
+                      (DispersedApplication) app,
+                      log,
+                      lane,
+                      base.loop,
+                      base.pool,
+                      base.startup.snapshots())
+                  .assemble(height)
               : AvailabilityMode.replicated(
                   node.net().outbound(),
                   new WholeBlocks(
@@ -352,7 +359,7 @@ final class Parts {
     Strangers strangers = node.net().strangers();
     Snapshots snapshots = base.startup.snapshots();
     var answers =
-        new Answers(base.log, each -> epochs.parts(each).custody(), epochs::rootIfEnded, snapshots);
+        new Answers(base.log, each -> epochs.parts(each).custody(), epochs::standInRoot, snapshots);
     var serving =
         new Serving(answers, node.net().outbound(), strangers, node.scheduling(), node::fail);
     node.onClose(serving::close);

@@ -144,6 +144,7 @@ public final class ApplyCursor {
             applied = height;
             repairing = null;
             listener.onApplied(height);
+            execution.onRestored(height);
           }
           advance();
         });

@@ -131,6 +131,11 @@ public final class DivergenceCheck implements Execution {
   }
 
   @Override
+  public void onRestored(BlockHeight height) {
+    execution.onRestored(height);
+  }
+
+  @Override
   public void retrieve(BlockHeight height) {
     execution.retrieve(height);
   }

@@ -35,6 +35,9 @@ public interface Execution {
   /** Requests the payload of a block that was applied without, even if retrieval is off. */
   default void retrieve(BlockHeight height) {}
 
+  /** The application has restored a snapshot at this height. */
+  default void onRestored(BlockHeight height) {}
+
   /** Hands over the payload of a block that was applied without. */
   CompletionStage<Void> complete(Block block, Payload payload);
 }

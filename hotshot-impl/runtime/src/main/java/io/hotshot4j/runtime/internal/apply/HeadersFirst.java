@@ -12,6 +12,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -23,6 +24,7 @@ import java.util.function.Predicate;
  * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
  * @param onlySearched whether a retrieved payload is kept from the application
  * @param onCompleted called when a late payload has been delivered
+ * @param afterHeader called between a header and its payload, with the last decided height
  * @param lane the lane that it is called on
  */
 public record HeadersFirst(
@@ -32,6 +34,7 @@ public record HeadersFirst(
     boolean retrievesAll,
     Predicate<BlockHeight> onlySearched,
     Consumer<BlockHeight> onCompleted,
+    BiConsumer<FinalBlock, BlockHeight> afterHeader,
     Lane lane)
     implements Execution {
 
@@ -59,6 +62,7 @@ public record HeadersFirst(
         Stages.called(() -> application.onDecideHeader(block.block(), block.proof())),
         lane::execute,
         () -> {
+          afterHeader.accept(block, decided);
           if (block.payload().isPresent()) {
             return give(block.height(), block.payload().get());
           }
@@ -85,6 +89,13 @@ public record HeadersFirst(
   @Override
   public void retrieve(BlockHeight height) {
     retrieval.accept(height);
+  }
+
+  @Override
+  public void onRestored(BlockHeight height) {
+    if (retrievesAll) {
+      retrieve(height);
+    }
   }
 
   private CompletionStage<Void> give(BlockHeight height, Payload payload) {

@@ -171,8 +171,8 @@ public record NodeComponents(
               ? "its storage does not support streamed snapshots"
               : "its application does not support snapshots");
     }
-    if (custody.isDispersed()) {
-      return Optional.of("snapshots are not supported with dispersed payloads");
+    if (custody.isDispersed() && application instanceof StreamingSnapshotApplication) {
+      return Optional.of("streamed snapshots are not supported with dispersed payloads");
     }
     if (!storage.canBeginAnew()) {
       return Optional.of("its storage does not support beginAnew");
@@ -235,13 +235,13 @@ public record NodeComponents(
               + " not a DispersedApplication. Implement it, or use availability "
               + Availability.ALL);
     }
-    if (options.snapshotEvery() > 0) {
+    if (options.snapshotEvery() > 0 && application instanceof StreamingSnapshotApplication) {
       throw new HotShotException(
           "NodeOptions.withSnapshotEvery is "
               + snapshotInterval()
               + ", but the genesis specifies availability "
               + genesis.availability()
-              + ". Snapshots contain payloads, which not every member has in that mode. Use 0");
+              + ". Snapshots cannot be streamed in that mode. Use a SnapshotApplication, or 0");
     }
     if (options.retainedBlocks() == NodeOptions.AUTOMATIC) {
       throw new HotShotException(

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.custody;
 
 import io.hotshot4j.api.PayloadShare;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
@@ -37,6 +38,7 @@ public class Custody {
   private final Committee committee;
   private final DaCommittee daCommittee;
   private final int self;
+  private final boolean keepsEvidence;
   private final @Nullable VidScheme scheme;
 
   // Guarded by itself.
@@ -51,6 +53,7 @@ public class Custody {
 
   private Custody(Membership membership, PublicKey key) {
     this.key = key;
+    this.keepsEvidence = membership.hasSettlementTree();
     this.committee = membership.committee();
     this.daCommittee = membership.daCommittee();
     this.self = committee.indexOf(key).orElse(-1);
@@ -81,6 +84,11 @@ public class Custody {
   /** Whether it keeps its share of them instead. */
   public boolean keepsShares() {
     return isDispersed() && self >= 0 && !daCommittee.contains(self);
+  }
+
+  /** Whether nodes store and serve the shares that prove a block void. */
+  public boolean keepsEvidence() {
+    return keepsEvidence;
   }
 
   /** Index of this member; -1 if it is none. */
@@ -195,16 +203,40 @@ public class Custody {
         .map(own -> new PayloadShare(own.vid(), self, own.common(), own.share()));
   }
 
-  /** The same of any member; of another one only if the payload is stored. */
+  /** The same of any member; of another one only from the payload or the evidence. */
   public Optional<VidShare> share(BlockRecord stored, int member) {
     View view = stored.block().view();
     Hash vid = stored.block().header().vidCommitment();
+    if (!stored.evidence().isEmpty()) {
+      return evidence(stored).stream().filter(each -> each.member() == member).findFirst();
+    }
     if (stored.share().isPresent() && member == self) {
       return stored.share().map(own -> new VidShare(view, vid, self, own.common(), own.share()));
     }
     return !isDispersed() || member < 0 || member >= committee.size() || stored.payload().isEmpty()
         ? Optional.empty()
         : Optional.of(share(view, BlockLog.payload(stored), member));
+  }
+
+  /**
+   * Returns the evidence of a stored block as messages.
+   *
+   * @throws UncheckedIOException if it cannot be decoded
+   */
+  public static List<VidShare> evidence(BlockRecord stored) {
+    Block block = stored.block();
+    List<VidShare> messages = new ArrayList<>();
+    try {
+      for (BlockRecord.StoredShare each : stored.evidence()) {
+        int member = io.hotshot4j.vid.VidShare.decode(each.share()).member();
+        messages.add(
+            new VidShare(
+                block.view(), block.header().vidCommitment(), member, each.common(), each.share()));
+      }
+    } catch (DecodeException e) {
+      throw BlockLog.unreadable("evidence of " + block, e);
+    }
+    return messages;
   }
 
   /** The decoded share of a message, if it is that of the member under the commitment. */

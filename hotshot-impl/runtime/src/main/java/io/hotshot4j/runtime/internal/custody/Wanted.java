@@ -21,6 +21,13 @@ public interface Wanted {
     return Optional.empty();
   }
 
+  /**
+   * Whether a share may be evidence from a peer that was asked for the payload; counts it if so.
+   */
+  default boolean admitsEvidence(PeerId from, Hash vid) {
+    return false;
+  }
+
   /** A peer has answered, with the payload, which is the right one, or without. */
   default void onBlock(PeerId from, Hash leaf, Optional<Payload> payload) {}
 

@@ -24,6 +24,7 @@ final class Holders {
   private final List<PeerId> peers;
   private final Keepers keepers;
   private final Keepers successors;
+  private final Keepers shareHolders;
 
   Holders(EpochParts own, EpochParts latest, Collection<PeerId> formerMembers) {
     this.custody = own.custody();
@@ -39,18 +40,32 @@ final class Holders {
             .distinct()
             .toList();
     this.successors = new Keepers(others, peers.size());
+    this.shareHolders = new Keepers(custody.shareHolders(), peers.size());
   }
 
   PeerId peer(int index) {
     return peers.get(index);
   }
 
-  /** Chooses whom to ask for a whole payload, as {@link Keepers#choose} does. */
+  /**
+   * Chooses whom to ask for a whole payload, as {@link Keepers#choose} does.
+   *
+   * @param anyMember whether the epoch's other members are asked too, after all the rest
+   */
   OptionalInt choose(
-      Predicate<PeerId> present, IntPredicate asked, long start, long patienceNanos) {
+      Predicate<PeerId> present,
+      IntPredicate asked,
+      long start,
+      long patienceNanos,
+      boolean anyMember) {
     IntPredicate isPresent = index -> present.test(peers.get(index));
-    OptionalInt keeper = keepers.choose(isPresent, asked, start, patienceNanos);
-    return keeper.isPresent() ? keeper : successors.choose(isPresent, asked, start, patienceNanos);
+    OptionalInt chosen = keepers.choose(isPresent, asked, start, patienceNanos);
+    if (chosen.isEmpty()) {
+      chosen = successors.choose(isPresent, asked, start, patienceNanos);
+    }
+    return chosen.isEmpty() && anyMember
+        ? shareHolders.choose(isPresent, asked, start, patienceNanos)
+        : chosen;
   }
 
   /** A peer delivered a payload with so much of its time to spare. */
@@ -58,6 +73,7 @@ final class Holders {
     int index = peers.indexOf(from);
     if (index >= 0) {
       (custody.keepers().contains(index) ? keepers : successors).onDelivered(index, spareNanos);
+      shareHolders.onDelivered(index, spareNanos);
     }
   }
 }

@@ -97,6 +97,16 @@ public final class Inventory {
         });
   }
 
+  /** Retrieves a missing payload for the log, which the application may never ask for. */
+  public void complete(BlockHeight height) {
+    retrieval.tell(
+        () -> {
+          if (retrieval.hasRoom()) {
+            retrieval.takeOver(height);
+          }
+        });
+  }
+
   /** Skips the blocks of which this node has neither the payload nor a share. */
   public void skipAbsent(long from, long last, Consumer<Found> then) {
     retrieval.tell(
@@ -108,7 +118,11 @@ public final class Inventory {
             // A block that cannot be read now may still have something.
             Optional<BlockRecord> record = read(height);
             if (record
-                .map(each -> !each.payload().isEmpty() || each.share().isPresent())
+                .map(
+                    each ->
+                        !each.payload().isEmpty()
+                            || each.share().isPresent()
+                            || !each.evidence().isEmpty())
                 .orElse(true)) {
               break;
             }
@@ -140,6 +154,10 @@ public final class Inventory {
   }
 
   private static long cost(Optional<BlockRecord> record) {
-    return BLOCK_BYTES + record.map(each -> each.payload().length()).orElse(0);
+    return BLOCK_BYTES
+        + record
+            .filter(BlockRecord::hasPayload)
+            .map(each -> each.block().header().payloadLength())
+            .orElse(0);
   }
 }

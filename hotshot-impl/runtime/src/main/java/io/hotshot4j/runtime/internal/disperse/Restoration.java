@@ -2,20 +2,19 @@ package io.hotshot4j.runtime.internal.disperse;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.ProvenShare;
+import io.hotshot4j.runtime.internal.custody.Shares;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.vid.NamespaceRanges;
-import io.hotshot4j.vid.Recovery;
-import io.hotshot4j.vid.VidCommon;
-import io.hotshot4j.vid.VidShare;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The payload of one decided block on its way back. On one thread at a time. */
@@ -46,10 +45,22 @@ final class Restoration {
   long passesAllowed = 1;
 
   final Custody custody;
-  private final PayloadCheck check;
-  private final Map<Integer, VidShare> shares = new HashMap<>();
-  private @Nullable VidCommon common;
-  private int count;
+  final Shares shares;
+
+  /** When this attempt began. */
+  long beganNanos;
+
+  /** Whether this attempt asks for shares before it asks the DA committee. */
+  boolean sharesFirst;
+
+  /** Whether all members have been asked for their shares at once. */
+  boolean askedAll;
+
+  /** How many requests have timed out. */
+  int timeouts;
+
+  /** How many more shares each peer may send in place of the payload. Any thread. */
+  private final Map<PeerId, AtomicInteger> evidenceDue = new ConcurrentHashMap<>();
 
   /** How many seats this pass through the committee has covered. */
   private int passed;
@@ -57,15 +68,15 @@ final class Restoration {
   Restoration(Block block, Custody custody, PayloadCheck check) {
     this.block = block;
     this.custody = custody;
-    this.check = check;
+    this.shares = new Shares(block.header(), custody.scheme(), check);
   }
 
   /** How long answers are awaited from now on: longer if this one came when another was asked. */
   long patienceAfterAnswer(PeerId from, long patience) {
     PeerId last = asked;
     return last != null && last.equals(from)
-        ? Math.max(Retrieval.LEAST_PATIENCE_NANOS, patience - patience / 8)
-        : Math.min(Retrieval.MOST_PATIENCE_NANOS, 2 * patience);
+        ? Math.max(Requests.LEAST_PATIENCE_NANOS, patience - patience / 8)
+        : Math.min(Requests.MOST_PATIENCE_NANOS, 2 * patience);
   }
 
   /**
@@ -75,7 +86,7 @@ final class Restoration {
    */
   List<Integer> nextToAsk(int members) {
     long first = block.height().value() + custody.self();
-    int wanted = missing() + missing() / 2 + 1;
+    int wanted = shares.missing() + shares.missing() / 2 + 1;
     List<Integer> next = new ArrayList<>();
     for (int i = 0; i < members && wanted > 0; i++) {
       int member = Math.floorMod(first + passed, members);
@@ -84,7 +95,7 @@ final class Restoration {
         passes++;
         gathering = false; // Those who keep payloads may be back.
       }
-      if (member != custody.self() && !shares.containsKey(member)) {
+      if (member != custody.self() && !shares.has(member)) {
         next.add(member);
         wanted -= custody.sharesOf(member);
       }
@@ -92,43 +103,40 @@ final class Restoration {
     return next;
   }
 
-  /** Shares that are still missing. */
-  private int missing() {
-    return custody.sharesNeeded() - count;
-  }
-
   /**
    * Whether a share is valid in this block's epoch. Another epoch's block may claim its commitment.
    */
-  boolean isOf(io.hotshot4j.core.message.VidShare message) {
+  boolean isOf(VidShare message) {
     return custody.proven(message).isPresent();
   }
 
-  void add(ProvenShare proven) {
-    if (shares.putIfAbsent(proven.share().member(), proven.share()) == null) {
-      common = proven.common();
-      count += custody.sharesOf(proven.share().member());
+  /** Whether neither the DA committee nor the shares have supplied the payload in a whole pass. */
+  boolean wasFruitless() {
+    return passes > 0 || passesAllowed > 1;
+  }
+
+  /** A peer is asked for the payload, and may answer with evidence. */
+  void onAsked(PeerId peer) {
+    asked = peer;
+    if (custody.keepsEvidence()) {
+      evidenceDue.put(peer, new AtomicInteger(custody.sharesNeeded()));
     }
   }
 
-  /**
-   * The payload, once there are enough shares. If they restore nothing that the header describes,
-   * there is no payload: it is the empty one, for everybody alike.
-   */
-  Optional<Payload> restored() {
-    VidCommon known = common;
-    if (known == null || missing() > 0) {
-      return Optional.empty();
-    }
-    Recovery recovery =
-        custody.scheme().recover(block.header().vidCommitment(), known, shares.values());
-    if (recovery instanceof Recovery.TooFew few) {
-      throw new IllegalStateException("Too few verified shares were accepted: " + few);
-    }
-    return recovery instanceof Recovery.Recovered recovered
-            && known.namespaces().equals(NamespaceRanges.NONE)
-            && check.matches(block.header(), recovered.bytes())
-        ? Optional.of(Payload.parse(recovered.bytes()))
-        : Optional.of(Payload.EMPTY);
+  /** Counts a share against what a peer may send as evidence. Any thread. */
+  boolean admitsEvidence(PeerId from) {
+    AtomicInteger due = evidenceDue.get(from);
+    return due != null && due.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+  }
+
+  /** Returns what the log keeps once the payload is known. */
+  BlockRecord record(Payload payload) {
+    boolean isEvidence = payload.encoded().isEmpty() && custody.keepsEvidence();
+    return new BlockRecord(
+        block,
+        Optional.empty(),
+        payload.encoded(),
+        Optional.empty(),
+        isEvidence ? shares.stored() : List.of());
   }
 }

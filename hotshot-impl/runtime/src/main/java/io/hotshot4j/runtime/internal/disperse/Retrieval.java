@@ -3,12 +3,8 @@ package io.hotshot4j.runtime.internal.disperse;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.message.BlockRequest;
-import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.custody.Custody;
@@ -25,6 +21,7 @@ import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,6 +38,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,14 +56,6 @@ public final class Retrieval implements Wanted {
   /** Heights that are remembered; beyond it the application is asked again what it lacks. */
   public static final int MAX_WAITING = 16_384;
 
-  /**
-   * How long one of those who keep payloads is awaited, and how long shares are: longer while
-   * answers come late, lest a network that is busy be asked for everything twice.
-   */
-  static final long LEAST_PATIENCE_NANOS = 500_000_000L;
-
-  static final long MOST_PATIENCE_NANOS = 8 * LEAST_PATIENCE_NANOS;
-
   /** Each attempt at a payload may take twice as many passes as the last, up to this number. */
   private static final long MOST_PASSES = 16;
 
@@ -75,10 +64,9 @@ public final class Retrieval implements Wanted {
 
   private static final long LONGEST_REREAD_NANOS = 1_024 * FIRST_REREAD_NANOS;
 
-  private final KnownEpochs epochs;
+  private final Requests requests;
   private final BlockLog log;
-  private final Outbound outbound;
-  private final Predicate<PeerId> present;
+
   private final Function<Custody, PayloadCheck> checks;
   private final Scheduling scheduling;
   private final Destination destination;
@@ -88,8 +76,8 @@ public final class Retrieval implements Wanted {
   /** What has happened, for the loop. Bounded by what was asked for. */
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
 
-  private volatile Set<Hash> leaves = Set.of();
-  private volatile Map<Hash, Custody> commitments = Map.of();
+  /** The attempts that wait for answers, for other threads. */
+  private volatile List<Restoration> open = List.of();
 
   private final Set<BlockHeight> waiting = new LinkedHashSet<>();
 
@@ -99,24 +87,23 @@ public final class Retrieval implements Wanted {
   /** Copies from members of the waiting blocks whose records are damaged. */
   private final Map<BlockHeight, Block> copies = new HashMap<>();
 
-  /** Former members that still offer their payloads. */
-  private final Set<PeerId> formerMembers = new LinkedHashSet<>();
-
   /** Payloads that nobody supplied, with the passes that their next attempt may take. */
   private final Map<BlockHeight, Long> postponed = new LinkedHashMap<>();
 
   private final Map<BlockHeight, Restoration> active = new TreeMap<>();
-  private final Map<Epoch, Holders> holders = new HashMap<>();
+
   private final Set<BlockHeight> unreadable = new TreeSet<>();
   private final Backoff rereads = new Backoff(FIRST_REREAD_NANOS, LONGEST_REREAD_NANOS);
   private long rereadAtNanos;
   private boolean askAgain;
-  private long patience = LEAST_PATIENCE_NANOS;
 
   /** Takes retrieved payloads. */
   public interface Destination {
-    /** Writes a payload to the log, and then calls back on any thread. */
-    void store(Block block, Payload payload, Runnable then);
+    /** Writes a payload or evidence to the log, and then calls back on any thread. */
+    void store(BlockRecord retrieved, Runnable then);
+
+    /** The log has no block up to this height any more, so their payloads will not come. */
+    void onPruned(BlockHeight height);
 
     /** Gives a stored payload to the application, after which {@link #delivered} is called. */
     void apply(Block block, Payload payload);
@@ -139,11 +126,9 @@ public final class Retrieval implements Wanted {
       Destination destination,
       Consumer<Retrieval> moreWanted,
       Consumer<Throwable> onFailure) {
-    this.epochs = epochs;
+    this.requests = new Requests(epochs, outbound, present);
     this.log = log;
-    this.outbound = outbound;
 
-    this.present = present;
     this.checks = checks;
     this.scheduling = scheduling;
     this.destination = destination;
@@ -205,9 +190,7 @@ public final class Retrieval implements Wanted {
 
   /** Asks this former member too, for the payloads of any past epoch. On the loop. */
   void askAlso(PeerId formerMember) {
-    if (formerMembers.add(formerMember)) {
-      holders.clear();
-    }
+    requests.askAlso(formerMember);
   }
 
   /** The application has taken a payload. Any thread. */
@@ -217,12 +200,21 @@ public final class Retrieval implements Wanted {
 
   @Override
   public boolean takes(Hash leaf) {
-    return leaves.contains(leaf);
+    return open.stream().anyMatch(each -> each.block.commitment().equals(leaf));
   }
 
   @Override
   public Optional<Custody> takesShares(Hash vid) {
-    return Optional.ofNullable(commitments.get(vid));
+    return openWith(vid).map(each -> each.custody).findFirst();
+  }
+
+  @Override
+  public boolean admitsEvidence(PeerId from, Hash vid) {
+    return openWith(vid).anyMatch(each -> each.admitsEvidence(from));
+  }
+
+  private Stream<Restoration> openWith(Hash vid) {
+    return open.stream().filter(each -> each.block.header().vidCommitment().equals(vid));
   }
 
   @Override
@@ -231,25 +223,11 @@ public final class Retrieval implements Wanted {
         () -> {
           for (Restoration each : List.copyOf(active.values())) {
             if (each.block.commitment().equals(leaf)) {
-              patience = each.patienceAfterAnswer(from, patience);
-              onAnswer(each, from, payload);
+              requests.onAnswer(each, from, payload.isPresent(), scheduling.nanoTime());
+              payload.ifPresent(it -> onSupplied(each, it));
             }
           }
         });
-  }
-
-  /** A keeper that lacks the payload ends only the wait for its own answer. */
-  private void onAnswer(Restoration each, PeerId from, Optional<Payload> payload) {
-    boolean awaited = Objects.equals(from, each.asked) && each.askedNanos >= 0 && !each.passedOn;
-    if (payload.isPresent()) {
-      if (awaited) {
-        holders(each.block)
-            .onDelivered(from, each.askedNanos + each.patience - scheduling.nanoTime());
-      }
-      passOn(each, payload.get());
-    } else if (awaited) {
-      each.askedNanos = -1;
-    }
   }
 
   @Override
@@ -257,9 +235,11 @@ public final class Retrieval implements Wanted {
     tell(
         () -> {
           for (Restoration each : List.copyOf(active.values())) {
-            if (each.block.header().vidCommitment().equals(message.vid()) && each.isOf(message)) {
-              each.add(share);
-              each.restored().ifPresent(payload -> passOn(each, payload));
+            if (!each.passedOn
+                && each.block.header().vidCommitment().equals(message.vid())
+                && each.isOf(message)) {
+              each.shares.add(share);
+              each.shares.payload().ifPresent(payload -> onSupplied(each, payload));
             }
           }
         });
@@ -271,12 +251,17 @@ public final class Retrieval implements Wanted {
     loop.wake();
   }
 
-  private void passOn(Restoration restoration, Payload payload) {
+  private void onSupplied(Restoration restoration, Payload payload) {
     if (!restoration.passedOn) {
-      restoration.passedOn = true;
-      Block block = restoration.block;
-      destination.store(block, payload, () -> tell(() -> onStored(block, payload)));
+      requests.onSupplied(restoration, scheduling.nanoTime());
+      passOn(restoration, payload);
     }
+  }
+
+  private void passOn(Restoration restoration, Payload payload) {
+    restoration.passedOn = true;
+    destination.store(
+        restoration.record(payload), () -> tell(() -> onStored(restoration.block, payload)));
   }
 
   private void onStored(Block block, Payload payload) {
@@ -306,11 +291,11 @@ public final class Retrieval implements Wanted {
       begin(height, Objects.requireNonNull(postponed.remove(height)));
     }
     while (active.size() < MAX_ACTIVE && !waiting.isEmpty()) {
-      BlockHeight height = waiting.iterator().next();
+      BlockHeight height = nextWaiting();
       waiting.remove(height);
       begin(height, 1);
     }
-    publish();
+    open = active.values().stream().filter(each -> !each.passedOn).toList();
     if (waiting.isEmpty() && askAgain && postponed.size() < MAX_WAITING / 2) {
       askAgain = false;
       moreWanted.accept(this);
@@ -318,7 +303,7 @@ public final class Retrieval implements Wanted {
     long now = scheduling.nanoTime();
     long pause = unreadable.isEmpty() ? Turn.IDLE : Math.max(1, rereadAtNanos - now);
     for (Restoration each : List.copyOf(active.values())) {
-      pause = Math.min(pause, goOn(each, now));
+      pause = Math.min(pause, requests.goOn(each, now));
     }
     return pause;
   }
@@ -327,10 +312,12 @@ public final class Retrieval implements Wanted {
   private void postponeFruitless() {
     long now = scheduling.nanoTime();
     for (Restoration each : List.copyOf(active.values())) {
-      if (!each.passedOn
-          && each.passes >= each.passesAllowed
-          && now - each.askedNanos >= each.patience
-          && !(waiting.isEmpty() && postponed.isEmpty())) {
+      if (each.passedOn || now - each.askedNanos < each.patience) {
+        continue;
+      }
+      if (each.wasFruitless() && !log.keeps(each.block.height())) {
+        drop(each.block.height());
+      } else if (each.passes >= each.passesAllowed && !(waiting.isEmpty() && postponed.isEmpty())) {
         active.remove(each.block.height());
         if (postponed.size() < MAX_WAITING) {
           postponed.put(each.block.height(), Math.min(2 * each.passesAllowed, MOST_PASSES));
@@ -341,66 +328,63 @@ public final class Retrieval implements Wanted {
     }
   }
 
+  private void drop(BlockHeight pruned) {
+    active.remove(pruned);
+    logOnly.remove(pruned);
+    destination.onPruned(pruned);
+  }
+
   private long retries() {
     return active.values().stream().filter(each -> each.passesAllowed > 1).count();
   }
 
-  private void publish() {
-    Set<Hash> byLeaf = new HashSet<>();
-    Map<Hash, Custody> byVid = new HashMap<>();
-    for (Restoration each : active.values()) {
-      if (!each.passedOn) {
-        byLeaf.add(each.block.commitment());
-        byVid.put(each.block.header().vidCommitment(), each.custody);
-      }
-    }
-    leaves = byLeaf;
-    commitments = byVid;
+  /**
+   * While payloads are lost, the newest go first: older ones may be lost too, and are slow to fail.
+   */
+  private BlockHeight nextWaiting() {
+    return postponed.isEmpty() ? waiting.iterator().next() : Collections.max(waiting);
   }
 
   private void begin(BlockHeight height, long passes) {
     Optional<BlockRecord> stored = read(height);
     if (stored.isEmpty()) {
       logOnly.remove(height);
-      return; // Pruned, so it cannot be verified any more.
+      return;
     }
     Block block = stored.get().block();
-    Custody custody = holders(block).custody;
+    Custody custody = requests.holders(block).custody;
     Restoration restoration = new Restoration(block, custody, checks.apply(custody));
     restoration.passesAllowed = passes;
+    restoration.beganNanos = scheduling.nanoTime();
+    // One attempt stays with the DA committee, to notice when that is fast again.
+    restoration.sharesFirst =
+        custody.keepsEvidence()
+            && !waiting.isEmpty()
+            && requests.areSharesFaster()
+            && active.values().stream().anyMatch(each -> !each.sharesFirst);
     active.put(height, restoration);
-    if (block.header().payloadLength() == 0 || !stored.get().payload().isEmpty()) {
+    if (stored.get().hasPayload()) {
       passOn(restoration, BlockLog.payload(stored.get()));
       return;
     }
     custody
         .share(stored.get(), custody.self())
         .flatMap(custody::proven)
-        .ifPresent(restoration::add);
+        .ifPresent(restoration.shares::add);
     // The shares of a member with more than a third of the stake are enough by themselves.
-    restoration.restored().ifPresent(payload -> passOn(restoration, payload));
-  }
-
-  private Holders holders(Block block) {
-    Epoch latest = epochs.latest();
-    if (holders.size() > MAX_ACTIVE) {
-      holders
-          .keySet()
-          .retainAll(active.values().stream().map(each -> each.block.leaf().epoch()).toList());
-    }
-    return holders.compute(
-        block.leaf().epoch(),
-        (epoch, known) ->
-            known != null && known.latest.equals(latest)
-                ? known
-                : new Holders(epochs.parts(epoch), epochs.parts(latest), formerMembers));
+    restoration.shares.payload().ifPresent(payload -> passOn(restoration, payload));
   }
 
   /** A block that cannot be read is tried again later, since the error may be transient. */
   private Optional<BlockRecord> read(BlockHeight height) {
     Block copy = copies.remove(height);
     try {
-      return log.decided(height).map(BlockLog.Decided::record);
+      boolean isDecided = !height.isAfter(log.lastDecided());
+      Optional<BlockRecord> stored = log.decided(height).map(BlockLog.Decided::record);
+      if (stored.isEmpty() && isDecided) {
+        drop(height);
+      }
+      return stored;
     } catch (UncheckedIOException e) {
       if (copy != null) {
         return Optional.of(new BlockRecord(copy, Optional.empty(), Bytes.EMPTY));
@@ -413,53 +397,6 @@ public final class Retrieval implements Wanted {
         unreadable.add(height);
       }
       return Optional.empty();
-    }
-  }
-
-  /** Makes the requests that are due; how long until the next are. */
-  private long goOn(Restoration each, long now) {
-    if (each.passedOn) {
-      return Turn.IDLE;
-    }
-    if (each.askedNanos < 0 || now - each.askedNanos >= each.patience) {
-      each.askedNanos = now;
-      each.patience = patience;
-      if (each.gathering) {
-        askForShares(each);
-      } else {
-        askKeeper(each);
-      }
-    }
-    return Math.max(1, each.askedNanos + each.patience - now);
-  }
-
-  private void askKeeper(Restoration each) {
-    Holders from = holders(each.block);
-    OptionalInt keeper =
-        from.choose(
-            present,
-            each.keepersAsked::get,
-            each.block.height().value() + each.custody.self(),
-            each.patience);
-    if (keeper.isEmpty()) {
-      each.gathering = true;
-      each.keepersAsked.clear();
-      each.asked = null;
-      askForShares(each);
-      return;
-    }
-    int member = keeper.getAsInt();
-    each.keepersAsked.set(member);
-    each.asked = from.peer(member);
-    outbound.send(
-        Recipients.only(from.peer(member)), new BlockRequest(each.block.commitment(), true));
-  }
-
-  private void askForShares(Restoration each) {
-    Holders from = holders(each.block);
-    for (int member : each.nextToAsk(from.members)) {
-      outbound.send(
-          Recipients.only(from.peer(member)), new ShareRequest(each.block.commitment(), member));
     }
   }
 }

@@ -175,7 +175,11 @@ public final class EpochTable implements KnownEpochs {
     Leaf subject = proof.subject();
     return (storage.keepsEnds() || subject.epoch().equals(Epoch.FIRST))
         && checkpoint.filter(trusted -> !isMetAfter(trusted, subject)).isEmpty()
-        && epochs.objectionTo(proof).isEmpty();
+        && epochs.objectionTo(proof).isEmpty()
+        && epochs
+            .membership(subject.epoch())
+            .filter(it -> it.hasSettlementTree() || !it.genesis().availability().isDispersed())
+            .isPresent();
   }
 
   private boolean isMetAfter(Checkpoint trusted, Leaf subject) {
@@ -184,11 +188,11 @@ public final class EpochTable implements KnownEpochs {
         || trusted.leaf().equals(epochs.at(trusted.height().next()).root().commitment());
   }
 
-  /** Returns the root certificate of an epoch, if that epoch has ended. */
-  public Optional<QuorumCertificate> rootIfEnded(Epoch epoch) {
+  /** Returns the root certificate of an epoch, if that has ended or has a settlement tree. */
+  public Optional<QuorumCertificate> standInRoot(Epoch epoch) {
     return epochs
-        .end(epoch)
-        .flatMap(end -> epochs.membership(epoch))
+        .membership(epoch)
+        .filter(it -> it.hasSettlementTree() || epochs.end(epoch).isPresent())
         .map(Membership::rootCertificate);
   }
 

@@ -18,6 +18,7 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -34,7 +35,7 @@ public final class Answers {
 
   private final BlockLog log;
   private final Function<Epoch, Custody> custody;
-  private final Function<Epoch, Optional<QuorumCertificate>> rootIfEnded;
+  private final Function<Epoch, Optional<QuorumCertificate>> standInRoot;
   private final boolean dispersed;
   private final Snapshots snapshots;
 
@@ -44,21 +45,26 @@ public final class Answers {
    * @param message what to send
    * @param bytes how long that is, about
    * @param work bytes that were read or coded for it and are not sent
+   * @param evidence shares to send before the message, in place of a payload
    */
-  record Answer(Message message, long bytes, long work) {}
+  record Answer(Message message, long bytes, long work, List<VidShare> evidence) {
+    Answer(Message message, long bytes, long work) {
+      this(message, bytes, work, List.of());
+    }
+  }
 
   /**
    * From a log.
    *
    * @param custody gives the custody of an epoch
-   * @param rootIfEnded gives the root certificate of an epoch, if that epoch has ended
+   * @param standInRoot gives the root certificate of an epoch, if it may stand in for another
    */
   public Answers(
       BlockLog log,
       Function<Epoch, Custody> custody,
-      Function<Epoch, Optional<QuorumCertificate>> rootIfEnded,
+      Function<Epoch, Optional<QuorumCertificate>> standInRoot,
       Snapshots snapshots) {
-    this.rootIfEnded = rootIfEnded;
+    this.standInRoot = standInRoot;
     this.log = log;
     this.custody = custody;
     this.dispersed = custody.apply(Epoch.FIRST).isDispersed();
@@ -104,17 +110,18 @@ public final class Answers {
         new Answer(
             new BlockResponse(record.get().block(), justify.get(), payload),
             HEADER_BYTES + payload.length(),
-            0));
+            0,
+            request.withPayload() ? Custody.evidence(record.get()) : List.of()));
   }
 
   /**
-   * A block that came in a range has no certificate for its parent. Once its epoch has ended, this
-   * node may be the only holder of its payload, and the root certificate stands in.
+   * A block that came in a range has no certificate for its parent. This node may be the only
+   * holder of its payload, so the root certificate stands in.
    */
   private Optional<QuorumCertificate> justify(BlockRecord record) {
     return record.justify().isPresent() || !dispersed
         ? record.justify()
-        : rootIfEnded.apply(record.block().leaf().epoch());
+        : standInRoot.apply(record.block().leaf().epoch());
   }
 
   /** The own share as stored, or that of any member, made of the payload. */
@@ -124,7 +131,7 @@ public final class Answers {
       return Optional.empty();
     }
     // Making shares costs more than sending what they are made of.
-    long work = 2L * record.get().payload().length();
+    long work = record.get().hasPayload() ? 2L * record.get().block().header().payloadLength() : 0;
     return custody
         .apply(record.get().block().leaf().epoch())
         .share(record.get(), request.member())
@@ -161,7 +168,7 @@ public final class Answers {
         break;
       }
       bytes += length;
-      read += HEADER_BYTES + record.payload().length();
+      read += HEADER_BYTES + (record.hasPayload() ? record.block().header().payloadLength() : 0);
       Block block = dispersed ? detached(record.block()) : record.block();
       entries.add(new RangeResponse.Entry(block, payloadOf(record)));
       if (next.get().proof().isAbout(record.block().commitment())) {

@@ -133,6 +133,9 @@ public final class Serving {
     }
     long bytes = REQUEST_WORK;
     if (answer.isPresent()) {
+      for (Message share : answer.get().evidence()) {
+        bytes += outbound.answer(peer, share);
+      }
       int sent = outbound.answer(peer, answer.get().message());
       bytes += answer.get().work() + Math.max(sent, answer.get().bytes());
     }

@@ -38,6 +38,9 @@ public final class UnseenPayloads {
 
   /** A block is decided, with or without its payload. */
   public synchronized void onDecided(BlockHeight height, boolean held) {
+    if (retrieving) {
+      heights.headMap(height.value() - KEPT).clear(); // They may be lost on all nodes.
+    }
     if (held) {
       return;
     }
@@ -53,6 +56,11 @@ public final class UnseenPayloads {
    */
   public synchronized boolean isOnlySearched(BlockHeight height) {
     return !retrieving && !heights.containsKey(height.value());
+  }
+
+  /** The payloads up to this height will never be retrieved. */
+  public synchronized void forgetUpTo(BlockHeight height) {
+    heights.headMap(height.value(), true).clear();
   }
 
   /** The pool has been given the payload of a decided block. */

@@ -179,7 +179,8 @@ public final class BlockLog {
     }
   }
 
-  private static UncheckedIOException unreadable(String what, DecodeException cause) {
+  /** Returns the error for stored data that cannot be decoded. */
+  public static UncheckedIOException unreadable(String what, DecodeException cause) {
     return new UncheckedIOException(
         new IOException("The stored " + what + " is damaged: " + cause.getMessage()));
   }

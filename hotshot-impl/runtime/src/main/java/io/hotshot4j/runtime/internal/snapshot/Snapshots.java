@@ -128,7 +128,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   /**
    * Takes a snapshot after an applied block, if one is due. On the application lane.
    *
-   * @return a stage that the next block must wait for, and that never fails
+   * @return a stage that the next block must wait for unless payloads are dispersed; it never fails
    */
   public final CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided) {
     long height = block.height().value();
@@ -292,7 +292,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     return nanoTime.getAsLong();
   }
 
-  final long keptHeight() {
+  /** Returns the height of the stored snapshot, or -1. */
+  public final long keptHeight() {
     return keptHeight;
   }
 

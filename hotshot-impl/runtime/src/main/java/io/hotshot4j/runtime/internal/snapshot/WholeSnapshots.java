@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,9 @@ public final class WholeSnapshots extends Snapshots {
   private final int maxBytes;
   private final Lane applicationLane;
   private final Lane ioLane;
-  private volatile boolean writing;
+
+  /** The height of the snapshot that is being taken or written. */
+  private final AtomicLong pending = new AtomicLong(NONE);
 
   /** Guarded by this, as is the storage's snapshot. */
   private @Nullable Held held;
@@ -94,6 +97,8 @@ public final class WholeSnapshots extends Snapshots {
   @Override
   public synchronized void onBegun(BlockHeight height) {
     super.onBegun(height);
+    pending.set(NONE); // It is obsolete, and its stage may never complete.
+
     held = null;
   }
 
@@ -136,42 +141,49 @@ public final class WholeSnapshots extends Snapshots {
   CompletionStage<Void> takeIfDue(DecidedBlock block, BlockHeight decided) {
     SnapshotApplication able = application;
     if (able == null
-        || writing
+        || pending.get() != NONE
         || !able.canSnapshot(block.block())
         || !claimDue(block, decided, isUrgent(block))) {
       return CompletableFuture.completedFuture(null);
     }
+    long height = block.height().value();
+    pending.set(height);
     CompletableFuture<Void> taken = new CompletableFuture<>();
     Stages.then(
         Stages.called(() -> able.snapshot(block)),
         applicationLane::execute,
         (state, failure) -> {
-          if (state == null) {
-            trouble.accept(
-                "cannot take a snapshot at height "
-                    + block.height()
-                    + ": "
-                    + Problems.describe(failure));
-          } else if (state.length() > maxBytes) {
-            trouble.accept(
-                "discarded the snapshot at height %s: it has %d bytes, but at most %d are allowed"
-                    .formatted(block.height(), state.length(), maxBytes));
-          } else {
-            var record =
-                SnapshotRecord.of(block.block(), block.proof(), block.payload().encoded(), state);
-            writing = true;
-            ioLane.execute(() -> replace(record));
+          if (pending.get() == height) {
+            onTaken(block, state, failure);
           }
           taken.complete(null);
         });
     return taken;
   }
 
+  private void onTaken(DecidedBlock block, @Nullable Bytes state, @Nullable Throwable failure) {
+    if (state != null && state.length() <= maxBytes) {
+      var record =
+          SnapshotRecord.of(block.block(), block.proof(), block.payload().encoded(), state);
+      ioLane.execute(() -> replace(record));
+      return;
+    }
+    pending.set(NONE);
+    if (state == null) {
+      trouble.accept(
+          "cannot take a snapshot at height " + block.height() + ": " + Problems.describe(failure));
+    } else {
+      trouble.accept(
+          "discarded the snapshot at height %s: it has %d bytes, but at most %d are allowed"
+              .formatted(block.height(), state.length(), maxBytes));
+    }
+  }
+
   private synchronized void replace(SnapshotRecord record) {
     if (write(record) && held != null && now() >= held.untilNanos()) {
       held = null;
     }
-    writing = false;
+    pending.compareAndSet(record.block().height().value(), NONE);
   }
 
   @Override

@@ -113,7 +113,7 @@ public final class Startup {
   public Optional<BlockHeight> begin(BlockHeight last, boolean optional) {
     if (!components.supportsSnapshots()
         || node.sources().members().isEmpty()
-        || components.custody().isDispersed()) {
+        || (components.custody().isDispersed() && snapshots instanceof StreamedSnapshots)) {
       return Optional.empty();
     }
     EarlyEnds ends = new EarlyEnds(node);
@@ -279,8 +279,11 @@ public final class Startup {
         node.reports()::info);
   }
 
+  /** Checks the payload in a snapshot, which omits a dispersed one. */
   private PayloadCheck payloads() {
-    return CommitmentCheck.of(components.application(), components.genesis(), components.custody());
+    return components.custody().isDispersed()
+        ? (header, payload) -> payload.isEmpty()
+        : CommitmentCheck.of(components.application(), components.genesis(), components.custody());
   }
 
   /** Returns the application's height, after restoring the stored snapshot if it needs that. */

@@ -355,7 +355,9 @@ public final class FrameReader {
     boolean wanted = restoring.isPresent();
     boolean unasked = own && isLeader(from, share.view());
     // What its leader sends by itself must not use up an answer that is still to come.
-    boolean asked = (wanted || !unasked) && shared.pendingRequests().admitsShare(from);
+    boolean asked =
+        shared.wanted().admitsEvidence(from, share.vid())
+            || ((wanted || !unasked) && shared.pendingRequests().admitsShare(from));
     boolean restores = asked && wanted;
     if (!own && !restores) {
       return Optional.empty();

@@ -64,8 +64,8 @@ class RestorationTest {
     Block block = Block.extending(GENESIS.block().leaf(), VIEW, Epoch.FIRST, header);
     Restoration restoration =
         new Restoration(block, CUSTODY, CommitmentCheck.of(ANY, GENESIS, CUSTODY));
-    shares.forEach(share -> restoration.add(new ProvenShare(common, share)));
-    return restoration.restored();
+    shares.forEach(share -> restoration.shares.add(new ProvenShare(common, share)));
+    return restoration.shares.payload();
   }
 
   private static List<VidShare> shares(Dispersal dispersal, int... members) {
