@@ -52,6 +52,7 @@ final class ChainCheck {
     this.commitment = settings.commitment;
     this.snapshot = snapshot.map(Snapshot::block);
     this.last = parent.map(Block::leaf).orElse(null);
+    snapshot.ifPresent(it -> it.certifiedTree(epochs));
     try {
       this.states = settings.stateRule.begin(epochs, parent, snapshot.map(Snapshot::encoded));
     } catch (DecodeException e) {

@@ -71,6 +71,14 @@ final class HomeCheck {
               + " is missing, although old blocks are pruned. Start the node, which takes a new"
               + " snapshot; if it refuses to start, restore a backup");
     }
+    if (state.first() == 1 && state.epochs.latest().hasSettlementTree()) {
+      state
+          .storage
+          .snapshot()
+          .map(Snapshot::of)
+          .filter(it -> it.block().height().value() <= state.last())
+          .ifPresent(it -> it.certifiedTree(state.epochs));
+    }
   }
 
   /** Returns the block or its error as a supplier, so that the lowest error is the one reported. */

@@ -1,6 +1,7 @@
 package io.hotshot4j.node.chain;
 
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.internal.TreeFiles;
 import io.hotshot4j.support.internal.chain.HomeNames;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -45,6 +46,7 @@ final class HomeTable {
         "tree-confirmed",
         "end-signatures",
         HomeNames.LIGHT_CLIENTS,
+        TreeFiles.NAME + "/",
         EXTENSIONS),
 
     /** In the backup only on request. */

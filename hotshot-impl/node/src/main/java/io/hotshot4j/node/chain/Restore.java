@@ -53,6 +53,12 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
               reader,
               () -> {
                 copyFiles(home, settings, file);
+                RestoredTree.install(
+                    home.path(),
+                    reader
+                        .extra(ChainFile.SNAPSHOT)
+                        .filter(any -> reader.first > 1)
+                        .flatMap(it -> Snapshot.of(it).certifiedTree(reader.epochs)));
                 // Last, because a node that finds only its key behaves as a new one.
                 if (key.isPresent() && !hadKey) {
                   NewFile.write(home.keyFile(), out -> out.write(key.get().toByteArray()));
@@ -108,7 +114,7 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
   private static void copyFiles(NodeHome home, Settings settings, Path backup) throws IOException {
     ChainFileReader.FileSink files =
         (name, content) -> {
-          Path file = home.path().toAbsolutePath().resolve(name);
+          Path file = home.path().toAbsolutePath().resolve(RestoredTree.placeOf(name));
           DurableFiles.createDirectories(file.resolveSibling(""));
           // One that was replaced during the backup may be listed twice. The draft needs a unique
           // name, because an extension may have a file NAME.new.

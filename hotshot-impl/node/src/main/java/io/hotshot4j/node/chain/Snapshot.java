@@ -4,7 +4,9 @@ import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.internal.CertifiedTree;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.util.Optional;
@@ -58,6 +60,21 @@ record Snapshot(Bytes encoded, Block block, Optional<StoredRecords.Streamed> fil
             e);
       }
       settings.progress.at("MiB of the snapshot read", offset >> 20, length >> 20);
+    }
+  }
+
+  /** Returns the settlement tree that follows the state, if any. Throws unless it is certified. */
+  Optional<CertifiedTree> certifiedTree(EpochHistory epochs) {
+    if (file.isPresent() || !epochs.at(block.height()).hasSettlementTree()) {
+      return Optional.empty();
+    }
+    try {
+      Bytes state = StoredRecords.snapshot(encoded).state();
+      return CertifiedTree.isIn(state)
+          ? Optional.of(CertifiedTree.split(block, state, epochs).tree())
+          : Optional.empty();
+    } catch (DecodeException e) {
+      throw unreadable(e);
     }
   }
 }

@@ -139,6 +139,19 @@ public final class QueryStore implements AutoCloseable {
   }
 
   /**
+   * Like {@link #backfill(LongFunction, Supplier)}, for a network with a DA committee. Blocks whose
+   * payloads are missing are added too, and completed once {@code log} has them.
+   *
+   * @param headers reads the blocks that {@code log} does not return
+   */
+  public LongUnaryOperator backfill(
+      LongFunction<Optional<DecidedBlock>> log,
+      LongFunction<Optional<DecidedLog.Entry>> headers,
+      Supplier<Optional<BlockTree>> earlierTree) {
+    return new Backfill(database, log, headers, earlierTree)::run;
+  }
+
+  /**
    * Returns the sequencer's application, for use by one node. It orders namespaced transactions
    * without executing them and stores every decided block in this database.
    */

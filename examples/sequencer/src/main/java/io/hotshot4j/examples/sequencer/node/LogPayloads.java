@@ -113,6 +113,9 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
         return Optional.empty();
       }
       StoredRecords.Kept kept = StoredRecords.block(stored.get().block());
+      if (kept.payload().isEmpty()) {
+        requestRepair(height); // A loss of power can take a retrieved payload.
+      }
       return kept.block().commitment().equals(leaf) ? kept.payload() : Optional.empty();
     } catch (UncheckedIOException | DecodeException e) {
       requestRepair(height);

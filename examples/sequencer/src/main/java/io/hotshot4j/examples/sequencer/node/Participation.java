@@ -161,10 +161,12 @@ final class Participation implements NodeExtension {
         execution.isPresent(), genesis, "the genesis from " + settings.network().describe());
     // Before the query database is bound to it.
     state.filter(home -> !hasRun).ifPresent(home -> home.store(genesis));
-    if (!settings.retention().isAll() && genesis.availability().isDispersed()) {
+    if (!settings.retention().isAll()
+        && !settings.retrieval()
+        && genesis.availability().isDispersed()) {
       throw new SequencerException(
-          "--retain is not supported in a network with a DA committee, because a member that lost"
-              + " its disk could not rejoin. Start this node without --retain");
+          "--retain needs --retrieval true in a network with a DA committee: a node prunes only"
+              + " blocks that it has settled, and that takes their payloads. Remove one of the two");
     }
     learn(genesis);
     // The members may have changed since, which only the engine can find out.
@@ -255,7 +257,8 @@ final class Participation implements NodeExtension {
     // Added again, so that it stops reading the log before the engine closes that.
     run.own(writer);
     if (Retainer.needsSnapshots(settings, state)) {
-      run.own(requireNonNull(retainer).begin(node));
+      run.own(
+          requireNonNull(retainer).begin(node, new StoredChain(run.storage(), Optional.empty())));
     }
     treeCheck.ifPresent(check -> run.own(check.begin(this::confirmTree)));
     LOG.info("node is running in view {}", node.status().view());

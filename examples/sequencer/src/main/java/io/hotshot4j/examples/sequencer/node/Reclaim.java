@@ -32,11 +32,7 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
     implements NodeExtension {
   @Override
   public void reclaim() throws IOException {
-    // With a DA committee the node refuses --retain when it joins.
-    boolean mayPrune =
-        !settings.retention().isAll()
-            && state.genesis().filter(genesis -> !genesis.availability().isDispersed()).isPresent();
-    if (mayPrune && state.hasRun()) {
+    if (!settings.retention().isAll() && state.genesis().isPresent() && state.hasRun()) {
       try {
         pruneLog(database.pruner().cutoff());
       } finally {
@@ -48,14 +44,19 @@ record Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, 
     }
   }
 
-  private void pruneLog(long cutoff) throws IOException {
-    if (cutoff <= 1) {
+  private void pruneLog(long retainedFrom) throws IOException {
+    if (retainedFrom <= 1) {
       return;
     }
     try (FileStorage storage = FileStorage.open(state.consensus())) {
       long last = storage.recover().lastDecided().map(BlockHeight::value).orElse(0L);
+      // With a DA committee a snapshot needs a certificate, so only the stored one will do.
+      boolean isDispersed = state.genesis().orElseThrow().availability().isDispersed();
+      long cutoff = isDispersed ? Math.min(retainedFrom, snapshotHeight(storage)) : retainedFrom;
       // A database that began at a snapshot may still be waiting for the blocks below it.
-      if (database.pruner().needsNoneBelow(cutoff) && hasSnapshot(storage, cutoff, last)) {
+      if (cutoff > 1
+          && database.pruner().needsNoneBelow(cutoff)
+          && hasSnapshot(storage, cutoff, last)) {
         Retainer.keepTree(BlockTreeFile.in(state.path(), isExecuted()), database, cutoff);
         storage.prune(View.GENESIS, new BlockHeight(cutoff));
       }

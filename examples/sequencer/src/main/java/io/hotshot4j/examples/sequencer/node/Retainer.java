@@ -1,12 +1,13 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.support.internal.text.Problems;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +79,15 @@ final class Retainer implements AutoCloseable {
   }
 
   /** Starts the work for a node that has started. */
-  Retainer begin(HotShotNode node) {
+  Retainer begin(HotShotNode node, DecidedLog log) {
+    Membership latest = node.epochs().latest();
+    if (!settings.retention().isAll()
+        && latest.genesis().availability().isDispersed()
+        && !latest.hasSettlementTree()) {
+      LOG.warn(
+          "--retain prunes only the query database for now: with a DA committee, the consensus log"
+              + " is kept until the network has switched to protocol version 3");
+    }
     if (settings.retention().isByAge()) {
       Duration age = settings.retention().age();
       LOG.info(
@@ -87,16 +97,18 @@ final class Retainer implements AutoCloseable {
     }
     LongUnaryOperator backfill =
         database.backfill(
-            height -> read(node, height), () -> treeFile.flatMap(BlockTreeFile::read));
+            height -> read(height, () -> node.decided(new BlockHeight(height))),
+            height -> read(height, () -> log.at(height)),
+            () -> treeFile.flatMap(BlockTreeFile::read));
     thread.scheduleWithFixedDelay(() -> run(node, backfill), 0, 1, TimeUnit.SECONDS);
     return this;
   }
 
   /** A damaged block ends the backfill as a pruned one does, or the log could never be pruned. */
-  private Optional<DecidedBlock> read(HotShotNode node, long height) {
+  private <T> Optional<T> read(long height, Supplier<Optional<T>> reading) {
     try {
-      return node.decided(new BlockHeight(height));
-    } catch (UncheckedIOException e) {
+      return reading.get();
+    } catch (UncheckedIOException | QueryException e) {
       if (thread.isShutdown()) {
         throw e; // The read was interrupted; the next start continues from here.
       }

@@ -4,7 +4,11 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.DecidedLog.Entry;
 import io.hotshot4j.query.internal.db.ChainWriter.Grown;
 import io.hotshot4j.query.internal.db.ChainWriter.TreeNode;
 import java.sql.Connection;
@@ -42,7 +46,7 @@ public final class Backfill {
   private static final int NODES_AT_ONCE = 1_024;
 
   private final QueryDatabase database;
-  private final LongFunction<Optional<DecidedBlock>> log;
+  private final LongFunction<Optional<Entry>> log;
   private final Supplier<Optional<BlockTree>> earlierTree;
 
   /** The value of {@link #TREE_FROM} with which nothing is left to do. */
@@ -50,6 +54,12 @@ public final class Backfill {
 
   /** The oldest height after the last attempt to add blocks. */
   private long filled;
+
+  /** The height from which {@link #complete} continues. */
+  private long completed;
+
+  /** The blocks that were added without a payload are below this height. */
+  private long incompleteUntil;
 
   private record State(Extent extent, boolean isOpen, long treeFrom) {
     static State read(Connection connection) throws SQLException {
@@ -75,10 +85,28 @@ public final class Backfill {
       QueryDatabase database,
       LongFunction<Optional<DecidedBlock>> log,
       Supplier<Optional<BlockTree>> earlierTree) {
+    this(database, log, height -> Optional.empty(), earlierTree);
+  }
+
+  /** The same, where {@code headers} reads the blocks whose payloads are missing. */
+  public Backfill(
+      QueryDatabase database,
+      LongFunction<Optional<DecidedBlock>> log,
+      LongFunction<Optional<Entry>> headers,
+      Supplier<Optional<BlockTree>> earlierTree) {
     this.database = database;
-    this.log = log;
+    this.log = height -> log.apply(height).map(Backfill::effective).or(() -> headers.apply(height));
     this.earlierTree = earlierTree;
     database.coverage().backfills();
+  }
+
+  /** Only with a DA committee can an unordered payload be decided, and it is void there. */
+  private static Entry effective(DecidedBlock block) {
+    boolean isVoid =
+        !block.block().header().vidCommitment().equals(Hash.ZERO)
+            && !NamespaceTree.orderError(block.payload()).isEmpty();
+    return new Entry(
+        block.block(), block.proof(), Optional.of(isVoid ? Payload.EMPTY : block.payload()));
   }
 
   /** Records that the database begins with a snapshot at this height. */
@@ -117,6 +145,7 @@ public final class Backfill {
       database.housekeeping().onRestored();
     }
     database.coverage().restored(openings);
+    complete();
     return settled == NONE ? 0 : state.oldest();
   }
 
@@ -137,7 +166,7 @@ public final class Backfill {
     State state = first;
     boolean takesAll = database.housekeeping().hasCopier();
     while (state.isOpen() && state.oldest() > 1 && (takesAll || isCovered(state.oldest(), state))) {
-      List<DecidedBlock> blocks = below(state.oldest());
+      List<Entry> blocks = below(state.oldest());
       if (blocks.isEmpty()) {
         if (isCovered(state.oldest() - 1, state)) {
           LOG.warn(
@@ -147,22 +176,44 @@ public final class Backfill {
         }
         break;
       }
+      if (blocks.stream().anyMatch(block -> block.payload().isEmpty())) {
+        incompleteUntil = Math.max(incompleteUntil, state.oldest());
+      }
       state = change(connection -> insert(connection, blocks));
     }
     return state;
+  }
+
+  /**
+   * Looks up some missing payloads. The engine delivers only those that were missing at its start.
+   */
+  private void complete() {
+    for (int i = 0; i < BLOCKS_AT_ONCE && incompleteUntil > 0; i++) {
+      Optional<Long> missing = database.reader().firstMissing(completed, incompleteUntil);
+      if (missing.isEmpty()) {
+        incompleteUntil = completed == 0 ? 0 : incompleteUntil;
+        completed = 0;
+        return;
+      }
+      long height = missing.get();
+      completed = height + 1;
+      log.apply(height)
+          .flatMap(Entry::payload)
+          .ifPresent(payload -> database.addPayload(height, payload).toCompletableFuture().join());
+    }
   }
 
   private boolean isCovered(long height, State state) {
     return database.housekeeping().cutoff(height, state.extent().height()) == height;
   }
 
-  private List<DecidedBlock> below(long height) {
-    List<DecidedBlock> blocks = new ArrayList<>();
+  private List<Entry> below(long height) {
+    List<Entry> blocks = new ArrayList<>();
     long bytes = 0;
     for (long at = height - 1;
         at > 0 && blocks.size() < BLOCKS_AT_ONCE && bytes < BYTES_AT_ONCE;
         at--) {
-      Optional<DecidedBlock> block = log.apply(at);
+      Optional<Entry> block = log.apply(at);
       if (block.isEmpty()) {
         break;
       }
@@ -172,16 +223,21 @@ public final class Backfill {
     return blocks;
   }
 
-  private State insert(Connection connection, List<DecidedBlock> blocks) throws SQLException {
+  private State insert(Connection connection, List<Entry> blocks) throws SQLException {
     State state = State.read(connection);
-    if (!state.isOpen() || state.oldest() != blocks.get(0).height().value() + 1) {
+    if (!state.isOpen() || state.oldest() != blocks.get(0).block().height().value() + 1) {
       return state;
     }
     // The block of the snapshot is there already, but without its proof and payload.
     Sql.update(connection, "DELETE FROM blocks WHERE height = ?", state.oldest() - 1);
-    for (DecidedBlock block : blocks) {
+    for (Entry block : blocks) {
       Bytes proof = block.proof().write(new CanonicalWriter(1024)).toBytes();
-      database.payloads.insert(connection, block.block(), Optional.of(proof), block.payload());
+      if (block.payload().isPresent()) {
+        database.payloads.insert(
+            connection, block.block(), Optional.of(proof), block.payload().get());
+      } else {
+        ChainWriter.insertHeader(connection, block.block(), Optional.of(proof));
+      }
     }
     long oldest = state.oldest() - blocks.size();
     Pruning.keepOldest(connection, oldest);
@@ -265,7 +321,7 @@ public final class Backfill {
   }
 
   private Optional<Block> header(long height) {
-    return database.reader().headerAt(height).or(() -> log.apply(height).map(DecidedBlock::block));
+    return database.reader().headerAt(height).or(() -> log.apply(height).map(Entry::block));
   }
 
   private static long number(Connection connection, String setting) throws SQLException {

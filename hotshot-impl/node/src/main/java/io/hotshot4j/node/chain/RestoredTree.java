@@ -1,0 +1,81 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restores the settlement tree from a backup. A member signs what its tree holds, so only the
+ * entries that the snapshot's certificate proves are taken over. The node computes the later ones
+ * from its log.
+ */
+final class RestoredTree {
+  private static final Logger LOG = LoggerFactory.getLogger(RestoredTree.class);
+
+  /** The directory for the backup's files, which no node reads. */
+  private static final String UNVERIFIED = TreeFiles.NAME + ".new";
+
+  private RestoredTree() {}
+
+  /** Returns where in the home to put a file of a backup. */
+  static String placeOf(String name) {
+    return name.startsWith(TreeFiles.NAME)
+        ? UNVERIFIED + name.substring(TreeFiles.NAME.length())
+        : name;
+  }
+
+  /** Writes the entries up to a verified tree, and deletes the backup's files. */
+  static void install(Path home, Optional<CertifiedTree> certified) throws IOException {
+    Path unverified = home.resolve(UNVERIFIED);
+    if (Files.notExists(unverified)) {
+      return;
+    }
+    try {
+      if (certified.isPresent()) {
+        TreeFiles target = new TreeFiles(Optional.of(home.resolve(TreeFiles.NAME)));
+        if (copy(new TreeFiles(Optional.of(unverified)), target, certified.get())) {
+          target.save();
+        } else {
+          target.reset(BlockTree.EMPTY);
+          LOG.warn(
+              "the backup's settlement tree does not match its snapshot, so this node cannot prove"
+                  + " the blocks below {}",
+              certified.get().height());
+        }
+      }
+      try (Stream<Path> files = Files.walk(unverified)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(file);
+        }
+      }
+    } catch (UncheckedIOException e) {
+      throw new IOException("cannot restore the settlement tree: " + Problems.describe(e), e);
+    }
+  }
+
+  /** Appends the entries anew, because each file also claims the tree below it. */
+  private static boolean copy(TreeFiles source, TreeFiles target, CertifiedTree certified) {
+    long until = certified.height();
+    source.below(source.first()).ifPresent(target::reset);
+    for (long height = target.size(); height < until; height++) {
+      Optional<Hash> entry = source.entry(height);
+      if (entry.isEmpty()) {
+        return false;
+      }
+      target.append(height, entry.get());
+    }
+    target.append(until, certified.certificate().leaf());
+    return target.below(until).map(BlockTree::root).equals(Optional.of(certified.below().root()));
+  }
+}
