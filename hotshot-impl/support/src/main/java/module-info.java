@@ -11,6 +11,7 @@ module io.hotshot4j.support {
 
   exports io.hotshot4j.support.internal.ethereum to
       io.hotshot4j.adaptor,
+      io.hotshot4j.client,
       io.hotshot4j.engine,
       io.hotshot4j.l1,
       io.hotshot4j.node,

@@ -15,6 +15,10 @@ record Answer(int status, byte[] body) {
     return status == 200;
   }
 
+  boolean isNotFound(String code) {
+    return status == 404 && code().equals(code);
+  }
+
   /** The word for programs of an error. */
   String code() {
     return first(CODE, "");

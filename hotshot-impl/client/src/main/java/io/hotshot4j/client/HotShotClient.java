@@ -71,8 +71,7 @@ public final class HotShotClient implements AutoCloseable {
    *
    * @param nodes the base URLs of one or more nodes, such as {@code http://localhost:20001}, in the
    *     order in which to try them
-   * @throws IllegalArgumentException if the network uses a data availability committee, or if an
-   *     address is not an HTTP or HTTPS URL
+   * @throws IllegalArgumentException if an address is not an HTTP or HTTPS URL
    */
   public static HotShotClient of(Genesis genesis, List<URI> nodes) {
     return of(genesis, nodes, Pace.DEFAULT);
@@ -290,17 +289,46 @@ public final class HotShotClient implements AutoCloseable {
 
   /**
    * Returns the verified block at a height, or throws a {@link ClientException} if no node has it.
+   * With a DA committee, its header may describe transactions that do not count: see {@link
+   * #settled}.
    */
   public Block block(long height) {
-    return ask(node -> node.block(height));
+    return ask(
+        node -> network.hasDaCommittee() ? node.settled().block(height) : node.block(height));
   }
 
   /**
-   * Returns the verified audit path from a block to the root in a later one, as contracts need it,
-   * or throws a {@link ClientException}.
+   * Returns the form in which contracts take a final block. That is the block itself, unless it is
+   * void: then it is its empty stand-in. Only a network with a DA committee has void blocks.
+   *
+   * @throws ClientException if no node proves either form
+   */
+  public Block settled(Block block) {
+    return network.hasDaCommittee() ? ask(node -> node.settled().entry(block)).form() : block;
+  }
+
+  /**
+   * Returns the verified root over all earlier blocks that members sign at a final block. It is the
+   * header's state commitment or, with a DA committee, the root of the settlement tree.
+   *
+   * @throws ClientException if no node proves it
+   */
+  public Hash rootBelow(Block block) {
+    return network.hasDaCommittee()
+        ? ask(node -> node.settled().entry(block)).rootBelow()
+        : block.header().stateCommitment();
+  }
+
+  /**
+   * Returns the verified audit path from a block's {@link #settled} form to the {@link #rootBelow}
+   * a later one, as contracts need it, or throws a {@link ClientException}.
    */
   public List<Hash> auditPath(Block older, Block newer) {
-    return ask(node -> node.auditPath(older, newer));
+    return ask(
+        node ->
+            network.hasDaCommittee()
+                ? node.settled().auditPath(older, newer)
+                : node.auditPath(older, newer));
   }
 
   /**
@@ -316,12 +344,14 @@ public final class HotShotClient implements AutoCloseable {
   /**
    * Opens a stream of the messages from L1, with their senders. It reads the reserved namespace,
    * and ignores blocks whose headers have no L1 position, because anyone may have submitted to it
-   * there. The stream has no messages until the network follows an inbox.
+   * there. With a DA committee, it also ignores blocks whose headers announce no entry. The stream
+   * has no messages until the network follows an inbox.
    *
    * @param from the height of the first block: 0 for all blocks, or the cursor of an earlier stream
    */
   public L1MessageStream l1Messages(long from) {
-    return new L1MessageStream(stream(L1Entry.NAMESPACE, from), from);
+    return new L1MessageStream(
+        stream(L1Entry.NAMESPACE, from), new L1Sequence(from, network.hasDaCommittee()));
   }
 
   /** Asks one node after the other. */

@@ -12,9 +12,11 @@ import java.util.Optional;
 /** Finds the L1 messages in consecutive verified blocks, and checks that they follow each other. */
 final class L1Sequence {
   private final boolean startsAtGenesis;
+  private final boolean hasDaCommittee;
   private Optional<L1Position> position = Optional.empty();
 
-  L1Sequence(long from) {
+  L1Sequence(long from, boolean hasDaCommittee) {
+    this.hasDaCommittee = hasDaCommittee;
     this.startsAtGenesis = from <= 1;
   }
 
@@ -33,7 +35,12 @@ final class L1Sequence {
       return List.of(); // The namespace is ordinary data here, which anyone may have submitted.
     }
     List<Transaction> entries = content.transactions();
-    if (entries.isEmpty()) {
+    // With a DA committee, no voter may have seen the payload of a header that announces nothing.
+    boolean hasEntry =
+        hasDaCommittee
+            ? L1Position.announcesEntry(content.block().header().application())
+            : !entries.isEmpty();
+    if (!hasEntry) {
       require(position.equals(header) || isStartUnknown(), "its position moves without an entry");
       position = header;
       return List.of();

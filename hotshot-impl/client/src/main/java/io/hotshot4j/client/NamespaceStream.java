@@ -29,6 +29,7 @@ public final class NamespaceStream implements AutoCloseable {
   private long next;
 
   private int failures;
+  private @Nullable ClientException unreadable;
   private long pausedUntil = System.nanoTime();
   private volatile @Nullable Request request;
   private volatile boolean closed;
@@ -51,6 +52,8 @@ public final class NamespaceStream implements AutoCloseable {
    *
    * @throws IllegalStateException if the stream or its client is closed, before or during the wait
    * @throws UpgradeRequiredException if the next block uses an unknown protocol version
+   * @throws ClientException if the network has a DA committee, the next block predates protocol
+   *     version 3, and no node proves that the namespace is absent from it
    */
   public NamespaceBlocks next() throws InterruptedException {
     while (true) {
@@ -66,6 +69,8 @@ public final class NamespaceStream implements AutoCloseable {
    *
    * @throws IllegalStateException if the stream or its client is closed, before or during the wait
    * @throws UpgradeRequiredException if the next block uses an unknown protocol version
+   * @throws ClientException if the network has a DA committee, the next block predates protocol
+   *     version 3, and no node proves that the namespace is absent from it
    */
   public Optional<NamespaceBlocks> next(Duration most) throws InterruptedException {
     return nextBatch(most).map(Node.Batch::blocks);
@@ -118,7 +123,7 @@ public final class NamespaceStream implements AutoCloseable {
         throw new UpgradeRequiredException(asked.node().uri(), e);
       }
       lag.answered(asked.takenNanos(), 0);
-      fail(asked.node(), e.reason());
+      fail(asked.node(), e);
       return Optional.empty();
     } catch (CancellationException e) {
       request = null;
@@ -136,20 +141,27 @@ public final class NamespaceStream implements AutoCloseable {
   private Node.Batch take(Node.Batch batch) {
     next = batch.blocks().until();
     failures = 0;
+    unreadable = null;
     if (!closed) {
       ask(ring.inUse());
     }
     return batch;
   }
 
-  private void fail(Node node, String reason) {
-    ring.leave(node, reason);
+  private void fail(Node node, NodeFault fault) {
+    if (fault.isUnreadable()) {
+      unreadable = new ClientException(node.uri(), fault.reason(), fault);
+    }
+    ring.leave(node, fault.reason());
     lag.forget();
     failures++;
     if (failures % ring.size() == 0) {
       Duration pause = pace.pause(failures / ring.size() - 1);
       ring.allFailed(pause);
       pausedUntil = System.nanoTime() + pause.toNanos();
+      if (unreadable != null) {
+        throw unreadable;
+      }
     }
   }
 

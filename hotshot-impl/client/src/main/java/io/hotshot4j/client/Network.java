@@ -15,21 +15,14 @@ final class Network {
   private final QuorumScheme quorums;
   private final Optional<Checkpoint> checkpoint;
   private final FinalityVerifier finality;
+  private final TreeCertificates certificates = new TreeCertificates();
 
-  /** Throws an {@link IllegalArgumentException} if the network disperses its payloads. */
   Network(Genesis genesis, QuorumScheme quorums) {
     this(genesis, quorums, Optional.empty());
   }
 
   private Network(Genesis genesis, QuorumScheme quorums, Optional<Checkpoint> checkpoint) {
-    if (genesis.availability().isDispersed()) {
-      throw new IllegalArgumentException(
-          "the network with genesis "
-              + genesis.hash()
-              + " stores its payloads with a committee of "
-              + genesis.availability().committeeSize()
-              + "; the client can verify namespaces only if every member stores every payload");
-    }
+
     this.genesis = genesis;
     this.quorums = quorums;
     this.checkpoint = checkpoint;
@@ -53,6 +46,14 @@ final class Network {
 
   Genesis genesis() {
     return genesis;
+  }
+
+  boolean hasDaCommittee() {
+    return genesis.availability().isDispersed();
+  }
+
+  TreeCertificates certificates() {
+    return certificates;
   }
 
   FinalityVerifier finality() {

@@ -71,6 +71,10 @@ final class Node {
             pace.longestPause());
   }
 
+  SettledReads settled() {
+    return new SettledReads(this, network, connections, pace);
+  }
+
   URI uri() {
     return uri;
   }
@@ -155,19 +159,34 @@ final class Node {
     if (!TransactionProof.read(reader).verify(transaction, block.header().payloadCommitment())) {
       throw NodeFault.of(failure);
     }
-    Leaf leaf = block.leaf();
-    return evidence(FinalityVerifier.epochAfter(block), leaf.height(), leaf)
+    return isFinal(block, Optional.of(finality))
+        .thenCompose(
+            isFinal ->
+                isFinal && network.hasDaCommittee()
+                    ? settled().entry(block).thenApply(entry -> entry.form().equals(block))
+                    : CompletableFuture.completedFuture(isFinal))
         .thenApply(
-            ancestry -> {
-              boolean isFinal =
-                  ancestry
-                      .map(known -> known.proof().verify(leaf, known.end()))
-                      .orElseGet(() -> network.finality().isFinal(leaf, finality));
-              if (!isFinal) {
+            holds -> {
+              if (!holds) {
                 throw NodeFault.of(failure);
               }
               return block.height().value();
             });
+  }
+
+  CompletableFuture<Boolean> isFinal(Block block, Optional<CommitProof> proof) {
+    Leaf leaf = block.leaf();
+    FinalityVerifier verifier = network.finality();
+    return evidence(FinalityVerifier.epochAfter(block), leaf.height(), leaf)
+        .thenApply(
+            ancestry ->
+                ancestry
+                    .map(known -> known.proof().verify(leaf, known.end()))
+                    .orElseGet(
+                        () ->
+                            proof
+                                .map(it -> verifier.isFinal(leaf, it))
+                                .orElseGet(() -> verifier.isGenesis(leaf))));
   }
 
   /** The verified epochs, including all that the node has. */
@@ -175,6 +194,21 @@ final class Node {
     return confirmed()
         .thenCompose(ignored -> fetchEnds(EndsFetch.ALL))
         .thenApply(ignored -> network.finality().epochs());
+  }
+
+  /** Fetches the ends up to an epoch, as far as the node has them. */
+  CompletableFuture<Void> learn(Epoch epoch) {
+    return network.finality().knows(epoch)
+        ? CompletableFuture.completedFuture(null)
+        : fetchEnds(epoch);
+  }
+
+  void requireKnown(Epoch epoch) {
+    if (!network.finality().knows(epoch)) {
+      throw NodeFault.of(
+          "the node claims epoch %s, but does not prove the end of epoch %s"
+              .formatted(epoch, network.finality().epochs().latest().epoch()));
+    }
   }
 
   /** Waits for a fetch that is under way, which may be for a lower epoch, and then for one more. */
@@ -197,7 +231,7 @@ final class Node {
   }
 
   /** The claim that a block is an ancestor of a verified ending block. */
-  private record Ancestry(BlockProof proof, Block end) {}
+  record Ancestry(BlockProof proof, Block end) {}
 
   /**
    * Fetches what is needed beside a response to verify it: the ends up to an epoch and, if the last
@@ -205,25 +239,19 @@ final class Node {
    *
    * @param first the height of the response's first block
    */
-  private CompletableFuture<Optional<Ancestry>> evidence(
-      Epoch epoch, BlockHeight first, Leaf last) {
+  CompletableFuture<Optional<Ancestry>> evidence(Epoch epoch, BlockHeight first, Leaf last) {
     FinalityVerifier verifier = network.finality();
-    CompletableFuture<Void> ends =
-        verifier.knows(epoch) ? CompletableFuture.completedFuture(null) : fetchEnds(epoch);
-    return ends.thenCompose(
-        ignored -> {
-          network.requireSupported(first);
-          if (!verifier.knows(epoch)) {
-            throw NodeFault.of(
-                "the node claims epoch %s, but does not prove the end of epoch %s"
-                    .formatted(epoch, verifier.epochs().latest().epoch()));
-          }
-          return verifier
-              .endAbove(last)
-              .filter(end -> !verifier.isGenesis(last))
-              .map(end -> ancestry(last, end))
-              .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
-        });
+    return learn(epoch)
+        .thenCompose(
+            ignored -> {
+              network.requireSupported(first);
+              requireKnown(epoch);
+              return verifier
+                  .endAbove(last)
+                  .filter(end -> !verifier.isGenesis(last))
+                  .map(end -> ancestry(last, end))
+                  .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+            });
   }
 
   private CompletableFuture<Optional<Ancestry>> ancestry(Leaf leaf, Block end) {
@@ -235,6 +263,7 @@ final class Node {
 
   /** The verified audit path from a block to the root in a later one. */
   CompletableFuture<List<Hash>> auditPath(Block older, Block newer) {
+
     return ancestry(older.leaf(), newer)
         .thenApply(
             claim ->
@@ -277,6 +306,9 @@ final class Node {
     if (upgrade.isPresent()) {
       return CompletableFuture.failedFuture(NodeFault.upgrade(upgrade.get()));
     }
+    if (network.hasDaCommittee()) {
+      return settled().blocks(namespace, from, from + MOST_BLOCKS, wait);
+    }
     String path =
         "availability/block/%d/%d/namespace/%s?wait=%d"
             .formatted(from, from + MOST_BLOCKS, Long.toUnsignedString(namespace), wait.toMillis());
@@ -285,13 +317,13 @@ final class Node {
         asked,
         asked.thenComposeAsync(
             answer ->
-                answer.status() == 404 && answer.code().equals("unknown_height")
+                answer.isNotFound("unknown_height")
                     ? CompletableFuture.completedFuture(Optional.empty())
                     : checked(namespace, from, successful(answer)).thenApply(Optional::of),
             connections.threads()));
   }
 
-  private static BlockHeight height(long value) {
+  static BlockHeight height(long value) {
     return new BlockHeight(Math.min(value, View.MAX_VALUE));
   }
 
@@ -312,14 +344,12 @@ final class Node {
                   ancestry
                       .map(known -> range.objection(namespace, from, known.proof(), known.end()))
                       .orElseGet(() -> range.objection(namespace, from, network.finality()));
-              if (objection.isPresent()) {
-                throw NodeFault.of("the response failed verification: " + objection.get());
-              }
+              NodeFault.refuse(objection);
               return batch(from, range, answer);
             });
   }
 
-  private Batch batch(long from, RangeProof range, Answer answer) {
+  Batch batch(long from, RangeProof range, Answer answer) {
     List<OrderedTransaction> transactions = new ArrayList<>();
     for (RangeProof.Content content : range.blocks()) {
       int index = 0;
@@ -346,7 +376,7 @@ final class Node {
         transaction.hash());
   }
 
-  private CompletableFuture<Answer> askForProof(String path, Duration patience) {
+  CompletableFuture<Answer> askForProof(String path, Duration patience) {
     return ask(
         request(uri, path).build(), network.genesis().maxBlockBytes() + PROOF_BYTES, patience);
   }
@@ -390,8 +420,12 @@ final class Node {
   }
 
   static <T> T decode(Answer answer, Decoder<T> decoder) {
+    return decode(Bytes.wrap(answer.body()), decoder);
+  }
+
+  static <T> T decode(Bytes bytes, Decoder<T> decoder) {
     try {
-      return decoder.decode(Bytes.wrap(answer.body()));
+      return decoder.decode(bytes);
     } catch (DecodeException e) {
       throw NodeFault.of("the response is malformed: " + e.getMessage());
     }

@@ -1,5 +1,6 @@
 package io.hotshot4j.client;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Why a node did not do what it was asked, in words. Without a stack trace: nodes make many. */
@@ -12,6 +13,7 @@ final class NodeFault extends RuntimeException {
     UNDELIVERED,
     FULL,
     REQUEST,
+    UNREADABLE,
     RELEASE
   }
 
@@ -51,6 +53,22 @@ final class NodeFault extends RuntimeException {
   /** It is proven that this release cannot verify the answer of any node. */
   static NodeFault upgrade(String reason) {
     return new NodeFault(reason, Kind.RELEASE);
+  }
+
+  /** The block predates the settlement tree. Only a proof of absence from another node can help. */
+  static NodeFault unreadable(String reason) {
+    return new NodeFault(reason, Kind.UNREADABLE);
+  }
+
+  /** Throws if there is an objection to a response. */
+  static void refuse(Optional<String> objection) {
+    if (objection.isPresent()) {
+      throw of("the response failed verification: " + objection.get());
+    }
+  }
+
+  boolean isUnreadable() {
+    return kind == Kind.UNREADABLE;
   }
 
   boolean isSilence() {

@@ -23,12 +23,14 @@ public record BlockProof(List<Hash> path) {
 
   /** Returns whether this proves that the leaf is an ancestor of the block. */
   public boolean verify(Leaf older, Block newer) {
+    return verify(older, newer.height().value(), newer.header().stateCommitment());
+  }
+
+  /** Returns whether this proves that the leaf is in the tree with this size and root. */
+  public boolean verify(Leaf older, long size, Hash root) {
     return MerklePath.root(
-            BlockTree.leafHash(older.commitment()),
-            older.height().value(),
-            newer.height().value(),
-            path)
-        .filter(newer.header().stateCommitment()::equals)
+            BlockTree.leafHash(older.commitment()), older.height().value(), size, path)
+        .filter(root::equals)
         .isPresent();
   }
 

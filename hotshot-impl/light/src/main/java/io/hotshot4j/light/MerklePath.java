@@ -57,6 +57,23 @@ public final class MerklePath {
     return last == 0 ? Optional.of(hash) : Optional.empty();
   }
 
+  /** Returns the roots to the left of a valid path, from the top down. */
+  static List<Hash> leftSiblings(long index, long size, List<Hash> path) {
+    List<Hash> left = new ArrayList<>();
+    long first = 0;
+    long end = size;
+    for (int level = path.size() - 1; level >= 0; level--) {
+      long middle = first + Long.highestOneBit(end - first - 1);
+      if (index < middle) {
+        end = middle;
+      } else {
+        left.add(path.get(level));
+        first = middle;
+      }
+    }
+    return left;
+  }
+
   /** The node above two. */
   static Hash node(Hash left, Hash right) {
     return new CanonicalWriter(1 + 2 * Hash.LENGTH).u8(1).hash(left).hash(right).sha256();

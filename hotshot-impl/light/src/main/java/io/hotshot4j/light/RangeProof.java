@@ -8,11 +8,13 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +46,16 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
       proof.write(block.write(writer)).i32(transactions.size());
       transactions.forEach(transaction -> writer.bytes(transaction.bytes()));
       return writer;
+    }
+
+    /** Returns whether this claims that the block is void, by a proof for the empty payload. */
+    public boolean claimsVoid() {
+      return proof.entries().isEmpty()
+          && !block.header().payloadCommitment().equals(Payload.EMPTY.merkleRoot());
+    }
+
+    private Block settled() {
+      return claimsVoid() ? PayloadVerifier.standIn(block) : block;
     }
 
     /** Returns the length of the encoding in bytes. */
@@ -102,7 +114,7 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
    * @param from the expected height of the first block
    */
   public Optional<String> objection(long namespace, long from, FinalityVerifier verifier) {
-    return start(from).or(this::linkage).or(() -> finality(verifier)).or(() -> content(namespace));
+    return objectionToBlocks(from, verifier).or(() -> content(namespace, Content::block));
   }
 
   /**
@@ -111,6 +123,16 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
    * @param newer a block that is known to be final, such as {@link FinalityVerifier#endAbove}
    */
   public Optional<String> objection(long namespace, long from, BlockProof below, Block newer) {
+    return objectionToBlocks(from, below, newer).or(() -> content(namespace, Content::block));
+  }
+
+  /** Verifies only that the blocks are consecutive and final, not their content. */
+  public Optional<String> objectionToBlocks(long from, FinalityVerifier verifier) {
+    return start(from).or(this::linkage).or(() -> finality(verifier));
+  }
+
+  /** Verifies only that the blocks are consecutive ancestors of a final one, not their content. */
+  public Optional<String> objectionToBlocks(long from, BlockProof below, Block newer) {
     return start(from)
         .or(this::linkage)
         .or(
@@ -119,8 +141,40 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
                     ? Optional.empty()
                     : Optional.of(
                         "block %s is not an ancestor of the final block %s"
-                            .formatted(last().height(), newer.height())))
-        .or(() -> content(namespace));
+                            .formatted(last().height(), newer.height())));
+  }
+
+  /**
+   * Returns what a {@link SettlementProof} must cover in a network with a DA committee, in order:
+   * each block with transactions of the namespace, and the stand-in of each that is claimed void.
+   */
+  public List<Block> settledForms() {
+    return blocks.stream()
+        .filter(content -> content.claimsVoid() || !content.transactions().isEmpty())
+        .map(Content::settled)
+        .toList();
+  }
+
+  /**
+   * Verifies only the content, in a network with a DA committee. See also {@link
+   * #objectionToBlocks}.
+   *
+   * @param tree from a verified certificate, if the response has one
+   * @param paths one for each of the {@link #settledForms}
+   */
+  public Optional<String> objectionToContent(
+      long namespace, Optional<SettlementProof.Tree> tree, List<BlockProof> paths) {
+    List<Block> forms = settledForms();
+    for (int i = 0; i < forms.size(); i++) {
+      if (tree.isEmpty() || i >= paths.size() || !tree.get().contains(forms.get(i), paths.get(i))) {
+        return Optional.of(
+            "no certificate shows that block %s is %s"
+                .formatted(
+                    forms.get(i).height(),
+                    forms.get(i).header().payloadLength() == 0 ? "void" : "not void"));
+      }
+    }
+    return content(namespace, Content::settled);
   }
 
   private Optional<String> start(long from) {
@@ -168,13 +222,13 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
         .map(reason -> isSingle ? unproven : unproven + ": " + reason);
   }
 
-  private Optional<String> content(long namespace) {
+  private Optional<String> content(long namespace, Function<Content, Block> form) {
     for (Content content : blocks) {
       boolean holds =
           content.proof().namespace() == namespace
               && content
                   .proof()
-                  .verify(content.transactions(), content.block().header().payloadCommitment());
+                  .verify(content.transactions(), form.apply(content).header().payloadCommitment());
       if (!holds) {
         return Optional.of(
             "the %d transactions of block %s do not match the block's content for namespace %s"

@@ -4,6 +4,7 @@ import io.javalin.http.Handler;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Bounds how many answers with a whole payload are in memory at once; the rest waits its turn, and
@@ -24,12 +25,31 @@ public final class Throttle {
     this.patience = patience;
   }
 
+  private void acquire() throws InterruptedException {
+    if (!permits.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+      throw ApiError.unavailable(
+          "busy", "too many block requests are in progress; try again later");
+    }
+  }
+
+  /** Runs a large read that writes no answer. */
+  public <T> T call(Supplier<T> read) {
+    try {
+      acquire();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ApiError.unavailable("not_running", "the node is shutting down");
+    }
+    try {
+      return read.get();
+    } finally {
+      permits.release();
+    }
+  }
+
   public Handler around(Handler handler) {
     return context -> {
-      if (!permits.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
-        throw ApiError.unavailable(
-            "busy", "too many block requests are in progress; try again later");
-      }
+      acquire();
       ReadingPace pace = ReadingPace.of(context, permits::hasQueuedThreads);
       try {
         handler.handle(context);

@@ -106,11 +106,14 @@ public final class ApiServer implements AutoCloseable {
               streams.register(config.routes, BASE);
               new Proofs(decided, answers, lasting, large, execution.isEmpty())
                   .register(config.routes, BASE);
-              new NamespaceRange(decided, large).register(config.routes, BASE);
+              NamespaceRange ranges = new NamespaceRange(decided, large);
+              ranges.register(config.routes, BASE);
+              Verdicts verdicts = new Verdicts(decided, node);
+              new SettledRoutes(decided, verdicts, ranges, large).register(config.routes, BASE);
               new HeaderWindow(decided, answers).register(config.routes, BASE);
               new Explorer(decided, large).register(config.routes, BASE);
               new Dispersals(decided, node, large).register(config.routes, BASE);
-              new StateSignatures(decided, node).register(config.routes, BASE);
+              new StateSignatures(decided, verdicts, node).register(config.routes, BASE);
               new MemberRoutes(node, large).register(config.routes, BASE);
               new Following(chain, node).register(config.routes, BASE);
               new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);

@@ -3,11 +3,13 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.light.NamespaceTable;
+import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.light.RangeProof;
 import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.NamespaceReader;
@@ -19,10 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 
 /**
  * What many blocks have of a namespace, proven by one certificate: for who follows a namespace.
@@ -55,54 +53,47 @@ final class NamespaceRange {
     routes.get(base + "/availability/block/{from}/{until}/namespace/{namespace}", this::range);
   }
 
-  private void range(Context context) throws Exception {
-    long from = Parameters.height(context, "from");
-    long until = Parameters.height(context, "until");
-    Parameters.namespace(context);
-    Duration wait = Duration.ofMillis(Parameters.query(context, "wait", MOST_WAIT_MILLIS));
-    if (from >= until) {
-      throw ApiError.badRequest(
-          "invalid_range",
-          "the range from " + from + " until " + until + " (exclusive) must not be empty");
+  /** A namespace in the blocks from one height until another, which is excluded. */
+  record Span(long from, long until, long namespace) {
+    static Span of(Context context) {
+      long from = Parameters.height(context, "from");
+      long until = Parameters.height(context, "until");
+      long namespace = Parameters.namespace(context);
+      if (from >= until) {
+        throw ApiError.badRequest(
+            "invalid_range",
+            "the range from " + from + " until " + until + " (exclusive) must not be empty");
+      }
+      return new Span(from, until, namespace);
     }
+  }
+
+  static Duration waitOf(Context context) {
+    return Duration.ofMillis(Parameters.query(context, "wait", MOST_WAIT_MILLIS));
+  }
+
+  private void range(Context context) throws Exception {
+    long from = Span.of(context).from();
+    Duration wait = waitOf(context);
     if (wait.isZero() || chain.reader().height() >= from) {
       answer.handle(context);
     } else {
-      context.future(() -> answerLater(context, from, wait));
+      Deferred request = Deferred.of(context);
+      context.future(() -> request.arrival(chain, from, wait).thenRun(() -> request.run(answer)));
     }
   }
 
-  /** If there is no block in time the answer says so. */
-  private CompletableFuture<Void> answerLater(Context context, long from, Duration wait) {
-    Executor threads =
-        ServletContextRequest.getServletContextRequest(context.req())
-            .getConnectionMetaData()
-            .getConnector()
-            .getServer()
-            .getThreadPool();
-    return chain
-        .reader()
-        .arrival(from, wait)
-        .handleAsync(
-            (arrived, late) -> {
-              try {
-                answer.handle(context);
-                return null;
-              } catch (RuntimeException e) {
-                throw e;
-              } catch (Exception e) {
-                throw new CompletionException(e);
-              }
-            },
-            threads);
+  /** Reads stored blocks. A void one gets the proof for an empty payload. */
+  RangeProof throughVoidBlocks(Span span) {
+    List<RangeProof.Content> blocks = readStored(span, true);
+    if (blocks.isEmpty()) {
+      throw chain.unknown(span.from());
+    }
+    return finish(blocks);
   }
 
   private void answer(Context context) throws IOException {
-    List<RangeProof.Content> blocks =
-        read(
-            Parameters.height(context, "from"),
-            Parameters.height(context, "until"),
-            Parameters.namespace(context));
+    List<RangeProof.Content> blocks = read(Span.of(context));
     OutdatedClients.check(context, blocks.get(0).block());
     RangeProof proof =
         finish(
@@ -116,11 +107,12 @@ final class NamespaceRange {
     }
   }
 
-  private List<RangeProof.Content> read(long from, long until, long namespace) {
-    List<RangeProof.Content> blocks = readStored(from, until, namespace);
+  private List<RangeProof.Content> read(Span span) {
+    long from = span.from();
+    List<RangeProof.Content> blocks = readStored(span, false);
     if (blocks.isEmpty()) {
       chain.provable(chain.block(from)); // Says why there is nothing, unless it has just arrived.
-      blocks = readStored(from, until, namespace);
+      blocks = readStored(span, false);
     }
     if (blocks.isEmpty()) {
       throw chain.unknown(from);
@@ -128,13 +120,15 @@ final class NamespaceRange {
     return blocks;
   }
 
-  private List<RangeProof.Content> readStored(long from, long until, long namespace) {
+  private List<RangeProof.Content> readStored(Span span, boolean throughVoid) {
+    long from = span.from();
+    long until = span.until();
     chain.requireKept(from, until);
     List<RangeProof.Content> blocks = new ArrayList<>();
     Budget budget = new Budget();
     for (long next = from; next < until && budget.isLeft(); next = from + blocks.size()) {
       List<NamespaceReader.Indexed> part = chain.reader().namespaces().read(next, until);
-      if (!addTo(blocks, part, namespace, budget)) {
+      if (!addTo(blocks, part, span.namespace(), throughVoid, budget)) {
         break;
       }
     }
@@ -157,9 +151,11 @@ final class NamespaceRange {
       List<RangeProof.Content> blocks,
       List<NamespaceReader.Indexed> part,
       long namespace,
+      boolean throughVoid,
       Budget budget) {
     for (NamespaceReader.Indexed block : part) {
-      Optional<NamespaceTable> table = block.table();
+      Optional<NamespaceTable> table =
+          throughVoid ? block.table().or(() -> emptyIfVoid(block)) : block.table();
       if (table.isEmpty() || !budget.isLeft()) {
         return false;
       }
@@ -174,6 +170,12 @@ final class NamespaceRange {
       budget.read += block.bytesRead() + (transactions.isEmpty() ? 0 : payloadLength(block));
     }
     return !part.isEmpty();
+  }
+
+  private Optional<NamespaceTable> emptyIfVoid(NamespaceReader.Indexed block) {
+    return chain.reader().firstMissing(block.height(), block.height() + 1).isPresent()
+        ? Optional.empty()
+        : Optional.of(NamespaceTree.of(Payload.EMPTY).table());
   }
 
   private static int payloadLength(NamespaceReader.Indexed block) {

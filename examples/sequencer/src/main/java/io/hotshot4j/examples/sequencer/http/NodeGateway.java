@@ -21,6 +21,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.EthereumStatus;
+import io.hotshot4j.settlement.SettlementTree;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.util.List;
@@ -94,6 +95,13 @@ public interface NodeGateway {
 
   /** Returns the signatures for contracts that this node has on the end of an epoch. */
   Optional<EndSignatures> endSignatures(Epoch epoch);
+
+  /**
+   * Returns the tree that members sign, if the node has started in a network with a DA committee.
+   */
+  default Optional<SettlementTree> settlementTree() {
+    return Optional.empty();
+  }
 
   /** Returns false while the block tree may be forged, because no header commits to it. */
   default boolean trustsBlockTree() {

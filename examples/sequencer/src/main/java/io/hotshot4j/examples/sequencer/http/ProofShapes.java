@@ -147,7 +147,7 @@ final class ProofShapes {
     }
   }
 
-  private static List<String> hashes(List<Hash> path) {
+  static List<String> hashes(List<Hash> path) {
     return path.stream().map(Hash::toString).toList();
   }
 }

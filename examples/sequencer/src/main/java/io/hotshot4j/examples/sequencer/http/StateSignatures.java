@@ -2,7 +2,9 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.node.members.Roster;
@@ -12,7 +14,9 @@ import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.javalin.http.Handler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * has decided itself is signed, and of that there is but one truth, so it may be asked at any time.
  * Also serves each epoch's committee and its stored signatures on the epoch's end.
  */
-record StateSignatures(Chain chain, NodeGateway node) {
+record StateSignatures(Chain chain, Verdicts verdicts, NodeGateway node) {
   void register(RoutesConfig routes, String base) {
     routes.get(base + "/state-signature/block/{height}", this::sign);
     routes.get(base + "/state-signature/epoch/{epoch}", this::signers);
@@ -68,20 +72,35 @@ record StateSignatures(Chain chain, NodeGateway node) {
     long height = block.height().value();
     Genesis genesis = node.genesis().orElseThrow(() -> chain.unknown(height));
     Epoch epoch = block.leaf().epoch();
-    EthereumKey key = node.ethereumKey();
-    if (signers(genesis, epoch).stakeOf(key.address()) == 0) {
+    if (signers(genesis, epoch).stakeOf(node.ethereumKey().address()) == 0) {
       throw ApiError.notFound(
           "no_signature",
           "contracts do not accept this node's signature; send the request to a member of epoch "
               + epoch);
     }
+    if (genesis.availability().isDispersed()) {
+      Deferred request = Deferred.of(context);
+      Handler answer = c -> sign(c, genesis, verdicts.settled(block), verdicts.rootBelow(height));
+      context.future(
+          () ->
+              verdicts
+                  .await(request, height, Verdicts.deadline(Duration.ZERO), verdicts::has)
+                  .thenRun(() -> request.run(answer)));
+      return;
+    }
     if (height > 0) {
       chain.requireProvable(height);
     }
+    sign(context, genesis, block, chain.reader().treeBelow(height).root());
+  }
+
+  private void sign(Context context, Genesis genesis, Block block, Hash rootBelow)
+      throws IOException {
+    EthereumKey key = node.ethereumKey();
     FinalizedState state =
         FinalizedState.at(
             block,
-            chain.reader().treeBelow(height).root(),
+            rootBelow,
             forContracts(roster(genesis, FinalizedState.epochAfter(block))).hash());
     if (!node.maySignStates()) {
       throw ApiError.unavailable(
@@ -111,10 +130,8 @@ record StateSignatures(Chain chain, NodeGateway node) {
 
   private EthereumCommittee signers(Genesis genesis, Epoch epoch) {
     if (genesis.availability().isDispersed()) {
-      throw ApiError.notFound(
-          "dispersed",
-          "this network uses a DA committee, so contracts cannot rely on its blocks; rollups"
-              + " need a network in which every member stores every payload");
+      EpochHistory known = chain.epochs().through(epoch);
+      verdicts.requireVersion(known.membership(epoch).orElseGet(known::latest));
     }
     Roster roster = roster(genesis, epoch);
     if (!roster.hasAddresses()) {

@@ -29,6 +29,7 @@ import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.SettlementTree;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.transport.tcp.MeshStatus;
@@ -263,6 +264,11 @@ public final class SequencerGateway implements NodeGateway {
   void settlesWith(Settlement extension, BooleanSupplier trustsTree) {
     settlement = Optional.of(extension);
     this.trustsTree = trustsTree;
+  }
+
+  @Override
+  public Optional<SettlementTree> settlementTree() {
+    return state.running().flatMap(any -> settlement).flatMap(Settlement::tree);
   }
 
   @Override

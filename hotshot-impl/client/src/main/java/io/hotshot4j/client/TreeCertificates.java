@@ -1,0 +1,37 @@
+package io.hotshot4j.client;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.light.SettlementProof;
+import io.hotshot4j.support.internal.ethereum.TreeCertificate;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Verifies certificates on the settlement tree, and remembers the latest valid ones. Thread-safe.
+ */
+final class TreeCertificates {
+  static final int REMEMBERED = 16;
+
+  private record Verified(TreeCertificate certificate, Epoch epoch) {}
+
+  private final Map<Verified, SettlementProof.Tree> trees = new LinkedHashMap<>();
+
+  /**
+   * Returns the certified tree, or throws a {@link NodeFault} unless these members vouch for it.
+   */
+  synchronized SettlementProof.Tree verify(TreeCertificate certificate, Membership latest) {
+    SettlementProof.Tree tree =
+        trees.computeIfAbsent(
+            new Verified(certificate, latest.epoch()),
+            unknown -> {
+              NodeFault.refuse(certificate.objectionOfClient(latest));
+              return new SettlementProof.Tree(
+                  certificate.height(), certificate.leaf(), certificate.blocks());
+            });
+    if (trees.size() > REMEMBERED) {
+      trees.remove(trees.keySet().iterator().next());
+    }
+    return tree;
+  }
+}
