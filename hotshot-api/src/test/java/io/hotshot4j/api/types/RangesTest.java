@@ -153,12 +153,12 @@ class RangesTest {
   void whatFollowsAGenesis() {
     Bytes plain = Fixed.GENESIS.encoded();
     assertEquals(
-        "the genesis has protocol version 3, but this release supports 1 and 2",
-        message(followed(plain, 3, "")));
+        "the genesis has protocol version 4, but this release supports 1 to 3",
+        message(followed(plain, 4, "")));
     assertEquals(
-        "the genesis has protocol version 3, but this release supports 1 and 2",
-        message(followed(plain, 3, "00".repeat(99))));
-    assertThrows(IllegalArgumentException.class, () -> Fixed.GENESIS.withProtocolVersion(3));
+        "the genesis has protocol version 4, but this release supports 1 to 3",
+        message(followed(plain, 4, "00".repeat(99))));
+    assertThrows(IllegalArgumentException.class, () -> Fixed.GENESIS.withProtocolVersion(4));
     assertEquals("32 bytes expected, 0 available", message(followed(plain, 1, "")));
     assertEquals(
         "the initial state of a genesis must be omitted if it is zero",

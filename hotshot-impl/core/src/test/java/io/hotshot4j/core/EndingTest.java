@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.core.EpochFixture.Node;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
@@ -73,6 +76,29 @@ class EndingTest {
   void anEndingBlockMustChangeSomething() {
     assertTrue(votesForLast(first, epoch.ending(first, 2, "abdc")));
     assertFalse(votesForLast(first, epoch.ending(first, 2, "abcd")));
+  }
+
+  @Test
+  void anEndingBlockHasNoPayloadInVersion3WithADaCommittee() {
+    assertFalse(votesForEndWithPayload(Availability.committee(2), 3));
+    assertTrue(votesForEndWithPayload(Availability.committee(2), 2));
+    assertTrue(votesForEndWithPayload(Availability.ALL, 3));
+  }
+
+  private boolean votesForEndWithPayload(Availability availability, int version) {
+    EpochFixture in =
+        EpochFixture.of(
+            epoch.membership.genesis().withAvailability(availability).withProtocolVersion(version));
+    Hash payload = Fixture.hash("payload");
+    Hash vid = availability.isDispersed() ? Fixture.hash("shares") : Hash.ZERO;
+    BlockHeader header = new BlockHeader(payload, 9, 1, vid, 0, Hash.ZERO, Bytes.EMPTY);
+    Block block =
+        in.child(
+            in.root(), 1, header.ending(NextEpoch.of(version, EpochFixture.committee("wxyz"))));
+    Node voter = in.start('a');
+    voter.step(new Input.PayloadAvailable(block.view(), payload, vid, 9, 1));
+    voter.follow(block);
+    return !voter.signed(UnsignedVote.class).isEmpty();
   }
 
   @Test

@@ -5,17 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.app.Application;
-import io.hotshot4j.api.app.DecidedBlock;
-import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Eventually;
@@ -59,6 +61,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes in one JVM, on a mesh that admits no observers, with a table in memory. */
 @Timeout(300)
@@ -74,6 +78,7 @@ class StakedMembersTest {
   private final List<NodeHome> homes;
   private final Table table = new Table();
   private Genesis genesis;
+  private int allowedVersion = 1;
   private Optional<L1Position> restored = Optional.empty();
 
   private record Running(Node node, Members members, L1Follower follower, StakedMembers staked) {}
@@ -122,14 +127,19 @@ class StakedMembersTest {
     }
   }
 
-  private static final class Accepting implements Application {
+  private static final class Accepting implements DispersedApplication {
     @Override
-    public CompletionStage<Verdict> validate(ProposedBlock block) {
+    public CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
       return CompletableFuture.completedStage(Verdict.accept(StateRef.of(Hash.ZERO)));
     }
 
     @Override
-    public CompletionStage<Void> onDecide(DecidedBlock block) {
+    public CompletionStage<Void> onDecideHeader(Block block, CommitProof proof) {
+      return CompletableFuture.allOf();
+    }
+
+    @Override
+    public CompletionStage<Void> onPayload(BlockHeight height, Payload payload) {
       return CompletableFuture.allOf();
     }
   }
@@ -151,6 +161,7 @@ class StakedMembersTest {
             .genesis(genesis)
             .application(run -> new Accepting())
             .transport(this::mesh)
+            .engine(it -> it.protocolVersion(allowedVersion))
             .with(members);
     follower.onDecided(restored);
     if (follows) {
@@ -198,13 +209,24 @@ class StakedMembersTest {
     return node.staked().status().toString().contains(text);
   }
 
-  @Test
+  @ParameterizedTest(name = "DA committee of {0}")
+  @ValueSource(ints = {0, 2})
   @Tag("slow")
-  void allFoundersAreReplacedAlthoughMostOfTheStakeNeverRuns() {
+  void allFoundersAreReplacedAlthoughMostOfTheStakeNeverRuns(int keepers) {
+    genesis =
+        genesis
+            .withAvailability(new Availability(keepers))
+            .withProtocolVersion(keepers > 0 ? 3 : 1);
     List<StakedSeat> seats = List.of(seat(4, 1), seat(5, 2), seat(6, 2), seat(7, 3), seat(8, 900));
     table.seal = Optional.of(new Seal(1, 10, Instant.now(), seats));
     IntStream.range(0, 7).forEach(index -> start(index, false));
     Running founder = nodes.get(1);
+    founder
+        .node()
+        .engine()
+        .submitForReceipt(Transaction.ofUtf8("before"))
+        .toCompletableFuture()
+        .join();
     reach(9);
     await("the seal is ahead", () -> reports(founder, "has not reached an L1 block with a seal"));
     reach(10);
@@ -313,9 +335,21 @@ class StakedMembersTest {
   }
 
   @Test
-  void aDaCommitteeIsRefused() {
-    genesis = genesis.withAvailability(Availability.committee(2));
-    assertRefused("DA committee");
+  void aNetworkWithADaCommitteeSignsNoBatchUntilItHasVersion3() {
+    genesis = founders(1).withAvailability(Availability.committee(1));
+    l1.deployBridge(FakeL1.INBOX, TABLE, genesis.hash().toString(), 1, FakeL1.SENDER);
+    Running before = start(0, true);
+    await(
+        "the advice",
+        () -> before.follower().status().problem().orElse("").contains("--protocol-version 3"));
+    assertEquals(Optional.empty(), before.follower().entry(Optional.empty(), genesis.committee()));
+    before.node().close();
+
+    addresses.clear();
+    allowedVersion = 3;
+    L1Follower after = start(0, true).follower();
+    await("a batch", () -> after.entry(Optional.empty(), genesis.committee()).isPresent());
+    await("no problem", () -> after.status().problem().isEmpty());
   }
 
   @Test

@@ -76,7 +76,7 @@ class GenesisFileTest {
     String field = "\"protocolVersion\" : ";
     assertEquals(second, GenesisFile.parse(text));
     assertInvalid("have hash " + GENESIS.hash(), text.replace(field + 2, field + 1));
-    assertInvalid("this release supports 1 and 2", text.replace(field + 2, field + 3));
+    assertInvalid("this release supports 1 to 3", text.replace(field + 2, field + 4));
     assertInvalid("'protocolVersion'", text.replace(field + 2, field + 0));
   }
 

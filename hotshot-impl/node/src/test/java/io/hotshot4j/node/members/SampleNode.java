@@ -54,6 +54,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,8 @@ final class SampleNode {
   Supplier<Optional<String>> staleReason = Optional::empty;
   Supplier<Optional<Committee>> named = Optional::empty;
   int requestedBlocks;
+  boolean needsPayloads;
+  UnaryOperator<Payload> effective = UnaryOperator.identity();
   Members members;
   SnapshotMembersApplication application;
 
@@ -162,6 +165,16 @@ final class SampleNode {
     public CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
       return CompletableFuture.completedStage(
           Verdict.accept(new StateRef(block.header().stateCommitment(), reference)));
+    }
+
+    @Override
+    public boolean needsPayload(BlockHeader header) {
+      return needsPayloads;
+    }
+
+    @Override
+    public Payload effective(Payload whole) {
+      return effective.apply(whole);
     }
 
     @Override

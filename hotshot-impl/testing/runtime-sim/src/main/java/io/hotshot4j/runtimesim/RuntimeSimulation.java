@@ -172,7 +172,8 @@ public final class RuntimeSimulation {
         succession.map(steps -> steps.step(0).committee()).orElse(Committee.ofEqualStake(all));
     Genesis genesis =
         Genesis.of(committee)
-            .withProtocolVersion(config.version())
+            .withProtocolVersion(
+                succession.map(steps -> steps.step(0).version()).orElse(config.version()))
             .withAvailability(succession.map(Succession::availability).orElse(Availability.ALL))
             .withChainId(keys.below(1_000))
             .withMaxBlockBytes(keys.pick(List.of(4_000, 64_000)));

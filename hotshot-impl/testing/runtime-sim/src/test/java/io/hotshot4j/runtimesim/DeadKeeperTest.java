@@ -46,7 +46,7 @@ class DeadKeeperTest {
 
   /** The change is due before the failure, but the newcomer starts only afterwards. */
   @ParameterizedTest(name = "seed {0}, version {1}")
-  @CsvSource({"1, 1", "2, 2"})
+  @CsvSource({"1, 1", "2, 2", "3, 3"})
   void anApplicationThatNeverBuildsAnEmptyBlockDoesNotPreventTheChange(long seed, int version) {
     try (var network = new QuietNetwork(seed, 5, 4, new Availability(1), version)) {
       network.addsTransaction = true;

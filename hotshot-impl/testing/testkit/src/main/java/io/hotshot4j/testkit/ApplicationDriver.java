@@ -5,6 +5,7 @@ import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
@@ -190,6 +191,7 @@ final class ApplicationDriver {
     Set<Hash> acceptedBefore = step.leader().accepted;
     if (verdict instanceof Verdict.Accepted valid && confirms(verdict, step)) {
       acceptedBefore.add(step.block().commitment());
+      requireSameFromHeader(step, verdict);
       return valid.state();
     }
     boolean varies = acceptedBefore.contains(step.block().commitment());
@@ -204,6 +206,23 @@ final class ApplicationDriver {
                         ? "rejected it: " + rejected.reason()
                         : outcome(verdict)),
             null);
+  }
+
+  /** Voters validate such a block with its payload, and other nodes from its header. */
+  private void requireSameFromHeader(Step step, Verdict withPayload) {
+    if (application instanceof DispersedApplication dispersed
+        && dispersed.needsPayload(step.block().header())) {
+      Verdict fromHeader =
+          result(
+              "validateHeader",
+              step.subject(),
+              () -> dispersed.validateHeader(step.block(), localState(step.parentState())));
+      Rule.A1.requireEqual(
+          outcome(withPayload),
+          outcome(fromHeader),
+          step.subject(),
+          "the verdict of validateHeader on a block that needs its payload");
+    }
   }
 
   private static boolean confirms(Verdict verdict, Step step) {

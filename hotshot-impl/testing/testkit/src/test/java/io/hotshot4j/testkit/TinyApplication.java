@@ -9,6 +9,7 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -221,7 +222,15 @@ final class TinyApplication implements DispersedApplication {
 
   @Override
   public CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
+    if (needsPayload(block.header())) {
+      return CompletableFuture.completedStage(Verdict.accept(parentState));
+    }
     throw new AssertionError("blocks come with their payloads");
+  }
+
+  @Override
+  public boolean needsPayload(BlockHeader header) {
+    return defect == AppDefect.COMPUTES_ANOTHER_STATE_FROM_THE_HEADER;
   }
 
   @Override

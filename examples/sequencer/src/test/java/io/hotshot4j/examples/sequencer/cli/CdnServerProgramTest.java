@@ -100,7 +100,7 @@ class CdnServerProgramTest {
         "--port | http | 1 to 65535",
         "--host | 1:2:3 | such as 127.0.0.1",
         "--num-nodes | 0 | from 1",
-        "--protocol-version | 3 | 1 to 2",
+        "--protocol-version | 4 | 1 to 3",
         "--num-nodes | -3 | from 1",
         "--start-delay | 10 | such as 10s",
         "--start-delay | soon | such as 10s",

@@ -323,7 +323,7 @@ public final class Agreement {
                 .formatted(sealed.get().expires(), sealed.get().l1Time()));
       }
       return plans.computeIfAbsent(
-          ready, any -> Plan.of(in.genesis().committee(), chain.roster(), sealed.get(), ready));
+          ready, any -> Plan.of(in.genesis(), chain.roster(), sealed.get(), ready));
     }
 
     /** Returns the change to approve if these keys are ready. */

@@ -2,6 +2,7 @@ package io.hotshot4j.settlement.internal.seats;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.members.Roster;
@@ -36,7 +37,8 @@ record Plan(Optional<Roster> next, String reason) {
   /** Times {@link #FINE_TOTAL}, this is still below {@link #LARGEST_TOTAL}. */
   private static final long MOST_PARTS = 1 << 22;
 
-  static Plan of(Committee founders, Roster current, Sealed seal, Set<PublicKey> ready) {
+  static Plan of(Genesis genesis, Roster current, Sealed seal, Set<PublicKey> ready) {
+    Committee founders = genesis.committee();
     Committee now = current.committee();
     if (weight(now, ready::contains) < now.quorum()) {
       return none("the current members that are ready are not a quorum");
@@ -57,8 +59,9 @@ record Plan(Optional<Roster> next, String reason) {
             .filter(seat -> !hasFounders || ready.contains(seat.key()))
             .map(seat -> seat.member().stake())
             .toList();
-    if (counted.size() < LEAST_SEATS) {
-      return none("%d seats count, and at least %d must".formatted(counted.size(), LEAST_SEATS));
+    int least = Math.max(LEAST_SEATS, genesis.availability().committeeSize());
+    if (counted.size() < least) {
+      return none("%d seats count, and at least %d must".formatted(counted.size(), least));
     }
     BigInteger gwei = sum(counted).min(price(target, seats.values()));
     if (gwei.compareTo(big(seal.floor())) < 0) {

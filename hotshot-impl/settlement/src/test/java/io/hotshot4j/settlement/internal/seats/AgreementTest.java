@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.members.Change;
@@ -298,7 +299,9 @@ class AgreementTest {
     Set<PublicKey> ready = planned.stream().map(SampleSeats::key).collect(Collectors.toSet());
     Sealed seal = net.sealed.orElseThrow();
     Roster next =
-        Plan.of(net.membership.committee(), net.roster(), seal, ready).next().orElseThrow();
+        Plan.of(Genesis.of(net.membership.committee()), net.roster(), seal, ready)
+            .next()
+            .orElseThrow();
     Hash hash = net.change(net.number + 1, seal.expires(), next).hash();
     List<Frame.Ready> statements =
         keys.stream()
@@ -342,7 +345,10 @@ class AgreementTest {
     List.of(2, 3).forEach(i -> net.node(i).sends = (to, frame) -> frame instanceof Frame.Ready);
     Set<PublicKey> all =
         IntStream.range(0, 8).mapToObj(SampleSeats::key).collect(Collectors.toSet());
-    Roster next = Plan.of(net.membership.committee(), net.roster(), seal, all).next().orElseThrow();
+    Roster next =
+        Plan.of(Genesis.of(net.membership.committee()), net.roster(), seal, all)
+            .next()
+            .orElseThrow();
     Change change = net.change(1, seal.expires(), next);
     for (int i = 0; i < 15; i++) {
       for (int from : List.of(3, 4, 30)) {

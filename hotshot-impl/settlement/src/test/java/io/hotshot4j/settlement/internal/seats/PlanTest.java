@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
@@ -57,7 +59,7 @@ class PlanTest {
   }
 
   private static Plan plan(Roster current, Sealed seal, Set<PublicKey> ready) {
-    return Plan.of(FOUNDERS.committee(), current, seal, ready);
+    return Plan.of(Genesis.of(FOUNDERS.committee()), current, seal, ready);
   }
 
   /** Follows the plan to its end, checks every step, and returns the rosters from the first on. */
@@ -260,6 +262,16 @@ class PlanTest {
   private static long held(Roster roster, Set<PublicKey> keys) {
     Map<PublicKey, Long> stakes = Plan.stakes(roster.committee());
     return keys.stream().mapToLong(key -> stakes.getOrDefault(key, 0L)).sum();
+  }
+
+  @Test
+  void noStepLeadsTowardsFewerSeatsThanTheDaCommitteeHas() {
+    Roster five = roster(0, 1, 1, 1, 1, 1);
+    Genesis genesis = Genesis.of(five.committee()).withAvailability(Availability.committee(5));
+    Sealed seal = seal(1, roster(10, 5, 5, 5, 5, 5));
+    assertEquals(
+        Plan.none("4 seats count, and at least 5 must"), Plan.of(genesis, five, seal, allBut(14)));
+    assertTrue(Plan.of(genesis, five, seal, allBut()).next().isPresent());
   }
 
   @Test

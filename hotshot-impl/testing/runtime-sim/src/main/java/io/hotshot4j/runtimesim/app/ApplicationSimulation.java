@@ -175,8 +175,8 @@ public final class ApplicationSimulation<A extends Application> {
   }
 
   /**
-   * Sets the protocol version of the genesis, 1 or 2 (default: 1). In version 2, commit votes are
-   * on, so a block can be decided before it has a child.
+   * Sets the protocol version of the genesis, 1 to 3 (default: 1). From version 2 on, commit votes
+   * are on, so a block can be decided before it has a child.
    */
   public ApplicationSimulation<A> protocolVersion(int version) {
     if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.DA_SETTLEMENT_VERSION) {

@@ -11,6 +11,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Carries frames between processes, badly. */
@@ -21,6 +22,9 @@ public final class SimNet {
   /** Why the transport of a node, by its index, could not serve a member. */
   public final Map<Integer, String> membershipProblems = new HashMap<>();
 
+  /** Sees each frame before the random faults do. */
+  public Tap tap = (from, to, frame) -> Optional.of(frame);
+
   private final Universe universe;
   private final Dice dice;
   private final List<PeerId> peers;
@@ -29,6 +33,12 @@ public final class SimNet {
   private final BitSet side = new BitSet();
   private long mostLatencyNanos;
   private long overloaded;
+
+  /** Returns the frame to carry in place of one that was sent, or empty to lose it. */
+  @FunctionalInterface
+  public interface Tap {
+    Optional<ByteBuffer> pass(int from, int to, ByteBuffer frame);
+  }
 
   /**
    * Between these peers; links differ from seed to seed. A peer that occurs twice has twins: two
@@ -169,6 +179,10 @@ public final class SimNet {
   }
 
   void carry(int from, int to, ByteBuffer frame) {
+    tap.pass(from, to, frame).ifPresent(passed -> carryBadly(from, to, passed));
+  }
+
+  private void carryBadly(int from, int to, ByteBuffer frame) {
     if (peer(from).equals(peer(to))
         || side.get(from) != side.get(to)
         || universe.faults.strikes(Fault.LOSS, 0.3, dice)) {

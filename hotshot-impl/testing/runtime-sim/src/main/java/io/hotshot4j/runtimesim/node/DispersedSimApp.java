@@ -5,6 +5,7 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Payload;
@@ -22,6 +23,12 @@ final class DispersedSimApp extends SimApp implements DispersedApplication {
   @Override
   public CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
     return validate(new ProposedBlock(block, Payload.EMPTY, parentState));
+  }
+
+  /** Selects a third of the blocks, without drawing from the dice. */
+  @Override
+  public boolean needsPayload(BlockHeader header) {
+    return header.timestampMillis() % 3 == 0;
   }
 
   @Override

@@ -49,7 +49,7 @@ import java.util.stream.IntStream;
  */
 public final class Succession {
   /** No succession goes beyond this protocol version. */
-  public static final int HIGHEST_VERSION = 6;
+  public static final int HIGHEST_VERSION = 7;
 
   /** How a step differs from the one before. */
   public enum Kind {
@@ -116,6 +116,10 @@ public final class Succession {
         faulty < 0 && dice.chance(0.6)
             ? EpochSettings.PATIENCE
             : Duration.ofMillis(dice.pick(List.of(0, 300, 1_000, 3_000)));
+    // Half of the dispersed runs of version 2 start in version 3. The others may switch to it.
+    if (availability.isDispersed() && firstVersion == 2 && variants.chance(0.5)) {
+      steps.replaceAll(step -> new Step(step.kind(), step.committee(), step.version() + 1));
+    }
   }
 
   private List<Member> change(Kind kind, Committee before) {
@@ -299,6 +303,8 @@ public final class Succession {
     StringBuilder text = new StringBuilder();
     for (Step step : steps) {
       text.append(step.kind())
+          .append(" v")
+          .append(step.version())
           .append(
               step.committee().members().stream()
                   .map(member -> keys.indexOf(member.key()) + ":" + member.stake())

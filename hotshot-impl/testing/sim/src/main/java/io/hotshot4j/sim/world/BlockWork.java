@@ -42,19 +42,18 @@ final class BlockWork {
         application
             .state(parent.commitment())
             .orElseThrow(() -> new Violation("I-2 application", "a block is built on the unknown"));
-    Payload payload = pool.forBlockOn(parent, decided.commitment());
+    Optional<NextEpoch> end =
+        world
+            .due(handover.membership(), parent.height().next())
+            .filter(next -> isReady(next, effect.view()));
+    boolean mustBeEmpty = end.isPresent() && handover.membership().hasSettlementTree(); // W1
+    Payload payload = mustBeEmpty ? Payload.EMPTY : pool.forBlockOn(parent, decided.commitment());
     Hash vid = payloads.disperse(payload);
     long timestamp = Math.max(parent.header().timestampMillis(), wallMillis.getAsLong());
     BlockHeader header =
         SimApplication.header(payload, vid, SimApplication.execute(state, payload), timestamp);
     return new Input.Built(
-        effect.view(),
-        parent.commitment(),
-        world
-            .due(handover.membership(), parent.height().next())
-            .filter(next -> isReady(next, effect.view()))
-            .map(header::ending)
-            .orElse(header));
+        effect.view(), parent.commitment(), end.map(header::ending).orElse(header));
   }
 
   Input.Validated validate(Effect.Validate effect, PayloadCache payloads) {

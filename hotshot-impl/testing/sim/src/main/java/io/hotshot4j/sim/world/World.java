@@ -123,6 +123,10 @@ public final class World {
         due(ended, end.block().height()).equals(Optional.of(end.next())),
         "I-2 validity",
         () -> "the application has not named the committee of the " + end);
+    Violation.unless(
+        !ended.hasSettlementTree() || end.block().header().payloadLength() == 0,
+        "I-2 validity",
+        () -> "the " + end + " has a payload (W1)");
     Membership next = ended.next(end.block());
     memberships.add(next);
     members.add(nodes(next.committee()));

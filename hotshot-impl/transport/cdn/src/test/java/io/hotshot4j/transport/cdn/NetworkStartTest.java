@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -75,9 +76,29 @@ class NetworkStartTest extends CdnTestBase {
             CdnServerOptions.of(0, 1).withStartDelay(Duration.ZERO).withTimeouts(Node.QUICK),
             Ed25519.verifier());
     assertThrows(IllegalArgumentException.class, () -> builder.protocolVersion(0));
-    assertThrows(IllegalArgumentException.class, () -> builder.protocolVersion(3));
+    assertThrows(IllegalArgumentException.class, () -> builder.protocolVersion(4));
     CdnServer server = closing(builder.protocolVersion(2).start());
     assertEquals(2, node(1, server).network().genesis().protocolVersion());
+  }
+
+  @Test
+  void onlyANewNetworkWithADaCommitteeDefaultsToVersion3() throws IOException {
+    CdnServerOptions options =
+        CdnServerOptions.of(0, 1)
+            .withStartDelay(Duration.ZERO)
+            .withTimeouts(Node.QUICK)
+            .withAvailability(Availability.committee(1));
+    CdnServer fresh = closing(CdnServer.start(options, Ed25519.verifier()));
+    assertEquals(3, node(1, fresh).network().genesis().protocolVersion());
+
+    CdnServer explicit =
+        closing(CdnServer.builder(options, Ed25519.verifier()).protocolVersion(1).start());
+    Genesis existing = node(2, explicit).network().genesis();
+    assertEquals(1, existing.protocolVersion());
+
+    CdnServer restarted = closing(CdnServer.start(options, Ed25519.verifier()));
+    assertEquals(
+        existing, node(2, restarted, it -> it.withStoredGenesis(existing)).network().genesis());
   }
 
   @Test
