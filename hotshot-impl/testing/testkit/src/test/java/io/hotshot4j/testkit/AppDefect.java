@@ -25,6 +25,9 @@ enum AppDefect implements Defect {
       "objectionsAreForEver",
       "judgesWithoutReferences"),
   COMPUTES_ANOTHER_STATE_FROM_THE_HEADER(
+      "emptyBlockGetsItsStateFromValidate",
+      "emptyBlockIsValidOnGenesis",
+      "timeAndProposerComeFromTheBlock",
       "builtBlocksAreValid",
       "validationIsDeterministic",
       "judgingHasNoEffect",
