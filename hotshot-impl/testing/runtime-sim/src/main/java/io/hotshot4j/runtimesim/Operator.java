@@ -24,6 +24,9 @@ import java.util.List;
  * and replace a change that is still due. {@link Succession} lists the cases that are left out.
  */
 final class Operator {
+  static final String WITH_SETTLEMENT_TREE =
+      "epochs ended under faults, with dispersed payloads in version 3";
+
   private static final long MILLI = VirtualTime.MILLI;
   private static final long TICK_NANOS = 50 * MILLI;
 
@@ -229,6 +232,9 @@ final class Operator {
       universe.note("epochs ended under faults");
       if (ended.genesis().availability().isDispersed()) {
         universe.note("epochs ended under faults, with dispersed payloads");
+      }
+      if (ended.hasSettlementTree()) {
+        universe.note(WITH_SETTLEMENT_TREE);
       }
       if (ended.protocolVersion() == 1 && end.next().protocolVersion() > 1) {
         universe.note("epochs ended under faults, leaving version 1");

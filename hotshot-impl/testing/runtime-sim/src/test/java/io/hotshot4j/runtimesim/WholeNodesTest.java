@@ -136,6 +136,15 @@ class WholeNodesTest {
     change(CHANGING_IN_EITHER_VERSION, ChangingRun::ofEitherVersion);
   }
 
+  /** One network starts in version 3, and the other switches to it. */
+  @Test
+  @Tag("slow")
+  void dispersedSeedsOfVersion3ViolateNothing() throws InterruptedException {
+    for (ChangingRun run : change(List.of(146L, 200L), ChangingRun::ofEitherVersion)) {
+      assertTrue(run.notes().containsKey(Operator.WITH_SETTLEMENT_TREE), run::summary);
+    }
+  }
+
   /** Runs seeds that change members, and fails on a violation. */
   private static List<ChangingRun> change(List<Long> seeds, Function<Long, ChangingRun> how)
       throws InterruptedException {

@@ -110,6 +110,23 @@ class SimulationTest {
     assertEquals(traces(reports), traces(Runs.inParallel(configs, THREADS, report -> {})));
   }
 
+  @Test
+  @Tag("slow")
+  void dispersedNetworksSwitchToVersion3AndEndFurtherEpochs()
+      throws InterruptedException, IOException {
+    List<SimConfig> configs =
+        Stream.of(10, 20, 22)
+            .map(seed -> SimConfig.swarmWithChanges(seed).withProtocolVersion(2))
+            .toList();
+    List<SimReport> reports = Runs.inParallel(configs, THREADS, report -> {});
+    failOnViolation(reports);
+    for (SimReport report : reports) {
+      assertTrue(
+          report.config().dispersed() && report.summary().contains("version 3"), report::summary);
+      assertEquals(4, report.faults().getOrDefault(FaultKind.EPOCH_END, 0L), report::summary);
+    }
+  }
+
   /** One network switches to version 2, and the other starts with it. */
   @Test
   void commitVotesDecideUnderEveryAttackOnThem() throws InterruptedException, IOException {
