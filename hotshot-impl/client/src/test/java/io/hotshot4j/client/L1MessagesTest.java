@@ -39,7 +39,7 @@ class L1MessagesTest {
     node.close();
   }
 
-  private static L1Batch batch(long first, int count) {
+  static L1Batch batch(long first, int count) {
     List<L1Message> messages =
         LongStream.range(first, first + count)
             .mapToObj(i -> new L1Message(i, SENDER, 7, i, Bytes.ofUtf8("message " + i)))
@@ -47,7 +47,7 @@ class L1MessagesTest {
     return new L1Batch(INBOX, new L1Block(100 + first, Hash.ZERO, 1_000), first, messages);
   }
 
-  private static NamespacedTransaction entry(L1Batch batch) {
+  static NamespacedTransaction entry(L1Batch batch) {
     return new NamespacedTransaction(
         L1Entry.NAMESPACE, new L1Entry(batch, new TreeMap<>()).encoded());
   }

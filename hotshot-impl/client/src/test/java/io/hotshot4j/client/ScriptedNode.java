@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -86,6 +87,9 @@ final class ScriptedNode implements AutoCloseable {
 
   volatile boolean hasSeenToken;
 
+  /** Answers the routes that it does not know itself. */
+  volatile Function<String, Answer> other = path -> notFound("unknown_route");
+
   ScriptedNode(TestChain chain) {
     this(chain, 0);
   }
@@ -101,6 +105,13 @@ final class ScriptedNode implements AutoCloseable {
     server.createContext("/", this::handle);
     server.setExecutor(threads);
     server.start();
+  }
+
+  static Answer notFound(String code) {
+    return new Answer(
+        404,
+        ("{\"status\":404,\"code\":\"" + code + "\",\"message\":\"no\"}")
+            .getBytes(StandardCharsets.UTF_8));
   }
 
   int port() {
@@ -143,7 +154,8 @@ final class ScriptedNode implements AutoCloseable {
       } else if (path.startsWith("/v0/availability/transaction/hash/")) {
         answer(exchange, 200, chain.place(Hash.parse(parts[5])).orElseThrow().toByteArray());
       } else {
-        answer(exchange, 404, "{\"status\":404,\"code\":\"unknown_route\",\"message\":\"no\"}");
+        Answer given = other.apply(path);
+        answer(exchange, given.status(), given.body());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -62,8 +62,13 @@ final class TestChain {
    * @param hasProof which heights have a commit proof of their own; the last one has one always
    */
   TestChain(long chainId, IntPredicate hasProof) {
-    this.genesis =
-        Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(KEYS))).withChainId(chainId);
+    this(
+        Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(KEYS))).withChainId(chainId),
+        hasProof);
+  }
+
+  TestChain(Genesis genesis, IntPredicate hasProof) {
+    this.genesis = genesis;
     this.hasProof = hasProof;
     this.epochs = new Epochs(genesis, Ed25519.quorumScheme());
     blocks.add(genesis.block());
@@ -86,23 +91,32 @@ final class TestChain {
 
   /** Decides a block whose header has this application data. */
   synchronized TestChain add(Bytes application, NamespacedTransaction... transactions) {
-    return add(
-        plain ->
-            new BlockHeader(
-                plain.payloadCommitment(),
-                plain.payloadLength(),
-                plain.transactionCount(),
-                plain.vidCommitment(),
-                plain.timestampMillis(),
-                plain.stateCommitment(),
-                application),
-        transactions);
+    return add(plain -> with(application, plain), transactions);
+  }
+
+  private static BlockHeader with(Bytes application, BlockHeader plain) {
+    return new BlockHeader(
+        plain.payloadCommitment(),
+        plain.payloadLength(),
+        plain.transactionCount(),
+        plain.vidCommitment(),
+        plain.timestampMillis(),
+        plain.stateCommitment(),
+        application);
+  }
+
+  synchronized Block block(long height) {
+    return blocks.get((int) height);
   }
 
   /** Ends the epoch. The next one has the four members from key {@code first} (at most 8) on. */
   synchronized TestChain end(int first, int version) {
+    return end(first, version, Bytes.EMPTY);
+  }
+
+  synchronized TestChain end(int first, int version, Bytes application) {
     Committee next = Committee.ofEqualStake(Ed25519.publicKeys(ALL_KEYS.subList(first, first + 4)));
-    add(header -> header.ending(NextEpoch.of(version, next)));
+    add(header -> with(application, header).ending(NextEpoch.of(version, next)));
     Block ending = blocks.get(blocks.size() - 1);
     epochs.addVerified(EpochEnd.of(ending, proof(ending.leaf(), 0, 1, 2)).orElseThrow());
     return this;

@@ -126,7 +126,8 @@ public final class SampleChain {
     return end(version, committees.get(committees.size() - 1), Bytes.EMPTY);
   }
 
-  private DecidedBlock end(
+  /** The next block, which ends the epoch. */
+  public DecidedBlock end(
       int version, List<KeyPair> next, Bytes application, Transaction... transactions) {
     NextEpoch declared = NextEpoch.of(version, Committee.ofEqualStake(Ed25519.publicKeys(next)));
     DecidedBlock last = decide(epochs.latest(), Optional.of(declared), application, transactions);

@@ -25,6 +25,11 @@ public final class DocumentsFuzz {
 
   /** One execution. */
   public static void fuzzerTestOneInput(byte[] data) {
+    try {
+      ProofDocument.parseSettlement(data);
+    } catch (DocumentException e) {
+      Laws.requireReason(e);
+    }
     ProofDocument document;
     try {
       document = ProofDocument.parse(data);
@@ -40,7 +45,11 @@ public final class DocumentsFuzz {
   /** Inputs to begin with; the corpus has real answers beside them. */
   public static Map<String, byte[]> seeds() {
     return Map.of(
-        "unknown", "{\"hash\": \"0x00\"}".getBytes(StandardCharsets.UTF_8),
-        "duplicate", "{\"leaf\": 1, \"leaf\": 2}".getBytes(StandardCharsets.UTF_8));
+        "settled",
+        "{\"certificate\": \"0x00\", \"path\": []}".getBytes(StandardCharsets.UTF_8),
+        "unknown",
+        "{\"hash\": \"0x00\"}".getBytes(StandardCharsets.UTF_8),
+        "duplicate",
+        "{\"leaf\": 1, \"leaf\": 2}".getBytes(StandardCharsets.UTF_8));
   }
 }

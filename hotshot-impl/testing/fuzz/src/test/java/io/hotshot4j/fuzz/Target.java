@@ -54,6 +54,7 @@ enum Target {
       ExecutionBlocksFuzz.class,
       ExecutionBlocksFuzz::fuzzerTestOneInput,
       ExecutionBlocksFuzz::seeds),
+  SETTLEMENT(SettlementFuzz.class, SettlementFuzz::fuzzerTestOneInput, SettlementFuzz::seeds),
   VID(VidFuzz.class, VidFuzz::fuzzerTestOneInput, VidFuzz::seeds);
 
   private final Class<?> type;

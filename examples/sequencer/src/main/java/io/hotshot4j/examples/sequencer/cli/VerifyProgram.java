@@ -18,6 +18,7 @@ import io.hotshot4j.examples.sequencer.verify.Verdict;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.EpochFollower;
 import io.hotshot4j.light.FinalityVerifier;
+import io.hotshot4j.light.SettlementProof;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
@@ -59,15 +60,26 @@ public final class VerifyProgram extends Program {
   /** Options and their environment variables. */
   static final Map<String, String> VARIABLES =
       Map.of(
-          "--genesis", "ESPRESSO_VERIFY_GENESIS",
-          "--url", "ESPRESSO_VERIFY_URL",
-          "--ends", "ESPRESSO_VERIFY_ENDS",
-          "--checkpoint", "ESPRESSO_VERIFY_CHECKPOINT",
-          "--block", "ESPRESSO_VERIFY_BLOCK",
-          "--payload", "ESPRESSO_VERIFY_PAYLOAD",
-          "--height", "ESPRESSO_VERIFY_HEIGHT",
-          "--namespace", "ESPRESSO_VERIFY_NAMESPACE",
-          "--transaction", "ESPRESSO_VERIFY_TRANSACTION");
+          "--genesis",
+          "ESPRESSO_VERIFY_GENESIS",
+          "--url",
+          "ESPRESSO_VERIFY_URL",
+          "--ends",
+          "ESPRESSO_VERIFY_ENDS",
+          "--checkpoint",
+          "ESPRESSO_VERIFY_CHECKPOINT",
+          "--block",
+          "ESPRESSO_VERIFY_BLOCK",
+          "--payload",
+          "ESPRESSO_VERIFY_PAYLOAD",
+          "--certificate",
+          "ESPRESSO_VERIFY_CERTIFICATE",
+          "--height",
+          "ESPRESSO_VERIFY_HEIGHT",
+          "--namespace",
+          "ESPRESSO_VERIFY_NAMESPACE",
+          "--transaction",
+          "ESPRESSO_VERIFY_TRANSACTION");
 
   private final InputStream standardInput;
 
@@ -121,8 +133,17 @@ public final class VerifyProgram extends Program {
       paramLabel = "FILE",
       description =
           "File with the availability/payload/:height response for the same block. In a network"
-              + " with a DA committee, it is needed to prove that transactions are in the block.")
+              + " with a DA committee, this or --certificate is needed to prove that transactions"
+              + " are in the block.")
   private @Nullable Path payload;
+
+  @Option(
+      names = "--certificate",
+      paramLabel = "FILE",
+      description =
+          "File with the availability/settled/:height response for the same block, signed by the"
+              + " members of the latest known epoch. It replaces --payload.")
+  private @Nullable Path certificate;
 
   @Option(
       names = "--height",
@@ -168,11 +189,17 @@ public final class VerifyProgram extends Program {
     Optional<Bytes> encoded =
         Optional.ofNullable(payload)
             .map(path -> read(Optional.of(path), ProofDocument::parsePayload));
+    Optional<SettlementProof> settlement =
+        Optional.ofNullable(certificate)
+            .map(path -> read(Optional.of(path), ProofDocument::parseSettlement));
     learnEpochs(finality);
     Verdict verdict =
         objection(document)
             .map(reason -> new Verdict(false, reason))
-            .orElseGet(() -> new ProofChecker(network, finality).check(document, ofBlock, encoded));
+            .orElseGet(
+                () ->
+                    new ProofChecker(network, finality)
+                        .check(document, ofBlock, encoded, settlement));
     say((verdict.proven() ? "PROVEN: " : "NOT PROVEN: ") + verdict.text());
     return verdict.proven() ? 0 : 1;
   }

@@ -137,7 +137,10 @@ final class Chain {
   /** What can be proven of a block whose payload is there. */
   NamespaceTree provable(ArchivedBlock block) {
     return trees
-        .of(block.block().header().payloadCommitment(), () -> payload(block))
+        .of(
+            block.block().commitment(),
+            block.block().header().payloadCommitment(),
+            () -> payload(block))
         .orElseThrow(
             () ->
                 ApiError.notFound(

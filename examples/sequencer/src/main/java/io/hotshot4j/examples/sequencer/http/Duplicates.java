@@ -52,7 +52,10 @@ record Duplicates(
     }
     long next = decided;
     try {
-      boolean canTell = chain.height() >= decided && chain.incompleteness().isEmpty();
+      boolean canTell =
+          chain.height() >= decided
+              && chain.incompleteness().isEmpty()
+              && chain.firstMissing(0, decided + 1).isEmpty();
       Optional<TransactionPlace> place = chain.transaction(hash);
       if (place.isPresent()) {
         result.complete(

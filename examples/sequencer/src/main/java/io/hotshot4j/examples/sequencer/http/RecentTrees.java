@@ -29,15 +29,19 @@ final class RecentTrees {
     return payload.encoded().length() + OVERHEAD * (1 + payload.transactions().size());
   }
 
-  /** Returns the tree with a commitment, or empty if the payload has another. */
-  Optional<NamespaceTree> of(Hash commitment, Supplier<Payload> payload) {
-    NamespaceTree tree = trees.getIfPresent(commitment);
+  /**
+   * Returns the tree of a block, or empty if the payload has another commitment.
+   *
+   * @param leaf identifies the block, because a void block may copy the commitment of a good one
+   */
+  Optional<NamespaceTree> of(Hash leaf, Hash commitment, Supplier<Payload> payload) {
+    NamespaceTree tree = trees.getIfPresent(leaf);
     if (tree == null) {
       tree = NamespaceTree.of(payload.get());
       if (!tree.commitment().equals(commitment)) {
         return Optional.empty();
       }
-      trees.put(commitment, tree);
+      trees.put(leaf, tree);
     }
     return Optional.of(tree);
   }

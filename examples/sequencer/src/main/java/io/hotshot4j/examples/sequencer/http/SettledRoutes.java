@@ -32,20 +32,16 @@ record SettledRoutes(Chain chain, Verdicts verdicts, NamespaceRange ranges, Thro
     routes.get(path + "/{from}/{until}/namespace/{namespace}", this::range);
   }
 
-  record ProofBody(String certificate, List<List<String>> paths) {
-    static ProofBody of(SettlementProof proof) {
-      return new ProofBody(
-          Shapes.hex(proof.certificate()),
-          proof.paths().stream().map(it -> ProofShapes.hashes(it.path())).toList());
-    }
-  }
-
-  record CertifiedAnswer(boolean isVoid, ProofBody settlement) {}
+  record CertifiedAnswer(boolean isVoid, String certificate, List<String> path) {}
 
   record ContractAnswer(
       boolean isVoid, String leaf, String encoded, String blocks, List<String> path) {}
 
-  record RangeAnswer(ProofShapes.RangeAnswer range, List<Long> voidHeights, ProofBody settlement) {}
+  record RangeAnswer(
+      ProofShapes.RangeAnswer range,
+      List<Long> voidHeights,
+      String certificate,
+      List<List<String>> paths) {}
 
   /** A request with its query parameters. */
   private record Query(Deferred request, Duration patience, long deadline, long epoch) {
@@ -108,8 +104,15 @@ record SettledRoutes(Chain chain, Verdicts verdicts, NamespaceRange ranges, Thro
     if (Binary.isWanted(context)) {
       Binary.write(context, proof.write(new CanonicalWriter(4096)).toBytes());
     } else {
-      Json.write(context, new CertifiedAnswer(!form.equals(block), ProofBody.of(proof)));
+      Json.write(
+          context,
+          new CertifiedAnswer(
+              !form.equals(block), Shapes.hex(proof.certificate()), paths(proof).get(0)));
     }
+  }
+
+  private static List<List<String>> paths(SettlementProof proof) {
+    return proof.paths().stream().map(it -> ProofShapes.hashes(it.path())).toList();
   }
 
   private void forContracts(Context context) {
@@ -214,7 +217,10 @@ record SettledRoutes(Chain chain, Verdicts verdicts, NamespaceRange ranges, Thro
             Json.write(
                 context,
                 new RangeAnswer(
-                    ProofShapes.RangeAnswer.of(range, chain.epochs()), voids, ProofBody.of(proof)));
+                    ProofShapes.RangeAnswer.of(range, chain.epochs()),
+                    voids,
+                    Shapes.hex(proof.certificate()),
+                    paths(proof)));
           }
         });
   }

@@ -77,7 +77,8 @@ record Verdicts(Chain chain, NodeGateway node) {
     if (height < tree.first().orElse(0)) {
       throw lacks(height);
     }
-    if (covers(height)) {
+    // Asking for a root makes the tree read the latest verdicts.
+    if (tree.rootBelow(height + 1).isPresent() && covers(height)) {
       return true;
     }
     requireRetrieval(tree.size(), height + 1);

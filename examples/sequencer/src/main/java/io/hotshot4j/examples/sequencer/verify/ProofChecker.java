@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -13,9 +14,12 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.light.PayloadVerifier;
+import io.hotshot4j.light.SettlementProof;
+import io.hotshot4j.support.internal.ethereum.TreeCertificate;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidScheme;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Verifies proof documents for one network. */
 public final class ProofChecker {
@@ -42,6 +46,15 @@ public final class ProofChecker {
    */
   public Verdict check(
       ProofDocument document, Optional<ProofDocument> ofBlock, Optional<Bytes> encoded) {
+    return check(document, ofBlock, encoded, Optional.empty());
+  }
+
+  /** Verifies a document. A proof that its block is not void can take the place of the payload. */
+  public Verdict check(
+      ProofDocument document,
+      Optional<ProofDocument> ofBlock,
+      Optional<Bytes> encoded,
+      Optional<SettlementProof> settlement) {
     Verdict block = isFinal(document);
     if (!block.proven() && ofBlock.isPresent()) {
       Hash leaf = document.block().leaf().commitment();
@@ -68,7 +81,38 @@ public final class ProofChecker {
         && payloads.payload(document.block().header(), encoded.get()).isEmpty()) {
       return Verdict.no("this is not the payload of block " + document.height());
     }
-    boolean isKnown = encoded.isPresent() || payloads.isVouchedFor();
+    Optional<String> objection = settlement.flatMap(proof -> objection(proof, document.block()));
+    return objection
+        .map(Verdict::no)
+        .orElse(
+            content(
+                document,
+                block,
+                encoded.isPresent() || settlement.isPresent() || payloads.isVouchedFor()));
+  }
+
+  private Optional<String> objection(SettlementProof proof, Evidence evidence) {
+    Block block = new Block(evidence.leaf(), evidence.header());
+    try {
+      TreeCertificate certificate = TreeCertificate.decode(proof.certificate());
+      Optional<String> objection = certificate.objectionOfClient(finality.epochs().latest());
+      var tree =
+          new SettlementProof.Tree(certificate.height(), certificate.leaf(), certificate.blocks());
+      Predicate<Block> covers =
+          form -> proof.paths().stream().anyMatch(path -> tree.contains(form, path));
+      if (objection.isPresent() || covers.test(block)) {
+        return objection;
+      }
+      return Optional.of(
+          covers.test(PayloadVerifier.standIn(block))
+              ? "block " + block.height() + " is void, so it has no transactions"
+              : "the certificate does not cover block " + block.height());
+    } catch (DecodeException e) {
+      return Optional.of("the certificate is malformed: " + e.getMessage());
+    }
+  }
+
+  private Verdict content(ProofDocument document, Verdict block, boolean isKnown) {
     if (document instanceof ProofDocument.OfNamespace namespace) {
       return namespace(namespace, block, isKnown);
     }
@@ -131,8 +175,9 @@ public final class ProofChecker {
     return Verdict.no(
         ("the header of block %s commits to %s, and the block is final; but this"
                 + " network has a DA committee, so voters may not have seen a matching payload:"
-                + " download availability/payload/%s and pass it with --payload")
-            .formatted(document.height(), what, document.height()));
+                + " download availability/payload/%s and pass it with --payload, or (from protocol"
+                + " version 3) availability/settled/%s with --certificate")
+            .formatted(document.height(), what, document.height(), document.height()));
   }
 
   private Verdict common(ProofDocument.OfCommon document, Verdict block) {

@@ -10,6 +10,7 @@ import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.light.NamespaceEntry;
 import io.hotshot4j.light.NamespaceProof;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.light.SettlementProof;
 import io.hotshot4j.light.TransactionProof;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.vid.NamespaceRanges;
@@ -90,6 +91,18 @@ public sealed interface ProofDocument {
   static Bytes parsePayload(byte[] json) throws DocumentException {
     Fields fields = root(json);
     return fields.object(fields.has("data") ? "data" : "payload").bytes("raw_payload");
+  }
+
+  /**
+   * Reads a response of {@code availability/settled/:height}.
+   *
+   * @throws DocumentException if it is none
+   */
+  static SettlementProof parseSettlement(byte[] json) throws DocumentException {
+    Fields fields = root(json);
+    return new SettlementProof(
+        fields.encoded("certificate", bytes -> bytes),
+        List.of(new BlockProof(fields.hashes("path", MerklePath.MAX_LENGTH))));
   }
 
   /**

@@ -81,6 +81,7 @@ class OptionVariablesTest {
           Map.entry("--num-nodes", List.of("7", "8")),
           Map.entry("--page-origins", List.of("*", "https://a.example,http://b.example:3000")),
           Map.entry("--payload", List.of("a", "b")),
+          Map.entry("--certificate", List.of("a", "b")),
           Map.entry("--password-file", List.of("a", "b")),
           Map.entry("--port", List.of("7", "8")),
           Map.entry(

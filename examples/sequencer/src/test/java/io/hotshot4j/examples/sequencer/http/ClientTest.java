@@ -103,15 +103,6 @@ class ClientTest {
   }
 
   @Test
-  void aCommitteesNetworkIsRefusedByName() {
-    IllegalArgumentException refusal =
-        assertThrows(
-            IllegalArgumentException.class, () -> HotShotClient.of(SampleChain.DISPERSED, nodes));
-    assertTrue(refusal.toString().contains(SampleChain.DISPERSED.hash().toString()));
-    assertTrue(refusal.toString().contains("a committee of 2"), refusal.getMessage());
-  }
-
-  @Test
   void anotherGenesisIsNotBelieved() {
     ClientException refusal =
         assertThrows(ClientException.class, () -> HotShotClient.connect(Hash.ZERO, nodes));

@@ -27,6 +27,7 @@ import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.EthereumStatus;
+import io.hotshot4j.settlement.SettlementTree;
 import io.hotshot4j.settlement.StakeStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -74,6 +75,7 @@ final class FakeGateway implements NodeGateway {
 
   volatile Optional<EpochStatus.Change> change = Optional.empty();
   volatile boolean mayLeave;
+  volatile Optional<SettlementTree> tree = Optional.empty();
 
   /** Of the epochs after the first. */
   final Map<Epoch, Roster> rosters = new ConcurrentHashMap<>();
@@ -113,6 +115,11 @@ final class FakeGateway implements NodeGateway {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty()));
+  }
+
+  @Override
+  public Optional<SettlementTree> settlementTree() {
+    return tree;
   }
 
   @Override

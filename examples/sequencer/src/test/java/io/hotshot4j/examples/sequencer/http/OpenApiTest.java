@@ -24,8 +24,8 @@ class OpenApiTest {
   private final ApiFixture api = new ApiFixture(SampleChain.DISPERSED.withProtocolVersion(2));
   private final Transaction transaction = transaction(2, "b");
 
-  /** For what serves rollups, which need every member to keep the payloads. */
-  private final ApiFixture whole = new ApiFixture(ApiFixture.WITH_ADDRESSES);
+  /** For the routes that need the signatures of members. */
+  private final ApiFixture signing = new ApiFixture(FakeTree.GENESIS);
 
   @BeforeAll
   void decide() {
@@ -33,12 +33,14 @@ class OpenApiTest {
     api.decide(api.chain.committed(api.chain.next()));
     api.decide(api.chain.ending(SampleChain.keys(0, 5)));
     api.node.change = FakeGateway.change(SampleChain.keys(1, 6), SampleChain.keys(5, 6));
-    whole.decide(whole.chain.next());
+    FakeTree.attachTo(signing);
+    signing.decide(signing.chain.next(transaction));
+    signing.decide(signing.chain.next());
   }
 
   @AfterAll
   void close() {
-    whole.close();
+    signing.close();
     api.close();
   }
 
@@ -80,6 +82,7 @@ class OpenApiTest {
               .replace("{hash}", hash)
               .replace("{height}", "1")
               .replace("{key}", "0")
+              .replace("{state}", "2")
               .replace("{from}", "0")
               .replace("{until}", "2")
               .replace("{to}", "1")
@@ -93,7 +96,8 @@ class OpenApiTest {
               .replace("{epoch}", "1")
               .replace("{module}", "node")
               .replace("{namespace}", "2");
-      ApiFixture asked = route.contains("state-signature") ? whole : api;
+      ApiFixture asked =
+          route.contains("state-signature") || route.contains("settled") ? signing : api;
       requireFits(document, schema, asked.get(concrete), concrete);
       checked++;
     }

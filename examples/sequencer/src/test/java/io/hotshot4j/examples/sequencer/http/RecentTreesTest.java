@@ -26,7 +26,9 @@ class RecentTreesTest {
           reads++;
           return stored;
         };
-    return trees.of(NamespaceTree.of(committed).commitment(), read).isPresent();
+    return trees
+        .of(committed.merkleRoot(), NamespaceTree.of(committed).commitment(), read)
+        .isPresent();
   }
 
   @Test

@@ -17,7 +17,8 @@ enum PayloadState {
   static PayloadState of(BlockHeader header, Payload payload) {
     boolean none =
         payload.transactions().isEmpty()
-            && !header.payloadCommitment().equals(Payload.EMPTY.merkleRoot());
+            && (header.payloadLength() > 0
+                || !header.payloadCommitment().equals(Payload.EMPTY.merkleRoot()));
     return none ? VOID : HELD;
   }
 }
