@@ -297,6 +297,27 @@ class SnapshotsTest {
   }
 
   @Test
+  void aRestoreMakesAPendingSnapshotObsolete() {
+    CompletableFuture<Bytes> late = new CompletableFuture<>();
+    tally =
+        new Tally() {
+          @Override
+          public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+            return at.height().value() == 10 ? late : super.snapshot(at);
+          }
+        };
+    Snapshots snapshots = everyTen();
+    snapshots.onApplied(
+        new DecidedBlock(history.block(10), Payload.EMPTY, history.proof(10)), new BlockHeight(10));
+    apply(snapshots, 11, 20, 0);
+    assertEquals(Optional.empty(), snapshots.load());
+    snapshots.onBegun(new BlockHeight(29));
+    apply(snapshots, 30, 30, 0);
+    late.complete(Bytes.EMPTY);
+    assertEquals(history.block(30), snapshots.load().orElseThrow().block());
+  }
+
+  @Test
   void aSnapshotWithoutTheBlocksAboveItIsNotOffered() {
     Snapshots snapshots = everyTen();
     apply(snapshots, 1, 10, 0);

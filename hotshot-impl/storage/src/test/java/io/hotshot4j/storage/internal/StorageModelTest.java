@@ -195,6 +195,35 @@ class StorageModelTest {
     pair.real.close();
   }
 
+  /** Each block is stored again two heights later, and once more after it has been pruned. */
+  @Test
+  void latePayloadsStayWithinTheRetentionAndNoLonger() throws IOException {
+    SimulatedDisk disk = new SimulatedDisk();
+    Bytes later = Bytes.ofUtf8("came later");
+    for (long height = 1; height <= 40; height++) {
+      disk = disk.copy();
+      try (DiskStorage storage = DiskStorage.open(disk, 1, () -> 3)) {
+        storage.recover();
+        storage.append(Batches.vote(height), Durability.BUFFERED);
+        storage.append(Batches.decision(height, height), Durability.SYNCED);
+        storage.prune(new View(height), new BlockHeight(Math.max(0, height - 5)));
+        for (long old : new long[] {Math.max(1, height - 2), Math.max(1, height - 7)}) {
+          var record =
+              new WriteBatch.BlockRecord(Batches.leaf(old), new View(old), List.of(later), true);
+          storage
+              .append(WriteBatch.ofBlock(record), Durability.SYNCED)
+              .toCompletableFuture()
+              .join();
+        }
+        for (long kept = Math.max(1, height - 5); kept <= height - 2; kept++) {
+          assertEquals(later, storage.decided(new BlockHeight(kept)).orElseThrow().block());
+        }
+      }
+    }
+    // Each height has filled at least four segments.
+    assertFalse(disk.list().contains(Segment.name(4 * 34)));
+  }
+
   /** The segment a block was in goes once the block stands in a later one, behind its decision. */
   @Test
   void aBlockMayStandBehindItsDecision() throws IOException {

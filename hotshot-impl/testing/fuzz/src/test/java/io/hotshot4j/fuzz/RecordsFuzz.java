@@ -13,6 +13,7 @@ import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -83,6 +84,11 @@ public final class RecordsFuzz {
         Samples.selected(
             2,
             joined(new BlockRecord(Samples.BLOCK, Optional.empty(), Samples.PAYLOAD.encoded()))));
+    var share = new BlockRecord.StoredShare(Bytes.ofUtf8("common"), Bytes.ofUtf8("share"));
+    BlockRecord evidence =
+        new BlockRecord(
+            Samples.BLOCK, Optional.empty(), Bytes.EMPTY, Optional.empty(), List.of(share, share));
+    seeds.put("block-evidence", Samples.selected(2, joined(evidence)));
     BlockRecord ending =
         new BlockRecord(EndSamples.END.block(), Optional.of(Samples.QC), Samples.PAYLOAD.encoded());
     seeds.put("block-ending", Samples.selected(2, joined(ending)));

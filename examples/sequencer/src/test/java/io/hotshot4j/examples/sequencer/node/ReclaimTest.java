@@ -4,13 +4,18 @@ import static io.hotshot4j.query.SampleChain.GENESIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.examples.sequencer.state.SampleChains;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.Retention;
+import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.storage.StorageView;
 import java.io.IOException;
@@ -20,8 +25,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReclaimTest {
   private static final Retention RETENTION = Retention.ofBlocks(10);
@@ -57,6 +65,34 @@ class ReclaimTest {
     }
     try (StorageView log = StorageView.open(home.consensus())) {
       assertEquals(Optional.of(new BlockHeight(1)), log.lowestDecided());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "5, 5", "15, 11"})
+  void withADaCommitteeTheLogIsPrunedOnlyBelowTheStoredSnapshot(long snapshot, long lowest)
+      throws Exception {
+    SampleChain chain = new SampleChain(SampleChain.DISPERSED.withProtocolVersion(3));
+    List<DecidedBlock> blocks = Stream.generate(() -> chain.next()).limit(20).toList();
+    SampleChains.fill(directory, chain.genesis(), blocks);
+    NodeHome home = NodeHome.of(directory);
+    if (snapshot > 0) {
+      try (FileStorage storage = FileStorage.open(home.consensus())) {
+        storage.recover();
+        storage.keepSnapshot(
+            StoredRecords.encodeSnapshot(
+                storage.decided(new BlockHeight(snapshot)).orElseThrow(), Bytes.EMPTY));
+      }
+    }
+    try (QueryStore database =
+        QueryStore.open(directory.resolve(Identity.QUERY), chain.genesis())) {
+      blocks.forEach(block -> database.application().onDecide(block).toCompletableFuture().join());
+      database.pruner().retain(RETENTION);
+      SequencerSettings settings = LeavingSequencerTest.settings(directory, 1, false, RETENTION);
+      new Reclaim(settings, home, database, Disk.of(directory)).reclaim();
+    }
+    try (StorageView log = StorageView.open(home.consensus())) {
+      assertEquals(Optional.of(new BlockHeight(lowest)), log.lowestDecided());
     }
   }
 

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.state;
 
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.query.SampleChain;
 import java.nio.file.Path;
@@ -24,6 +25,12 @@ public final class SampleChains {
     SampleFile file = new SampleFile("HS4JCHN1", SampleChain.GENESIS, 1, 3);
     SampleFile.load(file.ends(chain.epochs().ends(Epoch.FIRST, 1)).all(blocks).bytes(), directory);
     return blocks.get(1).block().commitment();
+  }
+
+  /** Makes one with the first blocks of any network. */
+  public static void fill(Path directory, Genesis genesis, List<DecidedBlock> blocks) {
+    SampleFile.load(
+        new SampleFile("HS4JCHN1", genesis, 1, blocks.size()).all(blocks).bytes(), directory);
   }
 
   /** Makes one with so many blocks. */

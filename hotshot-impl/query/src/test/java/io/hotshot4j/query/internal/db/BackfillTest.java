@@ -11,14 +11,17 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.TransactionPlace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,6 +146,42 @@ class BackfillTest {
       database.housekeeping().prune();
       database.housekeeping().retain(Retention.ALL);
       assertEquals(LAST - 29, fill(database, 5, Optional.of(tree(5))));
+    }
+  }
+
+  @Test
+  void aMissingPayloadReleasesNoOlderBlockAndIsAddedLater() {
+    try (QueryDatabase database = begun(kind.fresh())) {
+      Set<Long> missing = new HashSet<>(Set.of(140L, (long) SNAPSHOT));
+      Backfill backfill =
+          new Backfill(
+              database,
+              at -> logFrom(128).apply(at).filter(any -> !missing.contains(at)),
+              at ->
+                  logFrom(128)
+                      .apply(at)
+                      .map(it -> new DecidedLog.Entry(it.block(), it.proof(), Optional.empty())),
+              Optional::empty);
+      assertEquals(128, backfill.run(LAST));
+      assertEquals(missing, Set.copyOf(database.missingPayloads(10)));
+      missing.clear();
+      backfill.run(LAST);
+      assertServes(database, 128, 128);
+    }
+  }
+
+  @Test
+  void anUnorderedPayloadIsRestoredAsVoid() {
+    SampleChain chain = new SampleChain(SampleChain.DISPERSED);
+    DecidedBlock unordered = chain.next(transaction(2, "b"), transaction(1, "a"));
+    try (QueryDatabase database = kind.fresh()) {
+      database.bind(chain.genesis());
+      database
+          .begin(unordered.block(), BlockTree.EMPTY.append(unordered.block().leaf().parent()))
+          .toCompletableFuture()
+          .join();
+      assertEquals(1, new Backfill(database, at -> Optional.of(unordered), Optional::empty).run(1));
+      assertEquals(Optional.empty(), database.reader().transaction(transaction(1, "a").hash()));
     }
   }
 

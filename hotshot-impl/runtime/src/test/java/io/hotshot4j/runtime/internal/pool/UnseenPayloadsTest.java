@@ -192,6 +192,20 @@ class UnseenPayloadsTest {
   }
 
   @Test
+  void aLostPayloadHoldsTransactionsBackOnlyUntilItIsPrunedOrOld() {
+    TransactionPool pool = pool(false, true);
+    pool.addForwarded(PEER, List.of(ONE));
+    apply(pool, 1);
+    pool.unseen().forgetUpTo(new BlockHeight(1));
+    assertEquals(List.of(ONE), select(pool, Hash.ZERO));
+    apply(pool, 2);
+    pool.unseen().onDecided(new BlockHeight(2_050), true);
+    assertEquals(List.of(), select(pool, Hash.ZERO));
+    pool.unseen().onDecided(new BlockHeight(2_051), true);
+    assertEquals(List.of(ONE), select(pool, Hash.ZERO));
+  }
+
+  @Test
   void theApplicationGetsASearchedPayloadOnlyOnce() {
     UnseenPayloads unseen = overdueAt(9_000).unseen();
     BlockHeight height = new BlockHeight(9_000);

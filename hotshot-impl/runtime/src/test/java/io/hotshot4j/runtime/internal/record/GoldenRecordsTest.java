@@ -88,6 +88,15 @@ class GoldenRecordsTest {
                 new BlockRecord.StoredShare(Bytes.ofUtf8("common"), Bytes.ofUtf8("share")))));
   }
 
+  @Test
+  void blockWithEvidence() throws IOException, DecodeException {
+    var share = new BlockRecord.StoredShare(Bytes.ofUtf8("common"), Bytes.ofUtf8("share"));
+    check(
+        "records/block-with-evidence",
+        new BlockRecord(
+            Samples.BLOCK, Optional.empty(), Bytes.EMPTY, Optional.empty(), List.of(share, share)));
+  }
+
   /** A leader may lie in a header; the block is stored all the same, and a restart reads it. */
   @Test
   void aPayloadIsReadWhateverItsHeaderSays() throws DecodeException {
