@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Loops that take their turns when the test says how much time goes by. */
-final class VirtualScheduling implements Scheduling {
+public final class VirtualScheduling implements Scheduling {
   private final List<VirtualLoop> loops = new ArrayList<>();
   private long now = 1_000_000_000L;
 

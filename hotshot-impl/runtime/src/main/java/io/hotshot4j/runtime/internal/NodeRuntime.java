@@ -69,7 +69,7 @@ public final class NodeRuntime implements HotShotNode {
       Lifecycle lifecycle,
       Optional<SigningHold> hold) {
     this.lifecycle = lifecycle;
-    Callbacks callbacks = new Callbacks(scheduling);
+    Callbacks callbacks = new Callbacks(scheduling, !given.custody().isDispersed());
     var watched = given.withApplication(WatchedApplication.of(given.application(), callbacks));
     node = NodeContext.open(watched, scheduling, lifecycle);
     node.onClose(callbacks::close); // After all loops, and before the storage.

@@ -27,6 +27,7 @@ public final class Callbacks {
   private static final Set<String> IN_A_VIEW = Set.of("build", "validate", "validateHeader");
 
   private final Scheduling scheduling;
+  private final boolean awaitsSnapshots;
   private volatile boolean closed;
 
   // Guarded by this.
@@ -91,7 +92,13 @@ public final class Callbacks {
     }
   }
 
-  public Callbacks(Scheduling scheduling) {
+  /**
+   * Creates the tracker of one node.
+   *
+   * @param awaitsSnapshots whether the next block waits for the stage of a snapshot
+   */
+  public Callbacks(Scheduling scheduling, boolean awaitsSnapshots) {
+    this.awaitsSnapshots = awaitsSnapshots;
     this.scheduling = scheduling;
   }
 
@@ -125,6 +132,7 @@ public final class Callbacks {
     // Other implementations may refuse the conversion.
     boolean isAwaited =
         stage != null
+            && (awaitsSnapshots || !call.method.equals("snapshot"))
             && !(stage instanceof CompletableFuture && stage.toCompletableFuture().isDone());
     synchronized (this) {
       running.remove(call);
