@@ -1,4 +1,5 @@
 package io.hotshot4j.bench;
+import java.nio.charset.StandardCharsets;
 
 import io.hotshot4j.bench.bank.Accounts;
 import io.hotshot4j.bench.bank.BankCluster;
@@ -139,7 +140,7 @@ final class Headline extends Series {
       save(HeadlineReport.ROUNDS, repeat);
       save("Date", LocalDate.now(ZoneOffset.UTC));
     } else {
-      file = resume;
+      file = resume; DurableFiles.write(file, Samples.wholeLines(Files.readString(file)).getBytes(StandardCharsets.UTF_8));
     }
     condition("Commit", new Checkout(root).describe());
     condition("Machine", Environment.machine());
@@ -163,11 +164,7 @@ final class Headline extends Series {
             "%s min elapsed, about %s min left"
                 .formatted(elapsed().toMinutes(), expected(left).plusSeconds(59).toMinutes()));
         left.remove(start);
-        int failures = failureCount();
-        double otherLoad = attempt(start.name(), round, () -> measure(start));
-        if (failureCount() == failures) {
-          save(start.key(HeadlineReport.OTHER_LOAD), otherLoad);
-        }
+        attempt(start.name(), round, () -> measure(start)).ifPresent(load -> save(start.key(HeadlineReport.OTHER_LOAD), load));
       }
     }
     Measurement.progress("the samples are in " + file);

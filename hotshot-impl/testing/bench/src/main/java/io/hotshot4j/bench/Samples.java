@@ -18,7 +18,7 @@ final class Samples {
   /** Reads lines, except for a last one that was cut off. */
   static Samples parse(String text) {
     Samples samples = new Samples();
-    for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
+    for (String line : wholeLines(text).lines().toList()) {
       String[] fields = line.split("\t", -1);
       if (fields.length != 3 || !fields[0].matches("\\d{1,9}")) {
         throw new IllegalArgumentException("expected round, name and value, but found: " + line);
@@ -28,7 +28,9 @@ final class Samples {
     return samples;
   }
 
-  /** Adds a value, and returns its line. */
+  static String wholeLines(String text) { return text.substring(0, text.lastIndexOf('\n') + 1); }
+
+/** Adds a value, and returns its line. */
   String add(int round, String name, Object value) {
     String text = textOf(value);
     values.computeIfAbsent(name, any -> new TreeMap<>()).put(round, text);

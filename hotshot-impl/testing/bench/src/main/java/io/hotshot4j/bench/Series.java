@@ -84,9 +84,9 @@ abstract class Series extends Program {
   /**
    * Runs one measurement, and keeps its failure for the {@link #report}.
    *
-   * @return the percentage of the machine's CPU time that other programs and the host took
-   */
-  final double attempt(String name, int round, Step step) throws InterruptedException {
+   * @return the percentage of the machine's CPU time that other programs and the host took; empty if the measurement failed
+ */
+final OptionalDouble attempt(String name, int round, Step step) throws InterruptedException {
     Measurement.progress("round " + round + "/" + repeat + ": " + name);
     long start = System.nanoTime();
     double before = otherCpuSeconds();
@@ -95,7 +95,7 @@ abstract class Series extends Program {
     } catch (IOException | RuntimeException e) {
       String what = name + " in round " + round + ": " + e.getMessage();
       Measurement.progress("no result for " + what);
-      failures.add(what);
+      failures.add(what); return OptionalDouble.empty();
     }
     double elapsed = Math.max(1, (System.nanoTime() - start) / 1e9);
     double capacity = elapsed * Runtime.getRuntime().availableProcessors();
@@ -105,7 +105,7 @@ abstract class Series extends Program {
           "WARNING: other programs and the host took %s %% of the CPU time during %s in round %s"
               .formatted(Math.round(percent), name, round));
     }
-    return percent;
+    return OptionalDouble.of(percent);
   }
 
   private static double otherCpuSeconds() {
@@ -114,9 +114,7 @@ abstract class Series extends Program {
         - OperatingSystem.treeCpuSeconds(ProcessHandle.current());
   }
 
-  final int failureCount() {
-    return failures.size();
-  }
+  
 
   /** Says below the table which figures are missing; the exit code. */
   final int report() {

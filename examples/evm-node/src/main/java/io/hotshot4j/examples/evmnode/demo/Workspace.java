@@ -33,6 +33,9 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
 
   private static final List<Port> PORTS = List.of(Port.values());
 
+/** The number of consecutive ports that a chain needs. */
+public static final int PORT_COUNT = (Chain.FOUNDERS + 1) * PORTS.size();
+
   /**
    * Finds ports for five members, installs the npm packages and empties the directory.
    *
@@ -40,7 +43,7 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
    */
   public static Workspace prepare(
       Demo demo, Path bin, Path cache, Path directory, Optional<Integer> port) {
-    int first = demo.begin(port, (Chain.FOUNDERS + 1) * PORTS.size());
+    int first = demo.begin(port, PORT_COUNT);
     demo.say("installing EthereumJS, viem and ethers (first run only) ...");
     return Demo.attempt(
         () -> {

@@ -57,7 +57,7 @@ class BridgeTest {
               bin,
               Path.of("target", "evm-tools"),
               directory.resolve("chain"),
-              Optional.of(ProcessNetwork.firstOfFreePorts(20)));
+              Optional.of(ProcessNetwork.firstOfFreePorts(Workspace.PORT_COUNT)));
       BridgeDemo demo = new BridgeDemo(space, 1, EvmDemoProgram::evmNode);
       demo.prepare(Tools.anvil(Program.tools()));
       anUncoveredBridgeIsRefused(demo);

@@ -43,7 +43,7 @@ class RealClientsTest {
                   bin,
                   Path.of("target", "evm-tools"),
                   directory.resolve("chain"),
-                  Optional.of(ProcessNetwork.firstOfFreePorts(20))));
+                  Optional.of(ProcessNetwork.firstOfFreePorts(Workspace.PORT_COUNT))));
       try (Wallet wallet = chain.openWallet()) {
         Drill drill = new Drill(chain, wallet);
         // The pace depends on the machine, so only evm-drill checks it.
