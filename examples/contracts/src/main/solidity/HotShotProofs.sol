@@ -6,8 +6,8 @@ import {MerklePaths} from "./MerklePaths.sol";
 /// Proves on chain what hotshot-light proves in Java, from the same encodings: begin with a state that `LightClient`
 /// has taken, show that a leaf is below it, get the leaf's header, and prove transactions against that.
 ///
-/// A function that returns has found the proof right; what is wrong with another one is told by the error. Only
-/// networks in which every member keeps every payload have finalized states, so the payload commitment can be relied on.
+/// A function that returns has found the proof right; what is wrong with another one is told by the error. With a
+/// DA committee, a state has an empty block in place of one without a valid payload, so never follow a leaf's parent.
 library HotShotProofs {
     /// An encoding is cut short or has bytes left over.
     error WrongLength(uint256 given, uint256 expected);
