@@ -1,5 +1,4 @@
 package io.hotshot4j.bench;
-import java.nio.charset.StandardCharsets;
 
 import io.hotshot4j.bench.bank.Accounts;
 import io.hotshot4j.bench.bank.BankCluster;
@@ -9,6 +8,7 @@ import io.hotshot4j.bench.http.Sequencers;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -140,7 +140,9 @@ final class Headline extends Series {
       save(HeadlineReport.ROUNDS, repeat);
       save("Date", LocalDate.now(ZoneOffset.UTC));
     } else {
-      file = resume; DurableFiles.write(file, Samples.wholeLines(Files.readString(file)).getBytes(StandardCharsets.UTF_8));
+      file = resume;
+      DurableFiles.write(
+          file, Samples.wholeLines(Files.readString(file)).getBytes(StandardCharsets.UTF_8));
     }
     condition("Commit", new Checkout(root).describe());
     condition("Machine", Environment.machine());
@@ -164,7 +166,8 @@ final class Headline extends Series {
             "%s min elapsed, about %s min left"
                 .formatted(elapsed().toMinutes(), expected(left).plusSeconds(59).toMinutes()));
         left.remove(start);
-        attempt(start.name(), round, () -> measure(start)).ifPresent(load -> save(start.key(HeadlineReport.OTHER_LOAD), load));
+        attempt(start.name(), round, () -> measure(start))
+            .ifPresent(load -> save(start.key(HeadlineReport.OTHER_LOAD), load));
       }
     }
     Measurement.progress("the samples are in " + file);

@@ -28,9 +28,11 @@ final class Samples {
     return samples;
   }
 
-  static String wholeLines(String text) { return text.substring(0, text.lastIndexOf('\n') + 1); }
+  static String wholeLines(String text) {
+    return text.substring(0, text.lastIndexOf('\n') + 1);
+  }
 
-/** Adds a value, and returns its line. */
+  /** Adds a value, and returns its line. */
   String add(int round, String name, Object value) {
     String text = textOf(value);
     values.computeIfAbsent(name, any -> new TreeMap<>()).put(round, text);

@@ -1,4 +1,5 @@
 package io.hotshot4j.bench;
+import java.util.OptionalDouble;
 
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.OperatingSystem;
@@ -84,9 +85,10 @@ abstract class Series extends Program {
   /**
    * Runs one measurement, and keeps its failure for the {@link #report}.
    *
-   * @return the percentage of the machine's CPU time that other programs and the host took; empty if the measurement failed
- */
-final OptionalDouble attempt(String name, int round, Step step) throws InterruptedException {
+   * @return the percentage of the machine's CPU time that other programs and the host took; empty
+   *     if the measurement failed
+   */
+  final OptionalDouble attempt(String name, int round, Step step) throws InterruptedException {
     Measurement.progress("round " + round + "/" + repeat + ": " + name);
     long start = System.nanoTime();
     double before = otherCpuSeconds();
@@ -95,7 +97,8 @@ final OptionalDouble attempt(String name, int round, Step step) throws Interrupt
     } catch (IOException | RuntimeException e) {
       String what = name + " in round " + round + ": " + e.getMessage();
       Measurement.progress("no result for " + what);
-      failures.add(what); return OptionalDouble.empty();
+      failures.add(what);
+      return OptionalDouble.empty();
     }
     double elapsed = Math.max(1, (System.nanoTime() - start) / 1e9);
     double capacity = elapsed * Runtime.getRuntime().availableProcessors();
@@ -113,8 +116,6 @@ final OptionalDouble attempt(String name, int round, Step step) throws Interrupt
         + OperatingSystem.stolenCpuSeconds()
         - OperatingSystem.treeCpuSeconds(ProcessHandle.current());
   }
-
-  
 
   /** Says below the table which figures are missing; the exit code. */
   final int report() {

@@ -159,7 +159,8 @@ class HeadlineTest {
     rounds("memory: tx/s", 1000, 9000);
     rounds("memory: other load, %", 5, 66);
     String resume =
-        "--resume=" + Files.writeString(samplesOfTheRun(), saved, StandardOpenOption.APPEND);
+        "--resume="
+            + Files.writeString(samplesOfTheRun(), saved + "3\tcut off", StandardOpenOption.APPEND);
     assertRefused(headline("--repeat=2", resume), "its command is `headline --repeat 3");
 
     headline("--repeat=3", "--starts=memory", resume);

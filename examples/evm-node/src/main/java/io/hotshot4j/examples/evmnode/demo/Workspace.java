@@ -33,8 +33,8 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
 
   private static final List<Port> PORTS = List.of(Port.values());
 
-/** The number of consecutive ports that a chain needs. */
-public static final int PORT_COUNT = (Chain.FOUNDERS + 1) * PORTS.size();
+  /** The number of consecutive ports that a chain needs. */
+  public static final int PORT_COUNT = (Chain.FOUNDERS + 1) * PORTS.size();
 
   /**
    * Finds ports for five members, installs the npm packages and empties the directory.
