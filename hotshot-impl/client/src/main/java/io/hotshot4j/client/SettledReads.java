@@ -213,7 +213,8 @@ record SettledReads(Node node, Network network, Connections connections, Pace pa
         asked.thenComposeAsync(
             answer ->
                 answer.isNotFound("dispersed")
-                    ? node.epochs()
+                    ? block(height)
+                        .thenCompose(isFinal -> node.epochs())
                         .thenApply(
                             epochs -> {
                               throw beforeTree(height, epochs);
@@ -222,7 +223,7 @@ record SettledReads(Node node, Network network, Connections connections, Pace pa
             connections.threads()));
   }
 
-  /** Checks a node's claim that a height is from before protocol version 3. */
+  /** Checks a node's claim that a final block is from before protocol version 3. */
   private static NodeFault beforeTree(long height, EpochHistory epochs) {
     Membership epoch = epochs.at(Node.height(height));
     if (epoch.hasSettlementTree()) {

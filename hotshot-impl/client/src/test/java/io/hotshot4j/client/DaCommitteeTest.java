@@ -175,7 +175,8 @@ class DaCommitteeTest {
 
   @Test
   void refusesAFalseClaimOfAnEarlierVersion() throws Exception {
-    first.other = path -> ScriptedNode.notFound("dispersed");
+    first.other =
+        path -> path.contains("/settled/") ? ScriptedNode.notFound("dispersed") : truth.apply(path);
     requireRefusal("falsely claims");
   }
 
@@ -206,6 +207,24 @@ class DaCommitteeTest {
         };
     requireTruth(client);
     assertEquals(List.of(), told);
+  }
+
+  @Test
+  void aNodeThatHidesTheSwitchToVersion3CannotEndAStream() throws Exception {
+    TestChain upgraded = new TestChain(ScriptedTree.GENESIS.withProtocolVersion(2), any -> true);
+    ScriptedTree.endFirstEpoch(upgraded);
+    ScriptedTree tree = new ScriptedTree(upgraded.grow(1, MINE), Set.of());
+    try (ScriptedNode node = new ScriptedNode(upgraded);
+        HotShotClient reader = HotShotClient.of(upgraded.genesis(), List.of(node.uri()), PACE);
+        NamespaceStream stream = reader.stream(MINE, 2)) {
+      node.ends = all -> node.askedForEnds.get() == 1 ? List.of() : all;
+      node.other =
+          path ->
+              path.contains("/settled/") && node.askedForEnds.get() == 0
+                  ? ScriptedNode.notFound("dispersed")
+                  : tree.apply(path);
+      assertEquals(upgraded.expected(2, MINE), stream.next().transactions());
+    }
   }
 
   @Test

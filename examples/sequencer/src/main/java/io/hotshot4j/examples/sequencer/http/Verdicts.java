@@ -94,8 +94,14 @@ record Verdicts(Chain chain, NodeGateway node) {
 
   /** Returns whether a decided block's payload is stored. Refuses one that never will be. */
   boolean hasPayload(long height) {
+    if (chain.reader().firstMissing(height, height + 1).isEmpty()) {
+      return true;
+    }
     requireRetrieval(height, height + 1);
-    return chain.reader().firstMissing(height, height + 1).isEmpty();
+    if (epochAt(height).hasSettlementTree() && height < tree().first().orElse(0)) {
+      throw lacks(height); // The tree has skipped it, because the members have pruned it.
+    }
+    return false;
   }
 
   private void requireRetrieval(long from, long until) {

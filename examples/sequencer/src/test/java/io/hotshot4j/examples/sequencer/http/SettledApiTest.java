@@ -197,6 +197,11 @@ class SettledApiTest {
       tree.signed = CompletableFuture.failedFuture(new IOException("too few have signed"));
       requireError(api, SETTLED + 2, 503, "no_certificate", "too few have signed");
     }
+    try (ApiFixture api = new ApiFixture(FakeTree.GENESIS)) {
+      FakeTree.attachTo(api).first = 2;
+      header(api, GOOD);
+      requireError(api, SETTLED + "1/9/namespace/7", 404, "pruned", "starts at height 2");
+    }
     try (ApiFixture api = new ApiFixture()) {
       requireError(api, SETTLED + 0, 404, "not_dispersed", "no DA committee");
     }
