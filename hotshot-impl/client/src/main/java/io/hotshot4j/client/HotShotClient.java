@@ -311,12 +311,17 @@ public final class HotShotClient implements AutoCloseable {
    * Returns the verified root over all earlier blocks that members sign at a final block. It is the
    * header's state commitment or, with a DA committee, the root of the settlement tree.
    *
-   * @throws ClientException if no node proves it
+   * @throws ClientException if no node proves it. Without a DA committee, none can for an EVM block
+   *     or the empty block of a late leader, whose headers lack the root
    */
   public Hash rootBelow(Block block) {
-    return network.hasDaCommittee()
-        ? ask(node -> node.settled().entry(block)).rootBelow()
-        : block.header().stateCommitment();
+    if (network.hasDaCommittee()) {
+      return ask(node -> node.settled().entry(block)).rootBelow();
+    }
+    if (block.height().value() > 0) {
+      auditPath(block(block.height().value() - 1), block); // Shows that the header has the root.
+    }
+    return block.header().stateCommitment();
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
@@ -100,6 +101,16 @@ class ClientTest {
     ClientException large =
         assertThrows(ClientException.class, () -> client.submit(7, Bytes.wrap(new byte[1 << 20])));
     assertTrue(large.toString().contains("too_large"), large.getMessage());
+  }
+
+  @Test
+  void theStaleRootOfALateLeaderIsNotReturned() {
+    api.decide(api.chain.next());
+    api.decide(api.chain.fallback());
+    assertEquals(api.database.reader().treeBelow(1).root(), client.rootBelow(client.block(1)));
+    Block late = client.block(2);
+    assertEquals(late, client.settled(late));
+    assertThrows(ClientException.class, () -> client.rootBelow(late));
   }
 
   @Test
