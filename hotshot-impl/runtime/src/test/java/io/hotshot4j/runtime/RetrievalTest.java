@@ -392,6 +392,27 @@ class RetrievalTest {
   }
 
   @Test
+  void aPayloadThatTheLogsReaderAwaitsIsRetriedBeforeLostOnes() throws IOException {
+    Site site = start(3);
+    sites.forEach(each -> each.isSilent = true);
+    for (int i = 1; i <= 100; i++) {
+      Block block = decide(0, 0);
+      if (i != 50) {
+        sites.forEach(each -> each.lose(block));
+      }
+      site.retrieval.want(block.height());
+    }
+    time.advance(300 * SECOND);
+    sites.forEach(each -> each.isSilent = false);
+    time.advance(SECOND / 10);
+    assertEquals(Map.of(), site.applied);
+
+    new Inventory(site.log, site.retrieval).complete(new BlockHeight(50));
+    time.advance(SECOND / 10);
+    assertEquals(Map.of(50L, payload(50)), site.applied);
+  }
+
+  @Test
   void lostPayloadsDoNotHoldUpNewOnesAndAreDroppedWithTheirBlocks() throws IOException {
     Site site = start(3);
     for (int i = 0; i < 100; i++) {

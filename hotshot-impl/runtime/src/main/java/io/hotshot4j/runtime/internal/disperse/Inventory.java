@@ -104,6 +104,7 @@ public final class Inventory {
           if (retrieval.hasRoom()) {
             retrieval.takeOver(height);
           }
+          retrieval.hasten(height);
         });
   }
 

@@ -97,6 +97,9 @@ public final class Retrieval implements Wanted {
   private long rereadAtNanos;
   private boolean askAgain;
 
+  /** The height that a reader of the log has asked for last. */
+  private Optional<BlockHeight> awaited = Optional.empty();
+
   /** Takes retrieved payloads. */
   public interface Destination {
     /** Writes a payload or evidence to the log, and then calls back on any thread. */
@@ -179,6 +182,11 @@ public final class Retrieval implements Wanted {
         && !unreadable.contains(height)
         && waiting.add(height)
         && logOnly.add(height);
+  }
+
+  /** Retrieves a payload for the log ahead of the others, which may all be lost. On the loop. */
+  void hasten(BlockHeight height) {
+    awaited = Optional.of(height);
   }
 
   /** Retrieves the payload of a block that the log cannot read. On the loop. */
@@ -295,6 +303,10 @@ public final class Retrieval implements Wanted {
       waiting.remove(height);
       begin(height, 1);
     }
+    if (active.size() <= MAX_ACTIVE) { // It has a place of its own.
+      awaited.ifPresent(this::beginAwaited);
+      awaited = Optional.empty();
+    }
     open = active.values().stream().filter(each -> !each.passedOn).toList();
     if (waiting.isEmpty() && askAgain && postponed.size() < MAX_WAITING / 2) {
       askAgain = false;
@@ -306,6 +318,15 @@ public final class Retrieval implements Wanted {
       pause = Math.min(pause, requests.goOn(each, now));
     }
     return pause;
+  }
+
+  private void beginAwaited(BlockHeight height) {
+    takeOver(height);
+    if (waiting.remove(height)) {
+      begin(height, 1);
+    } else if (postponed.remove(height) != null) {
+      begin(height, 2);
+    }
   }
 
   /** Payloads may be lost with the members that held them, and must not hold up the others. */
