@@ -5,6 +5,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
@@ -77,6 +78,12 @@ final class HostProcess implements SimHost.Boot, NodeExtension, Platform, Schedu
         .home(home)
         .transport(any -> connect())
         .with(this);
+  }
+
+  @Override
+  public Node.Builder node() {
+    home = host.home().lock();
+    return Node.builder(home).transport(any -> connect()).with(this);
   }
 
   private Transport connect() {

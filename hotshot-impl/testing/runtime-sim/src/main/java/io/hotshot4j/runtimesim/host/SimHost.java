@@ -5,6 +5,7 @@ import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.SimScheduler;
@@ -52,6 +53,9 @@ public final class SimHost {
 
     /** Returns a builder with the machine's home, backend and transport. Call it once. */
     <R> StateBuilder<R> node(StateMachine<R> machine);
+
+    /** The same for any other application. */
+    Node.Builder node();
 
     /** Returns these providers in the form that builders take. */
     List<URI> providers(List<? extends Rpc> providers);

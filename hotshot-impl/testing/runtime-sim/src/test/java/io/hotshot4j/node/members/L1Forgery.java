@@ -16,7 +16,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** What a faulty leader does to a block whose entry is valid. */
-enum L1Forgery {
+public enum L1Forgery {
   OMIT_ENTRY,
   HIDE_POSITION,
   ADVANCE_POSITION,
@@ -32,7 +32,7 @@ enum L1Forgery {
   PRECEDE_COPIES;
 
   /** Returns a draft that is consistent in all other respects. It may happen to be valid. */
-  BlockDraft apply(
+  public BlockDraft apply(
       BlockDraft draft, L1Entry entry, SimulatedInbox inbox, Committee committee, Dice dice) {
     L1Batch batch = entry.batch();
     List<L1Message> messages = new ArrayList<>(batch.messages());
@@ -46,14 +46,15 @@ enum L1Forgery {
       case ADVANCE_POSITION ->
           prefix = new L1Position(batch.inbox(), batch.block(), position.next() + 1).headerPrefix();
       case REPLAY -> {
-        return with(draft, inbox.signed(dice.pick(inbox.issued).batch(), committee, 3));
+        return with(
+            draft, inbox.signed(dice.pick(inbox.issued).batch(), committee, committee.quorum()));
       }
       case SKIP -> {
         long first = Math.min(batch.first() + 1, inbox.messages.size());
-        return with(draft, inbox.signed(inbox.batch(first), committee, 3));
+        return with(draft, inbox.signed(inbox.batch(first), committee, committee.quorum()));
       }
       case FEW_SIGNERS -> {
-        return with(draft, inbox.signed(batch, committee, 2));
+        return with(draft, inbox.signed(batch, committee, committee.oneHonest()));
       }
       case ALTER_MESSAGE, REORDER_MESSAGES -> {
         for (int i = 0; i < messages.size(); i++) {
@@ -75,7 +76,8 @@ enum L1Forgery {
     return with(draft, prefix, all);
   }
 
-  private static BlockDraft with(BlockDraft draft, L1Entry entry) {
+  /** Returns a valid draft with nothing but an entry and its copies. */
+  public static BlockDraft with(BlockDraft draft, L1Entry entry) {
     return with(draft, entry.batch().position().headerPrefix(), L1Content.of(entry).transactions());
   }
 

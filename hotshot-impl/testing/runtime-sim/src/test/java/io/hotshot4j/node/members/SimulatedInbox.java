@@ -22,10 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** An inbox on L1 whose batches any quorum of the sample members signs. */
-final class SimulatedInbox implements L1Source {
+public final class SimulatedInbox implements L1Source {
   static final Bytes ADDRESS = Bytes.ofHex("0x" + "1b".repeat(20));
 
-  final List<L1Message> messages = new ArrayList<>();
+  public final List<L1Message> messages = new ArrayList<>();
 
   /** Every entry that was handed out, for replays. */
   final List<L1Entry> issued = new ArrayList<>();
@@ -38,13 +38,13 @@ final class SimulatedInbox implements L1Source {
   private final Genesis genesis;
   private final List<KeyPair> keys;
 
-  SimulatedInbox(Genesis genesis, List<KeyPair> keys) {
+  public SimulatedInbox(Genesis genesis, List<KeyPair> keys) {
     this.genesis = genesis;
     this.keys = keys;
   }
 
   /** Sends up to 40 messages, which often equal each other and clients' transactions. */
-  void sendSome(Dice dice) {
+  public void sendSome(Dice dice) {
     for (int i = dice.below(dice.chance(0.3) ? 41 : 4); i > 0; i--) {
       long namespace = dice.pick(List.of(0L, 7L, 7L, 8L, -1L, L1Entry.NAMESPACE));
       Bytes data = dice.chance(0.02) ? Bytes.wrap(new byte[L1Message.MAX_DATA_BYTES]) : data(dice);
@@ -63,7 +63,7 @@ final class SimulatedInbox implements L1Source {
     return new L1Batch(ADDRESS, block, first, messages.subList((int) first, end));
   }
 
-  boolean hasNews(Optional<L1Position> parent) {
+  public boolean hasNews(Optional<L1Position> parent) {
     return !isDown
         && finalized > 0
         && parent
@@ -71,10 +71,12 @@ final class SimulatedInbox implements L1Source {
             .isEmpty();
   }
 
-  L1Entry signed(L1Batch batch, Committee committee, long signers) {
+  L1Entry signed(L1Batch batch, Committee committee, long stake) {
     Statement statement = batch.statement(genesis.domain());
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
-    for (int i = 0; i < signers; i++) {
+    long signed = 0;
+    for (int i = 0; signed < stake; i++) {
+      signed += committee.member(i).stake();
       KeyPair key = keys.get(Ed25519.publicKeys(keys).indexOf(committee.member(i).key()));
       signatures.put(i, Ed25519.signer(key).sign(statement).toCompletableFuture().join());
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Objects;
 
 /** Runs directed scenarios, with the users and checks of every seed. */
-final class Scenes {
+public final class Scenes {
   /** From HOTSHOT4J_SEED, so that each commit tries other seeds. */
-  static final long SEED =
+  public static final long SEED =
       1_000 * Integer.toUnsignedLong(Objects.hashCode(System.getenv("HOTSHOT4J_SEED")));
 
   private Scenes() {}

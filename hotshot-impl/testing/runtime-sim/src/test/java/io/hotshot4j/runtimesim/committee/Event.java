@@ -1,0 +1,25 @@
+package io.hotshot4j.runtimesim.committee;
+
+/** What a run counts once it has taken effect, besides each {@link Defect} of a decided block. */
+enum Event {
+  VOID_BLOCK_SETTLED,
+  CHANGE_IN_VOID_BLOCK,
+  UNANNOUNCED_ENTRY_DECIDED,
+  VOID_ENTRY_PROPOSED,
+  FORGED_ENTRY_PROPOSED,
+  UNANNOUNCED_MOVE_PROPOSED,
+  VOID_END_PROPOSED,
+  SHARE_WITHHELD,
+  PAYLOAD_WITHHELD,
+  FALSE_PAYLOAD,
+  FALSE_STATE,
+  FALSE_TREE,
+  FALSE_SNAPSHOT,
+  CRASH,
+  PARTITION,
+  PRUNED,
+  JOINED_FROM_SNAPSHOT,
+  MEMBER_LEFT,
+  SKIPPED_PRUNED_PAYLOADS,
+  VERSION_SWITCH
+}

@@ -1,0 +1,301 @@
+package io.hotshot4j.runtimesim.committee;
+
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.runtimesim.kit.Fault;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.Violation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The events of one run. Faulty members withhold data and sign false states until its end. */
+final class Story {
+  private static final Duration STEP = Duration.ofMillis(500);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  /** A node keeps the blocks above a snapshot for this long after a peer has asked for it. */
+  private static final Duration SNAPSHOT_HOLD = Duration.ofMinutes(2);
+
+  private final World world;
+  private final Dice dice;
+  private final Oracle oracle;
+  private int submitted;
+  private long checkedAt;
+
+  private interface Scene {
+    void play() throws Exception;
+  }
+
+  Story(World world) {
+    this.world = world;
+    dice = world.dice;
+    oracle = world.oracle;
+  }
+
+  void play() throws Exception {
+    if (oracle.latest().hasSettlementTree()) {
+      world.deploy();
+    }
+    world.founders().forEach(it -> it.start(StartMode.FOUNDING));
+    decide(3);
+    if (!oracle.latest().hasSettlementTree()) {
+      switchVersion();
+    }
+    world.inbox.sendSome(dice);
+    if (dice.chance(0.3)) {
+      world.universe.faults.only(List.of(Fault.LOSS, Fault.DELAY, Fault.DUPLICATION), dice);
+      world.universe.faults.scale(0.3);
+    }
+    List<Scene> scenes =
+        new ArrayList<>(
+            List.of(this::crash, this::partition, this::join, this::replaceMember, this::starve));
+    for (int i = 0; i < 2; i++) {
+      scenes.remove(dice.below(scenes.size())).play();
+      world.honest().forEach(it -> world.audit.checkTree(it, it.tree()));
+    }
+    finish();
+  }
+
+  private void switchVersion() throws Exception {
+    decide(dice.below(6));
+    world.version = SigningDomain.DA_SETTLEMENT_VERSION;
+    world.founders().forEach(Story::restart);
+    load("version 3", () -> oracle.latest().hasSettlementTree());
+    world.deploy();
+    restart(world.writer());
+    world.count(Event.VERSION_SWITCH);
+  }
+
+  private static void restart(Site site) {
+    site.host.kill();
+    site.start(StartMode.EXISTING);
+  }
+
+  private void crash() throws Exception {
+    decide(dice.below(8));
+    submit();
+    world.time.sleep(Duration.ofMillis(dice.below(300)));
+    List<Site> victims = dice.chance(0.3) ? world.honest() : List.of(dice.pick(world.honest()));
+    world.log("crash of " + victims);
+    victims.forEach(dice.chance(0.5) ? it -> it.host.kill() : it -> it.host.cutPower());
+    busy(dice.below(8));
+    victims.forEach(it -> it.start(StartMode.EXISTING));
+    world.count(Event.CRASH);
+  }
+
+  private void partition() throws Exception {
+    BitSet side = new BitSet();
+    IntStream.range(0, 2).forEach(any -> side.set(world.sites.indexOf(dice.pick(world.honest()))));
+    world.log("partition of " + side);
+    for (int i = dice.below(8); i >= 0; i--) {
+      world.hosts.net().partition(side);
+      busy(1);
+    }
+    world.count(Event.PARTITION);
+  }
+
+  private void join() throws Exception {
+    Site site = world.newcomer();
+    if (!site.isRunning()) {
+      load("pruning", () -> world.honest().stream().allMatch(it -> it.hasPruned(1)));
+      long height = oracle.height();
+      site.start(StartMode.EXISTING);
+      await("the newcomer", () -> site.archive.height() >= height);
+      if (site.archive.restoredAt > 0) {
+        world.count(Event.JOINED_FROM_SNAPSHOT);
+      }
+    }
+  }
+
+  /** Only a faulty leader gets the change, so the block that has it is usually void. */
+  private void replaceMember() throws Exception {
+    int leaving = dice.below(world.founders().size() - 1);
+    Site leaver = world.sites.get(leaving);
+    if (leaver.isFaulty) {
+      load("a void block", () -> oracle.lastVoid() > 0);
+    }
+    if (!world.newcomer().isRunning()) {
+      world.newcomer().start(StartMode.EXISTING);
+    }
+    world.log(leaver + " is to leave");
+    List<Integer> stakes = world.shape.stakes();
+    var next =
+        new Roster(
+            IntStream.range(0, stakes.size())
+                .mapToObj(i -> World.seat(i == leaving ? stakes.size() : i, stakes.get(i)))
+                .toList());
+    Membership now = oracle.latest();
+    Instant expiry = Instant.ofEpochMilli(world.time.currentTimeMillis()).plus(Duration.ofDays(1));
+    Change change = new Change(now.domain(), now.epoch(), now.committee(), 1, expiry, next);
+    for (Site site : world.founders()) {
+      change = change.approvedBy(Ed25519.signer(site.host.key()));
+    }
+    Site holder = world.faulty().get(0);
+    await("the faulty leader", () -> holder.archive.height() >= now.root().height().value());
+    world.awaitsVoidEnd = dice.chance(0.6);
+    holder.members.submit(change);
+    await("a block with the change", world.audit::hasChange);
+    restart(holder); // It forgets the change, so no later block can make up for a loss.
+    await("the change of members (D2)", () -> oracle.latest().committee().equals(next.committee()));
+    if (!leaver.isFaulty) {
+      rest(
+          leaver + " to be free to leave",
+          () -> leaver.engine().epochStatus().neededFor().isEmpty());
+    }
+    leaver.host.kill();
+    world.count(Event.MEMBER_LEFT);
+  }
+
+  /** The others need the faulty members' signatures to prune without the starved one. */
+  private void starve() throws Exception {
+    Site site =
+        dice.pick(
+            world.honest().stream()
+                .filter(
+                    it ->
+                        oracle.latest().committee().indexOf(it.key()).stream()
+                            .noneMatch(oracle.latest().daCommittee()::contains))
+                .toList());
+    if (world.newcomer().isRunning()) {
+      long end = world.time.nanoTime() + SNAPSHOT_HOLD.toNanos();
+      rest("the end of the hold", () -> world.time.nanoTime() > end);
+    }
+    world.log(site + " gets no payloads");
+    site.isStarved = true;
+    world.isSigningFalsely = false;
+    OptionalLong first = site.tree().first();
+    load(
+        "the others to prune",
+        () ->
+            !site.tree().first().equals(first)
+                || world.honest().stream()
+                    .allMatch(
+                        it ->
+                            it.equals(site) || !it.isMember() || it.hasPruned(site.tree().size())));
+    world.log(site + " gets payloads again");
+    site.isStarved = false;
+    world.isSigningFalsely = true;
+    long height = oracle.height();
+    rest("the tree of " + site, () -> site.tree().size() > height);
+    if (site.tree().first().orElseThrow()
+        > Math.max(first.orElse(Long.MAX_VALUE), site.archive.restoredAt)) {
+      world.count(Event.SKIPPED_PRUNED_PAYLOADS);
+    }
+  }
+
+  private void finish() throws Exception {
+    world.universe.faults.heal();
+    world.hosts.net().heal();
+    load("a void block", () -> oracle.lastVoid() > 0);
+    world.isForging = false;
+    await("the messages of L1 (D2)", () -> world.honest().stream().noneMatch(this::hasNews));
+    long calm = oracle.height();
+    decide(3);
+    long height = oracle.height();
+    await(
+        "all verdicts (D1)",
+        () -> world.honest().stream().allMatch(it -> it.tree().size() > height));
+    await(
+        "settlement (D1)",
+        () ->
+            world.settled().stream()
+                .anyMatch(
+                    it ->
+                        it.height() > Math.max(calm, oracle.lastVoid())
+                            && it.nextEpoch() == oracle.latest().epoch().value()));
+    world.count(Event.VOID_BLOCK_SETTLED);
+    Site asked = dice.pick(world.honest());
+    long proven = Math.max(oracle.lastVoid(), asked.tree().first().orElseThrow());
+    Bytes certificate = world.time.join(asked.tree().certificate(proven).toCompletableFuture());
+    step();
+    world.audit.checkCertificate(certificate, proven);
+    world.honest().forEach(it -> world.audit.checkTree(it, it.tree()));
+    world.audit.checkEnd();
+  }
+
+  private boolean hasNews(Site site) {
+    return oracle.latest().hasSettlementTree() && world.inbox.hasNews(site.members.l1Position());
+  }
+
+  private void submit() {
+    List<Site> open = world.honest().stream().filter(it -> !it.isStarved).toList();
+    if (!open.isEmpty()) {
+      var unused =
+          dice.pick(open)
+              .engine()
+              .submit(
+                  World.transaction(
+                      7L + dice.below(2), submitted++ + " ".repeat(dice.below(2000))));
+    }
+  }
+
+  private void busy(int steps) throws Exception {
+    for (int i = 0; i < steps; i++) {
+      submit();
+      step();
+    }
+  }
+
+  private void decide(int blocks) throws Exception {
+    long height = oracle.height() + blocks;
+    load("height " + height, () -> oracle.height() >= height);
+  }
+
+  private void load(String what, BooleanSupplier condition) throws Exception {
+    repeat(what, condition, () -> busy(1));
+  }
+
+  private void await(String what, BooleanSupplier condition) throws Exception {
+    repeat(what, condition, this::step);
+  }
+
+  /** Waits without forged blocks, which would keep the chain busy and make the run slow. */
+  private void rest(String what, BooleanSupplier condition) throws Exception {
+    world.isForging = false;
+    await(what, condition);
+    world.isForging = true;
+  }
+
+  private void repeat(String what, BooleanSupplier condition, Scene round) throws Exception {
+    world.log("waiting for " + what);
+    long deadline = world.time.nanoTime() + PATIENCE.toNanos();
+
+    while (!condition.getAsBoolean()) {
+      Violation.unless(
+          world.time.nanoTime() < deadline,
+          "progress",
+          () ->
+              "timed out waiting for "
+                  + what
+                  + "\n  "
+                  + world.sites.stream().map(Site::describe).collect(Collectors.joining("\n  ")));
+      round.play();
+    }
+  }
+
+  /** Does the part of the followers of L1, and checks D3 after new blocks. */
+  private void step() throws Exception {
+    for (Site site : world.honest()) {
+      if (hasNews(site)) {
+        site.engine().requestBlock();
+      }
+      if (checkedAt < oracle.height()) {
+        site.checkRetention();
+      }
+    }
+    checkedAt = oracle.height();
+    world.time.sleep(STEP);
+  }
+}
