@@ -43,6 +43,33 @@ public final class SampleSettings {
       StartMode mode,
       Retention retention,
       Optional<Ethereum.Builder> l1) {
+    return of(chainId, cdn, key, storage, genesis, mode, retention, l1, true);
+  }
+
+  /** Returns the settings of a node that does not retrieve payloads. */
+  static SequencerSettings withoutRetrieval(CdnAddress cdn, Path storage, Retention retention) {
+    return of(
+        0,
+        cdn,
+        Optional.empty(),
+        Optional.of(storage),
+        Optional.empty(),
+        StartMode.JOINING,
+        retention,
+        Optional.empty(),
+        false);
+  }
+
+  private static SequencerSettings of(
+      long chainId,
+      CdnAddress cdn,
+      Optional<Path> key,
+      Optional<Path> storage,
+      Optional<Path> genesis,
+      StartMode mode,
+      Retention retention,
+      Optional<Ethereum.Builder> l1,
+      boolean retrieval) {
     return new SequencerSettings(
         OptionalLong.of(chainId),
         Optional.of("127.0.0.1"),
@@ -61,7 +88,7 @@ public final class SampleSettings {
         genesis,
         mode,
         false,
-        true,
+        retrieval,
         Duration.ZERO,
         NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
         retention,
