@@ -68,8 +68,8 @@ final class Transfers extends Series {
     Accounts accounts = new Accounts(network.accounts, network.wallets);
     for (int round = 1; round <= repeat; round++) {
       for (Comparison.Side side : comparison.sides(round)) {
-        double otherLoad = attempt(side.name(), round, () -> measure(side, accounts));
-        side.figures().accept(HeadlineReport.OTHER_LOAD, otherLoad);
+        attempt(side.name(), round, () -> measure(side, accounts))
+            .ifPresent(load -> side.figures().accept(HeadlineReport.OTHER_LOAD, load));
       }
     }
     System.out.print(comparison.table());

@@ -73,23 +73,33 @@ final class PeerCertificates implements Certificates {
 
   /** Signs the state if this node is a member, and asks the others. */
   StateCertificate request(Signers signers, long height) throws IOException {
-    EthereumCommittee committee = committee(signers);
+    Optional<EthereumKey> usable = Optional.of(key).filter(any -> maySign.getAsBoolean());
+    StateCertificate certificate =
+        begin(chain, new Epoch(signers.epoch()), height, committee(signers), usable);
+    ask(certificate);
+    return certificate;
+  }
+
+  /** Returns a certificate of this node's own state, with its signature if it has a seat. */
+  static StateCertificate begin(
+      OwnChain chain,
+      Epoch epoch,
+      long height,
+      EthereumCommittee signers,
+      Optional<EthereumKey> own)
+      throws IOException {
     FinalizedState state =
-        chain
-            .blocks()
-            .apply(height)
+        OwnTree.readable(chain.blocks(), height)
             .flatMap(chain::stateAt)
-            .filter(it -> it.epoch() == signers.epoch())
+            .filter(it -> it.epoch() == epoch.value())
             .orElseThrow(
                 () ->
                     new IOException(
-                        "this node has no state of epoch %d at height %d"
-                            .formatted(signers.epoch(), height)));
-    StateCertificate certificate = new StateCertificate(chain.genesis(), state, committee);
-    if (committee.stakeOf(key.address()) > 0 && maySign.getAsBoolean()) {
-      certificate.add(key.sign(state.signingHash(chain.genesis())));
-    }
-    ask(certificate);
+                        "this node has no state of epoch %s at height %d"
+                            .formatted(epoch, height)));
+    StateCertificate certificate = new StateCertificate(chain.genesis(), state, signers);
+    own.filter(key -> signers.stakeOf(key.address()) > 0)
+        .ifPresent(key -> certificate.add(key.sign(state.signingHash(chain.genesis()))));
     return certificate;
   }
 

@@ -1,8 +1,8 @@
 package io.hotshot4j.settlement.internal.signing;
 
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.TreeCertificate;
@@ -41,15 +41,10 @@ final class TreeRound {
       throw new IOException(
           "too few members have Ethereum addresses; add them with a change of members");
     }
-    FinalizedState state =
-        OwnTree.readable(chain.blocks(), height)
-            .flatMap(chain::stateAt)
-            .orElseThrow(() -> new IOException("this node has no state at height " + height));
-    signed = new StateCertificate(chain.genesis(), state, committee);
-    own.filter(key -> committee.stakeOf(key.address()) > 0)
-        .ifPresent(key -> signed.add(key.sign(state.signingHash(chain.genesis()))));
+    Epoch epoch = chain.epochs().at(new BlockHeight(height)).epoch();
+    signed = PeerCertificates.begin(chain, epoch, height, committee, own);
     signers.committee().members().forEach(member -> silent.add(member.key().toPeerId()));
-    request = new Message.Sign(new Epoch(state.epoch()), height);
+    request = new Message.Sign(epoch, height);
     peers.broadcast(request);
   }
 
