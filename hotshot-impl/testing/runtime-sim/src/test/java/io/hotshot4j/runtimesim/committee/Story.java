@@ -150,6 +150,8 @@ final class Story {
     restart(holder); // It forgets the change, so no later block can make up for a loss.
     await("the change of members (D2)", () -> oracle.latest().committee().equals(next.committee()));
     if (!leaver.isFaulty) {
+      // Under faults, the notice of a node's death may have arrived after that of its restart.
+      world.hosts.net().heal();
       rest(
           leaver + " to be free to leave",
           () -> leaver.engine().epochStatus().neededFor().isEmpty());
