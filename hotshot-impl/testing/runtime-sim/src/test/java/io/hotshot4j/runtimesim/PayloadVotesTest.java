@@ -209,6 +209,20 @@ class PayloadVotesTest {
   }
 
   @Test
+  void membersThatRestartBeforeTheirVoteDoNotVoteWithoutThePayload() {
+    network.addsTransaction = true;
+    network.start(ALL);
+    for (int i = 0; i < ALL.length; i++) {
+      int proposed = withPayload.size();
+      network.submit(0);
+      network.require("a proposal", () -> withPayload.size() > proposed);
+      network.kill(2, 3, 4, 5, 6);
+      network.start(2, 3, 4, 5, 6);
+    }
+    network.decide(0);
+  }
+
+  @Test
   void lostPayloadsAndSharesAreRequestedAgain() {
     Set<List<Object>> seen = new HashSet<>();
     isLost =
