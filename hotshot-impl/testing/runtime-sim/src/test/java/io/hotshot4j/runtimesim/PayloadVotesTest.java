@@ -21,6 +21,7 @@ import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
@@ -225,10 +226,16 @@ class PayloadVotesTest {
   @Test
   void lostPayloadsAndSharesAreRequestedAgain() {
     Set<List<Object>> seen = new HashSet<>();
+    Set<Integer> askedForShare = new HashSet<>();
     isLost =
-        (to, message) ->
-            (bringsPayload(message) || message instanceof VidShare)
-                && seen.add(List.of(to, message));
+        (to, message) -> {
+          if (message instanceof ShareRequest request) {
+            askedForShare.add(request.member());
+          }
+          return message instanceof VidShare
+              ? !askedForShare.contains(to)
+              : bringsPayload(message) && seen.add(List.of(to, message));
+        };
     network.start(ALL);
     network.decide(0);
     assertTrue(accepted.size() >= 5);
