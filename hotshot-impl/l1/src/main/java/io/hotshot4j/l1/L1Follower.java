@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.ProviderUrls;
 import io.hotshot4j.support.internal.l1.L1Client;
@@ -257,7 +256,7 @@ public final class L1Follower implements L1Source {
         return TICK;
       }
       Membership epoch = engine.epochs().latest();
-      if (!L1Step.isPossibleIn(epoch)) {
+      if (!L1Rules.allowsEntries(epoch)) {
         run.fail(NEEDS_VERSION);
         waits.warn(NEEDS_VERSION);
         return TICK;

@@ -3,7 +3,6 @@ package io.hotshot4j.l1.internal;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Entry;
@@ -34,11 +33,6 @@ public record L1Step(Optional<L1Position> parent, Committee committee, boolean e
     public boolean fits(BuildContext block) {
       return transactions <= block.maxTransactions() && bytes <= block.maxPayloadBytes();
     }
-  }
-
-  /** Returns whether the voters of an epoch see the entries of its blocks (S1). */
-  public static boolean isPossibleIn(Membership epoch) {
-    return !epoch.genesis().availability().isDispersed() || epoch.hasSettlementTree();
   }
 
   /** Throws unless blocks have space for the largest entry, because a batch cannot be split. */

@@ -225,6 +225,7 @@ class PayloadVotesTest {
 
   @Test
   void lostPayloadsAndSharesAreRequestedAgain() {
+    network.addsTransaction = true; // Or a member could use its share of an earlier proposal.
     Set<List<Object>> seen = new HashSet<>();
     Set<Integer> askedForShare = new HashSet<>();
     isLost =
