@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * {
  *   "chainId": 0,
- *   "protocolVersion": 1,
+ *   "protocolVersion": 3,
  *   "members": [{"key": "<hex digits>", "stake": 1}],
  *   "maxTransactions": 10000,
  *   "maxBlockBytes": 4194304,
