@@ -127,6 +127,13 @@ public final class Membership {
         && protocolVersion() >= SigningDomain.DA_SETTLEMENT_VERSION;
   }
 
+  /**
+   * Returns whether the epoch can settle, follow L1 and take snapshots, as far as its version goes.
+   */
+  public boolean supportsSettlement() {
+    return !genesis.availability().isDispersed() || hasSettlementTree();
+  }
+
   /** Returns the signing domain of the epoch's statements. */
   public SigningDomain domain() {
     return domain;

@@ -38,12 +38,16 @@ final class DataAvailability {
     this.votes = new DaVoteCollector(state.membership, state.config.quorums());
   }
 
-  /** V6, for the block of a proposal. Asks for the payload or share if that is what is missing. */
+  /**
+   * V6, for the block of a proposal. Asks for the payload or share if that is what is missing.
+   * Under W2, the own check replaces the DA certificate.
+   */
   boolean allowsVote(Proposal proposal, Entry entry) {
     if (!entry.payloadHeld()) {
       synchronizer.wantPayload(entry);
     }
-    return state.config.rules().availability().allowsVote(custody(proposal, entry.payloadHeld()));
+    return state.config.rules().availability().allowsVote(custody(proposal, entry.payloadHeld()))
+        || entry.payloadHeld() && synchronizer.hasCheckedPayload(entry);
   }
 
   /**

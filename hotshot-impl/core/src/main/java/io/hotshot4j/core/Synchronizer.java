@@ -119,14 +119,21 @@ final class Synchronizer {
    * which stops the view's clock: a leader could then prolong its view by withholding the payload.
    */
   private boolean awaitsWholePayload(Entry entry) {
+    return !holdsWholePayload(entry) && !isCertified(entry) && needsPayload.test(entry.block());
+  }
+
+  /** Whether this member has checked the whole payload under W2, as a DA member does. */
+  boolean hasCheckedPayload(Entry entry) {
+    return holdsWholePayload(entry) && needsPayload.test(entry.block());
+  }
+
+  private boolean holdsWholePayload(Entry entry) {
     Block block = entry.block();
-    boolean held =
-        state.keepsShares()
-            ? block.header().payloadLength() == 0
-                || state.leads(block.view())
-                || fetchedWhole.equals(block.commitment())
-            : entry.payloadHeld();
-    return !held && !isCertified(entry) && needsPayload.test(block);
+    return state.keepsShares()
+        ? block.header().payloadLength() == 0
+            || state.leads(block.view())
+            || fetchedWhole.equals(block.commitment())
+        : entry.payloadHeld();
   }
 
   /** A member that keeps shares asks at once, because no payload is on its way to it. */

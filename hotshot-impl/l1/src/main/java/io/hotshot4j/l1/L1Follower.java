@@ -256,7 +256,7 @@ public final class L1Follower implements L1Source {
         return TICK;
       }
       Membership epoch = engine.epochs().latest();
-      if (!L1Rules.allowsEntries(epoch)) {
+      if (!epoch.supportsSettlement()) {
         run.fail(NEEDS_VERSION);
         waits.warn(NEEDS_VERSION);
         return TICK;

@@ -5,7 +5,6 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
@@ -86,12 +85,5 @@ public final class L1Rules {
         .filter(claim -> !verifier.verify(claim.key(), statement, claim.signature()))
         .findFirst()
         .map(claim -> "the signature of " + claim.key() + " on the L1 batch is invalid (I1)");
-  }
-
-  /**
-   * Returns whether an epoch's blocks may have entries. With a DA committee, that needs version 3.
-   */
-  public static boolean allowsEntries(Membership epoch) {
-    return !epoch.genesis().availability().isDispersed() || epoch.hasSettlementTree();
   }
 }

@@ -141,7 +141,7 @@ public final class Settlement implements NodeExtension {
     boolean isAllowed =
         latestEngine
             .map(it -> it.epochs().latest())
-            .filter(it -> !OwnChain.signsStates(it) || uncertified.equals(Optional.of(it.epoch())))
+            .filter(it -> !it.supportsSettlement() || uncertified.equals(Optional.of(it.epoch())))
             .isPresent();
     return signsEnds && !isAllowed ? keys.orElseThrow().unable(committee) : Map.of();
   }

@@ -97,7 +97,7 @@ final class L1Delivery {
   /** Plans a block. One that ends its epoch has no entry, and its position is in the ending. */
   Plan plan(BuildContext context, MembersState parent, boolean ends) {
     boolean mayHaveEntry =
-        context.maxTransactions() > 0 && L1Rules.allowsEntries(parent.membership());
+        context.maxTransactions() > 0 && parent.membership().supportsSettlement();
     Optional<L1Entry> entry =
         source.filter(any -> mayHaveEntry).flatMap(step(parent, ends)::choose);
     L1Content content = entry.map(L1Content::of).orElse(L1Content.NONE);
@@ -151,7 +151,7 @@ final class L1Delivery {
     if (named.isEmpty() && parent.position().isEmpty()) {
       return Optional.empty();
     }
-    if (!L1Rules.allowsEntries(parent.membership())) {
+    if (!parent.membership().supportsSettlement()) {
       return Optional.of("a network with a DA committee needs protocol version 3 to follow L1");
     }
     boolean isDispersed = genesis.availability().isDispersed();

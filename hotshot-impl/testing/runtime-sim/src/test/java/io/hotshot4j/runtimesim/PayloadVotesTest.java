@@ -164,6 +164,19 @@ class PayloadVotesTest {
   }
 
   @Test
+  void onlyPayloadsThatEveryVoterChecksAreDecidedWithoutTheDaCommittee() {
+    network.start(ALL);
+    network.decide(2);
+    network.kill(0, 1);
+    network.decide(2);
+
+    needs = header -> false;
+    String ordinary = network.submit(2);
+    network.run(Duration.ofSeconds(60));
+    assertFalse(network.machine(2).ledger.transactions.contains(ordinary));
+  }
+
+  @Test
   void earlierVersionsValidateOnlyHeaders() {
     network.genesis = network.genesis.withProtocolVersion(2);
     network.start(ALL);

@@ -81,9 +81,7 @@ final class Retainer implements AutoCloseable {
   /** Starts the work for a node that has started. */
   Retainer begin(HotShotNode node, DecidedLog log) {
     Membership latest = node.epochs().latest();
-    if (!settings.retention().isAll()
-        && latest.genesis().availability().isDispersed()
-        && !latest.hasSettlementTree()) {
+    if (!settings.retention().isAll() && !latest.supportsSettlement()) {
       LOG.warn(
           "--retain prunes only the query database for now: with a DA committee, the consensus log"
               + " is kept until the network has switched to protocol version 3");

@@ -176,10 +176,7 @@ public final class EpochTable implements KnownEpochs {
     return (storage.keepsEnds() || subject.epoch().equals(Epoch.FIRST))
         && checkpoint.filter(trusted -> !isMetAfter(trusted, subject)).isEmpty()
         && epochs.objectionTo(proof).isEmpty()
-        && epochs
-            .membership(subject.epoch())
-            .filter(it -> it.hasSettlementTree() || !it.genesis().availability().isDispersed())
-            .isPresent();
+        && epochs.membership(subject.epoch()).filter(Membership::supportsSettlement).isPresent();
   }
 
   private boolean isMetAfter(Checkpoint trusted, Leaf subject) {

@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.util.ArrayList;
@@ -60,7 +59,7 @@ public final class Committees {
 
   /** Throws if the members of an epoch sign no states. */
   public static void requireStates(Membership membership) {
-    if (!OwnChain.signsStates(membership)) {
+    if (!membership.supportsSettlement()) {
       throw new IllegalArgumentException(
           ("epoch %s has a DA committee and protocol version %d, so its members sign nothing for"
                   + " contracts; start in an epoch of version 3 (--protocol-version 3 on all members)")

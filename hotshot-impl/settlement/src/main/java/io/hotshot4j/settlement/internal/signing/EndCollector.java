@@ -195,7 +195,7 @@ final class EndCollector {
   /** Starts on an end with the stored signatures, if the chain or the file gives its root. */
   private void begin(Epoch end) {
     Optional<EthereumCommittee> signers = chain.committees().apply(end);
-    if (!OwnChain.signsStates(membership(end))
+    if (!membership(end).supportsSettlement()
         || (signers.isPresent() && !signers.get().canSign())) {
       lacking.remove(end);
       return;

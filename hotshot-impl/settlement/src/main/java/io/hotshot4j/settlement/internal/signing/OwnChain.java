@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.settlement.types.FinalizedState;
@@ -54,11 +53,6 @@ public record OwnChain(
         block -> own.below(block.height().value()).map(BlockTree::root),
         payloads,
         Optional.of(own));
-  }
-
-  /** Returns false for an epoch with a DA committee before protocol version 3. */
-  public static boolean signsStates(Membership epoch) {
-    return !epoch.genesis().availability().isDispersed() || epoch.hasSettlementTree();
   }
 
   /** Returns the hash of the genesis. */
