@@ -2,6 +2,7 @@
 module guest {
   requires com.google.protobuf;
   requires io.hotshot4j;
+  requires io.hotshot4j.adaptor;
   requires io.hotshot4j.engine;
   requires io.hotshot4j.rollup;
   requires io.hotshot4j.settlement;

@@ -63,6 +63,8 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.runtimesim,
       io.hotshot4j.state;
+  exports io.hotshot4j.support.internal.rollup to
+      io.hotshot4j.adaptor;
   exports io.hotshot4j.support.internal.text to
       io.hotshot4j.adaptor,
       io.hotshot4j.client,

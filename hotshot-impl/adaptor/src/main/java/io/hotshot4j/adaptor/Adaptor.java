@@ -1,10 +1,8 @@
 package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.internal.Namespace;
-import io.hotshot4j.adaptor.internal.feed.Follower;
-import io.hotshot4j.adaptor.internal.feed.NodeFeed;
-import io.hotshot4j.adaptor.internal.outbox.OpaqueOutbox;
-import io.hotshot4j.adaptor.internal.outbox.Submitter;
+import io.hotshot4j.adaptor.internal.NodeFeed;
+import io.hotshot4j.adaptor.internal.OpaqueOutbox;
+import io.hotshot4j.adaptor.internal.Submitter;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
@@ -17,6 +15,7 @@ import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.rollup.Follower;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -96,7 +95,7 @@ public final class Adaptor implements AutoCloseable {
         });
     feed =
         new NodeFeed(
-            Namespace.of(hotshot, namespace),
+            Namespaces.of(hotshot, namespace),
             settings.node,
             firstHeight,
             height -> new Position(genesis, namespace, height, hotshot.checkpoint()),

@@ -1,13 +1,9 @@
 package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.internal.Namespace;
-import io.hotshot4j.adaptor.internal.writer.Backlog;
-import io.hotshot4j.adaptor.internal.writer.CursorReader;
-import io.hotshot4j.adaptor.internal.writer.Identity;
-import io.hotshot4j.adaptor.internal.writer.OpaqueData;
-import io.hotshot4j.adaptor.internal.writer.Phases;
-import io.hotshot4j.adaptor.internal.writer.StateBatches;
+import io.hotshot4j.adaptor.internal.OpaqueData;
+import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.settlement.LightClientCalls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
@@ -16,8 +12,15 @@ import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.SharedClient;
 import io.hotshot4j.support.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.rollup.Backlog;
+import io.hotshot4j.support.internal.rollup.CursorReader;
+import io.hotshot4j.support.internal.rollup.Identity;
+import io.hotshot4j.support.internal.rollup.Namespace;
+import io.hotshot4j.support.internal.rollup.Phases;
+import io.hotshot4j.support.internal.rollup.StateBatches;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.net.URI;
@@ -52,7 +55,9 @@ final class ContractLink {
     this.expectedHeight = expectedHeight;
     CursorReader reader =
         new CursorReader(
-            settings.contract(), OpaqueData.batches(Namespace.of(hotshot, namespace))::parts);
+            settings.contract(),
+            OpaqueData.batches(Namespaces.of(hotshot, namespace))::parts,
+            ClientException.class);
     poller =
         new FinalityPoller(
             l1,
@@ -119,13 +124,27 @@ final class ContractLink {
   /** Starts the poller and, with a payer, the writer. */
   void start(Resources parts, Optional<Payer> payer, Supplier<List<URI>> nodes) {
     if (payer.isPresent()) {
-      Namespace source = Namespace.of(hotshot, namespace);
-      LightClientCalls calls = parts.add(Phases.calls(l1, hotshot, nodes));
-      Backlog backlog = new Backlog(Backlog.of(source), () -> Backlog.Filter.ALL);
+      Namespace<OrderedTransaction> source = Namespaces.of(hotshot, namespace);
+      LightClientCalls calls =
+          parts.add(
+              new LightClientCalls(
+                  hotshot.genesis(),
+                  hotshot::epochs,
+                  hotshot::block,
+                  hotshot::auditPath,
+                  nodes,
+                  new SharedClient(l1)));
+      Backlog.Filter<OrderedTransaction> all = () -> any -> true;
+      Backlog<OrderedTransaction> backlog = new Backlog<>(Backlog.of(source), () -> all);
       Batches states =
-          new StateBatches(source::height, backlog, calls::update, settings.maxStateAge());
-      Phases phases = new Phases(payer.get(), checked(OpaqueData.batches(source)), checked(states));
-      writer = Optional.of(parts.add(Phases.startWriter(l1, settings, payer.get(), phases, calls)));
+          new StateBatches(source.height(), backlog, calls::update, settings.maxStateAge());
+      Phases phases =
+          new Phases(
+              payer.get(),
+              checked(OpaqueData.batches(source)),
+              checked(states),
+              ClientException.class);
+      writer = Optional.of(parts.add(phases.startWriter(l1, settings, calls::confirm)));
     }
     parts.add(poller).start();
   }

@@ -1,18 +1,18 @@
 package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.internal.Namespace;
-import io.hotshot4j.adaptor.internal.outbox.Submitter;
+import io.hotshot4j.adaptor.internal.Submitter;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
-import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.client.TransactionStatus;
+import io.hotshot4j.client.UpgradeRequiredException;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.support.internal.rollup.Namespace;
+import io.hotshot4j.support.internal.rollup.Range;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * A network that decides each submission at once, also a repeated one, and has no status for it.
  */
-final class FakeNetwork implements Namespace, Submitter {
+final class FakeNetwork implements Submitter {
   static final long NAMESPACE = 7;
 
   final List<OrderedTransaction> decided = new ArrayList<>();
@@ -51,16 +51,20 @@ final class FakeNetwork implements Namespace, Submitter {
   }
 
   List<String> texts() {
-    return decided.stream().map(it -> text(it.payload())).toList();
+    return decided.stream().map(it -> it.payload().utf8()).toList();
   }
 
-  private static String text(Bytes bytes) {
-    return new String(bytes.toByteArray(), StandardCharsets.UTF_8);
+  Namespace<OrderedTransaction> namespace() {
+    return new Namespace<>(
+        from -> new Namespace.Reader<>(read(from), () -> {}),
+        () -> height,
+        this::requireBlock,
+        ClientException.class,
+        UpgradeRequiredException.class);
   }
 
   /** Returns up to three blocks at a time. */
-  @Override
-  public Namespace.Reader read(long first) {
+  private Namespace.Poll<OrderedTransaction> read(long first) {
     AtomicLong next = new AtomicLong(first);
     return most -> {
       long from = next.get();
@@ -71,20 +75,14 @@ final class FakeNetwork implements Namespace, Submitter {
       long until = Math.min(from + 3, height + 1);
       next.set(until);
       return Optional.of(
-          new NamespaceBlocks(
-              from,
+          new Range<>(
               until,
-              decided.stream().filter(it -> it.height() >= from && it.height() < until).toList()));
+              decided.stream().filter(it -> it.height() >= from && it.height() < until).toList(),
+              OrderedTransaction::height));
     };
   }
 
-  @Override
-  public long height() {
-    return height;
-  }
-
-  @Override
-  public void requireBlock(long wanted) {
+  private void requireBlock(long wanted) {
     if (wanted < prunedBelow) {
       throw new ClientException(URI.create("http://node.invalid"), "pruned", new IOException());
     }
@@ -96,7 +94,7 @@ final class FakeNetwork implements Namespace, Submitter {
       return CompletableFuture.failedFuture(new IOException("a token is required"));
     }
     if (!loses) {
-      decide(text(envelope));
+      decide(envelope.utf8());
     }
     return CompletableFuture.completedFuture(true);
   }

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.adaptor.internal.feed.NodeFeed;
-import io.hotshot4j.adaptor.internal.outbox.OpaqueOutbox;
+import io.hotshot4j.adaptor.internal.NodeFeed;
+import io.hotshot4j.adaptor.internal.OpaqueOutbox;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
-import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.harness.VirtualTime;
+import io.hotshot4j.support.internal.rollup.Range;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -83,8 +83,9 @@ class FeedTest {
     }
   }
 
-  private NodeFeed start(FakeNetwork from, RollupNode to, Consumer<NamespaceBlocks> onDecided) {
-    NodeFeed feed = new NodeFeed(from, to, () -> 1L, FakeNetwork::at, onDecided, time);
+  private NodeFeed start(
+      FakeNetwork from, RollupNode to, Consumer<Range<OrderedTransaction>> onDecided) {
+    NodeFeed feed = new NodeFeed(from.namespace(), to, () -> 1L, FakeNetwork::at, onDecided, time);
     feed.follower().start();
     return feed;
   }

@@ -31,6 +31,11 @@ public final class Contracts {
     return bytecode("ExecutionBlocks");
   }
 
+  /** {@code Witness(address lightClient)}, an example that verifies transactions. */
+  public static Bytes witness() {
+    return bytecode("Witness");
+  }
+
   private static Bytes bytecode(String contract) {
     String file = contract + ".json";
     try (InputStream in = Contracts.class.getResourceAsStream(file)) {

@@ -47,6 +47,7 @@ class ForgeTest {
         () -> assertIsCommitted("StakeTable", PUBLISHED),
         () -> assertIsCommitted("Balances", Path.of("src/test/vectors")),
         () -> assertIsCommitted("Rollup", COMMITTED),
+        () -> assertIsCommitted("Witness", COMMITTED),
         () ->
             assertIsCommitted(
                 "Rollup",

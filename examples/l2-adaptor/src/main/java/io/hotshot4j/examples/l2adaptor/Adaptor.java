@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.l2adaptor;
 
-import io.hotshot4j.adaptor.internal.writer.Phases;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.seats.TableSettings;
@@ -114,9 +113,7 @@ public final class Adaptor implements AutoCloseable {
         L1Client client = l1.orElseThrow();
         Payer payer = Payer.of(settings.key().orElseThrow());
         LightClientCalls calls =
-            parts.add(
-                Phases.calls(
-                    client, hotshot, () -> KnownNetwork.all(settings.sequencers(), seats)));
+            calls(client, hotshot, () -> KnownNetwork.all(settings.sequencers(), seats));
         BatchWriter started =
             RollupPhases.startWriter(
                 client, settings.writer().get(), payer, hotshot, id, feed, phase1.get(), calls);
@@ -183,6 +180,13 @@ public final class Adaptor implements AutoCloseable {
       throw new IllegalArgumentException(
           "cannot get the chain id from " + rollup.server() + ": " + e.getMessage(), e);
     }
+  }
+
+  private LightClientCalls calls(L1Client l1, HotShotClient hotshot, Supplier<List<URI>> nodes) {
+    List<URI> shared = new SharedClient(l1);
+    return parts.add(
+        new LightClientCalls(
+            hotshot.genesis(), hotshot::epochs, hotshot::block, hotshot::auditPath, nodes, shared));
   }
 
   @Override

@@ -1,4 +1,7 @@
-/** The calls that all parts of an adaptor make to HotShot. They are thread-safe. */
+/**
+ * The feed, outbox and phase 1 data for opaque transactions. Each class states which threads use
+ * it.
+ */
 @NullMarked
 package io.hotshot4j.adaptor.internal;
 

@@ -55,6 +55,7 @@ enum Target {
       ExecutionBlocksFuzz::fuzzerTestOneInput,
       ExecutionBlocksFuzz::seeds),
   SETTLEMENT(SettlementFuzz.class, SettlementFuzz::fuzzerTestOneInput, SettlementFuzz::seeds),
+  ADAPTOR(AdaptorFuzz.class, AdaptorFuzz::fuzzerTestOneInput, AdaptorFuzz::seeds),
   VID(VidFuzz.class, VidFuzz::fuzzerTestOneInput, VidFuzz::seeds);
 
   private final Class<?> type;

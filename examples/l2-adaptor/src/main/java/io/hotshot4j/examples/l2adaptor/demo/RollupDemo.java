@@ -34,8 +34,7 @@ import java.util.stream.Stream;
  */
 public final class RollupDemo {
   /** Of the accounts to which development nodes give money, on L1 and in the rollup. */
-  private static final String MNEMONIC =
-      "test test test test test test test test test test test junk";
+  static final String MNEMONIC = "test test test test test test test test test test test junk";
 
   private static final long CHAIN = 901;
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -68,10 +67,11 @@ public final class RollupDemo {
   private URI start(Path anvil, Wallet wallet, Optional<Integer> port)
       throws IOException, InterruptedException {
     int first = demo.network("demo-rollup", port, 3);
-    node("l1", first, anvil, List.of("--block-time", "2"));
+    node(demo, "l1", first, anvil, List.of("--block-time", "2"));
     JsonRpc chain = new JsonRpc(local(first), PATIENCE);
     JsonRpc rollup =
         node(
+            demo,
             "rollup-node",
             first + 1,
             anvil,
@@ -102,7 +102,7 @@ public final class RollupDemo {
     return adaptor;
   }
 
-  private JsonRpc node(String name, int port, Path anvil, List<String> options) {
+  static JsonRpc node(Demo demo, String name, int port, Path anvil, List<String> options) {
     List<String> arguments =
         Stream.concat(Stream.of("--host", "127.0.0.1", "--port", "" + port), options.stream())
             .toList();
@@ -112,7 +112,7 @@ public final class RollupDemo {
     return client;
   }
 
-  private static URI local(int port) {
+  static URI local(int port) {
     return URI.create("http://127.0.0.1:" + port);
   }
 

@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
-import io.hotshot4j.adaptor.internal.Namespace;
-import io.hotshot4j.adaptor.internal.feed.Follower;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
@@ -11,11 +9,13 @@ import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.chain.Derivation;
 import io.hotshot4j.examples.l2adaptor.chain.Inputs;
 import io.hotshot4j.examples.l2adaptor.chain.Message;
+import io.hotshot4j.examples.l2adaptor.chain.Namespaces;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.rollup.Follower;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ public final class Feed implements Progress, AutoCloseable {
   private final RollupNode node;
   private final Optional<Terms> opening;
   private final Pulse pulse = new Pulse(System.nanoTime());
-  private final Follower follower;
+  private final Follower<OrderedTransaction> follower;
   private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
   private volatile @Nullable FeedListener listener;
@@ -85,8 +85,8 @@ public final class Feed implements Progress, AutoCloseable {
     this.node = node;
     this.opening = opening;
     this.follower =
-        new Follower(
-            Namespace.of(hotshot, id.namespace()), Scheduler.SYSTEM, this::round, this::tick);
+        new Follower<>(
+            Namespaces.of(hotshot, id.namespace()), Scheduler.SYSTEM, this::round, this::tick);
   }
 
   /**

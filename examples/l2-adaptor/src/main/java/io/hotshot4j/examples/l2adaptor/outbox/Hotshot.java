@@ -1,41 +1,40 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
-import io.hotshot4j.adaptor.internal.outbox.Submitter;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.TransactionStatus;
+import io.hotshot4j.light.NamespacedTransaction;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The HotShot calls that an outbox makes. Unless stated otherwise, they block, and throw if no node
  * responds.
  */
-public interface Hotshot extends Submitter {
-  /** The largest envelope on any network. */
-  int MAX_ENVELOPE_BYTES = Submitter.MAX_BYTES;
+public interface Hotshot {
+  /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
+  int MAX_ENVELOPE_BYTES = 512 << 10;
 
   /** Submits an envelope. */
   void submit(Bytes envelope);
 
   /** Submits an envelope without waiting for a node, so that several can share a request. */
-  @Override
   default CompletableFuture<?> submitAsync(Bytes envelope) {
     return CompletableFuture.runAsync(() -> submit(envelope), Runnable::run);
   }
 
   /** Returns the status of an envelope. */
-  @Override
   TransactionStatus status(Bytes envelope);
 
   /** Returns the size of the largest envelope that may be submitted. Does not block. */
-  @Override
   default int maxEnvelopeBytes() {
     return MAX_ENVELOPE_BYTES;
   }
 
   /** Returns the calls for a namespace of a client's network. */
   static Hotshot of(HotShotClient client, long namespace) {
-    Submitter submitter = Submitter.of(client, namespace);
+    // A block's payload also holds the number of transactions and the length of each.
+    int room =
+        client.genesis().maxBlockBytes() - 2 * Integer.BYTES - NamespacedTransaction.PREFIX_LENGTH;
     return new Hotshot() {
       @Override
       public void submit(Bytes envelope) {
@@ -44,17 +43,17 @@ public interface Hotshot extends Submitter {
 
       @Override
       public CompletableFuture<?> submitAsync(Bytes envelope) {
-        return submitter.submitAsync(envelope);
+        return client.submitAsync(namespace, envelope);
       }
 
       @Override
       public TransactionStatus status(Bytes envelope) {
-        return submitter.status(envelope);
+        return client.status(new NamespacedTransaction(namespace, envelope).toTransaction().hash());
       }
 
       @Override
       public int maxEnvelopeBytes() {
-        return submitter.maxEnvelopeBytes();
+        return Math.min(MAX_ENVELOPE_BYTES, room);
       }
     };
   }

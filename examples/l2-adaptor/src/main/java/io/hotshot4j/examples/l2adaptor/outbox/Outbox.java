@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import io.hotshot4j.adaptor.internal.outbox.Courier;
-import io.hotshot4j.adaptor.internal.outbox.OutboxLog;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
+import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
@@ -14,6 +14,8 @@ import io.hotshot4j.examples.l2adaptor.feed.Skip;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.rollup.Courier;
+import io.hotshot4j.support.internal.rollup.OutboxLog;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -126,7 +129,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
     this.host = host;
     this.pool = new Pool(limits, file);
     this.salt = host.firstSalt();
-    this.courier = new Courier<>(hotshot, new Packer(), this, host.sender(), host.nanoClock());
+    this.courier = new Courier<>(new Packer(), this, host.sender(), host.nanoClock());
     this.quietUntilNanos = now();
     for (SignedTransaction stored : file.read()) {
       Waiting waiting = new Waiting(stored, now());
@@ -273,6 +276,18 @@ public final class Outbox implements FeedListener, AutoCloseable {
   // ---------------------------------------------------------------- submitting
 
   private final class Packer implements Courier.Source<Flight> {
+    @Override
+    public CompletableFuture<?> submit(Bytes envelope) {
+      return hotshot.submitAsync(envelope);
+    }
+
+    @Override
+    public Optional<Long> decidedAt(Bytes envelope) {
+      return Optional.of(hotshot.status(envelope))
+          .filter(TransactionStatus::isDecided)
+          .map(TransactionStatus::height);
+    }
+
     @Override
     public boolean mayHaveMore() {
       return !ready.isEmpty();

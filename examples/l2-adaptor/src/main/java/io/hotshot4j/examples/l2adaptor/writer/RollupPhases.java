@@ -1,10 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import io.hotshot4j.adaptor.internal.Namespace;
-import io.hotshot4j.adaptor.internal.writer.Backlog;
-import io.hotshot4j.adaptor.internal.writer.Phases;
-import io.hotshot4j.adaptor.internal.writer.StateBatches;
+import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.examples.l2adaptor.chain.Namespaces;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.settlement.LightClientCalls;
@@ -15,6 +14,9 @@ import io.hotshot4j.support.internal.l1.Destination;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.rollup.Backlog;
+import io.hotshot4j.support.internal.rollup.Phases;
+import io.hotshot4j.support.internal.rollup.StateBatches;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -23,7 +25,7 @@ public final class RollupPhases implements Destination {
   private final Phases phases;
 
   RollupPhases(Payer payer, Batches phase1, Batches phase2) {
-    phases = new Phases(payer, phase1, phase2);
+    phases = new Phases(payer, phase1, phase2, ClientException.class);
   }
 
   /** Starts a rollup's writer. */
@@ -36,13 +38,13 @@ public final class RollupPhases implements Destination {
       Progress progress,
       TransactionBatches phase1,
       LightClientCalls calls) {
-    Backlog backlog =
-        new Backlog(
-            Backlog.of(Namespace.of(hotshot, id.namespace())),
+    Backlog<OrderedTransaction> backlog =
+        new Backlog<>(
+            Backlog.of(Namespaces.of(hotshot, id.namespace())),
             new ValidTransactions(id, progress::stage));
     Batches phase2 =
         new StateBatches(hotshot::height, backlog, calls::update, settings.maxStateAge());
-    return Phases.startWriter(l1, settings, payer, new RollupPhases(payer, phase1, phase2), calls);
+    return new RollupPhases(payer, phase1, phase2).phases.startWriter(l1, settings, calls::confirm);
   }
 
   @Override

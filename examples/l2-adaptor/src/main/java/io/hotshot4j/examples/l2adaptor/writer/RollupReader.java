@@ -1,9 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import io.hotshot4j.adaptor.internal.writer.CursorReader;
+import io.hotshot4j.client.ClientException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.rollup.CursorReader;
 import java.io.IOException;
 import java.util.function.LongConsumer;
 
@@ -20,7 +21,7 @@ public final class RollupReader implements FinalityPoller.Reader {
 
   /** Creates a reader for the contract at an address. */
   public RollupReader(EthereumAddress address, Parts parts) {
-    reader = new CursorReader(address, parts::of);
+    reader = new CursorReader(address, parts::of, ClientException.class);
   }
 
   @Override

@@ -23,6 +23,8 @@ class GuideCommandsTest {
     for (List<String> call : GuideCommands.of("demo")) {
       if (call.contains("--rollup")) {
         new CommandLine(RollupDemoProgram.class).parseArgs(call.toArray(String[]::new));
+      } else if (call.contains("--full")) {
+        new CommandLine(FullDemoProgram.class).parseArgs(call.toArray(String[]::new));
       }
     }
   }

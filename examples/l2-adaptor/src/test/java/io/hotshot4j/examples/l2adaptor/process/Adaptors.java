@@ -5,6 +5,7 @@ import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.examples.l2adaptor.feed.RollupNode;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -29,26 +30,43 @@ final class Adaptors {
       Optional<WriterSettings> writer,
       Optional<EthereumKey> key,
       URI... providers) {
-    EthereumAddress recipient = key.map(EthereumKey::address).orElse(EthereumAddress.ZERO);
     return new Adaptor(
-        new AdaptorSettings(
-            Optional.of("127.0.0.1"),
-            0,
-            TrustedProxies.NONE,
-            sequencers,
-            Optional.empty(),
-            Optional.of(genesis.hash()),
-            rollup.url(),
-            Optional.empty(),
-            Optional.empty(),
-            writer,
-            key,
-            List.of(providers),
-            writer.map(WriterSettings::contract),
-            writer.map(WriterSettings::interval).orElse(Duration.ZERO),
-            Optional.empty(),
-            new Terms(recipient, Terms.DEFAULT_BLOCK_SECONDS),
-            Optional.empty()),
+        settings(genesis, sequencers, rollup, writer, key, providers), Optional.empty());
+  }
+
+  static Adaptor feeding(RollupNode node, HotshotNetwork hotshot, Anvil reads) {
+    return new Adaptor(
+        settings(
+            hotshot.genesis(), hotshot.addresses(0), reads, Optional.empty(), Optional.empty()),
+        Optional.empty(),
+        node);
+  }
+
+  private static AdaptorSettings settings(
+      Genesis genesis,
+      List<URI> sequencers,
+      Anvil rollup,
+      Optional<WriterSettings> writer,
+      Optional<EthereumKey> key,
+      URI... providers) {
+    EthereumAddress recipient = key.map(EthereumKey::address).orElse(EthereumAddress.ZERO);
+    return new AdaptorSettings(
+        Optional.of("127.0.0.1"),
+        0,
+        TrustedProxies.NONE,
+        sequencers,
+        Optional.empty(),
+        Optional.of(genesis.hash()),
+        rollup.url(),
+        Optional.empty(),
+        Optional.empty(),
+        writer,
+        key,
+        List.of(providers),
+        writer.map(WriterSettings::contract),
+        writer.map(WriterSettings::interval).orElse(Duration.ZERO),
+        Optional.empty(),
+        new Terms(recipient, Terms.DEFAULT_BLOCK_SECONDS),
         Optional.empty());
   }
 }

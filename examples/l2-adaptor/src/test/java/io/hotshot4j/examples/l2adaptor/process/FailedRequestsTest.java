@@ -45,7 +45,7 @@ class FailedRequestsTest {
       check(l1, 1, "inbox", "deploy-inbox --genesis 0x" + "22".repeat(32));
       l1.call("evm_setAutomine", true);
       String rollup;
-      try (HotshotNetwork hotshot = new HotshotNetwork(directory)) {
+      try (HotshotNetwork hotshot = HotshotNetwork.single(directory)) {
         rollup = checkWithNetwork(l1, hotshot);
       }
       check(l1, 1, "proposed", "operator --propose " + payer + " --rollup-address " + rollup);
@@ -61,10 +61,8 @@ class FailedRequestsTest {
     check(l1, 0, "The rollup has", "upgrade --yes --rollup-address " + rollup);
 
     l1.mine(70);
-    for (int i = 0; i < 4; i++) {
-      hotshot.follow(
-          i, Ethereum.builder(List.of(l1.url())).inbox(inbox).pollInterval(Duration.ofMillis(250)));
-    }
+    hotshot.follow(
+        0, Ethereum.builder(List.of(l1.url())).inbox(inbox).pollInterval(Duration.ofMillis(250)));
     Eventually.until("a batch", () -> hotshot.node(0).gateway().l1Position().isPresent());
     variables.put("ESPRESSO_SEQUENCER_URL", hotshot.address(0).toString());
     String transfer = new Wallet(3).transfer(0).encoded().toHex();

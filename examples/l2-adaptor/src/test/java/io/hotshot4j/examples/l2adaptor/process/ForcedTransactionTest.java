@@ -86,7 +86,7 @@ class ForcedTransactionTest {
     Path token = Files.writeString(directory.resolve("token"), TOKEN);
     hotshot =
         closing(new HotshotNetwork(directory, new Access(Optional.empty(), Optional.of(tokens))));
-    l1 = closing(Anvils.with("--slots-in-an-epoch", "1", "--block-time", "1", "--mixed-mining"));
+    l1 = closing(Anvils.with("--slots-in-an-epoch", "1", "--block-time", "0.25", "--mixed-mining"));
     String contracts = run(0, "deploy --namespace 901 --submit-token-file " + token);
     lightClient = address("light client", contracts);
     rollupContract = EthereumAddress.parse(address("rollup", contracts));

@@ -34,11 +34,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** A CDN server and four sequencers in this process, with blocks as fast as they come. */
+/**
+ * A CDN server and, by default, four sequencers in this process, with blocks as fast as they come.
+ */
 final class HotshotNetwork implements AutoCloseable {
-  private static final int NODES = 4;
 
   private final Path directory;
+  private final int members;
   private final Access access;
   private final CdnServer server;
   private final List<Sequencer> nodes = new ArrayList<>();
@@ -48,6 +50,16 @@ final class HotshotNetwork implements AutoCloseable {
   }
 
   HotshotNetwork(Path directory, Access access) throws IOException {
+    this(directory, access, 4);
+  }
+
+  /** Returns a network of one member, for tests in which HotShot only has to decide. */
+  static HotshotNetwork single(Path directory) throws IOException {
+    return new HotshotNetwork(directory, Access.OPEN, 1);
+  }
+
+  private HotshotNetwork(Path directory, Access access, int members) throws IOException {
+    this.members = members;
     this.access = access;
     this.directory = directory;
     Timing timing =
@@ -60,12 +72,12 @@ final class HotshotNetwork implements AutoCloseable {
             Duration.ZERO);
     server =
         CdnServer.start(
-            CdnServerOptions.of(0, NODES)
+            CdnServerOptions.of(0, members)
                 .withStartDelay(Duration.ZERO)
                 .withTiming(timing)
                 .withApplicationGenesis(new MemberAddresses()),
             Ed25519.verifier());
-    for (int i = 0; i < NODES; i++) {
+    for (int i = 0; i < members; i++) {
       add();
     }
     for (Sequencer node : nodes) {
@@ -73,7 +85,7 @@ final class HotshotNetwork implements AutoCloseable {
     }
   }
 
-  /** Starts the node with the next index. After the first four, it is an observer. */
+  /** Starts the node with the next index. After the members, it is an observer. */
   Sequencer add() {
     Sequencer node = Sequencer.start(settings(nodes.size(), Optional.empty()));
     nodes.add(node);
@@ -145,7 +157,7 @@ final class HotshotNetwork implements AutoCloseable {
 
   /** Where the nodes serve, beginning with the one at an index. */
   List<URI> addresses(int first) {
-    return IntStream.range(0, NODES).mapToObj(i -> address((first + i) % NODES)).toList();
+    return IntStream.range(0, members).mapToObj(i -> address((first + i) % members)).toList();
   }
 
   @Override

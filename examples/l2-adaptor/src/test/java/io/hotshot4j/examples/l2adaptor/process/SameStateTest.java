@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -221,6 +222,7 @@ class SameStateTest {
     private final Random random;
     private final List<Wallet> wallets = new ArrayList<>();
     private final long[] nonces = new long[ACCOUNTS];
+    private final List<CompletableFuture<Hash>> unanswered = new ArrayList<>();
     private int attempt;
 
     Traffic(HotShotClient client, Random random) {
@@ -252,16 +254,19 @@ class SameStateTest {
       }
       SignedTransaction good = wallet.transfer(nonces[who]);
       nonces[who]++;
-      Hash hash = ordered(good);
+      // The others share requests and blocks, but must be in the pool first.
+      unanswered.forEach(CompletableFuture::join);
+      unanswered.clear();
+      Hash hash = client.submit(Wallet.CHAIN, new Envelope(attempt++, good.encoded()).encoded());
       Eventually.retryUntil("it is decided", () -> client.status(hash).isDecided());
     }
 
-    private Hash ordered(SignedTransaction transaction) {
-      return submit(Wallet.CHAIN, new Envelope(attempt++, transaction.encoded()).encoded());
+    private void ordered(SignedTransaction transaction) {
+      submit(Wallet.CHAIN, new Envelope(attempt++, transaction.encoded()).encoded());
     }
 
-    private Hash submit(long namespace, Bytes payload) {
-      return client.submit(namespace, payload);
+    private void submit(long namespace, Bytes payload) {
+      unanswered.add(client.submitAsync(namespace, payload));
     }
   }
 }

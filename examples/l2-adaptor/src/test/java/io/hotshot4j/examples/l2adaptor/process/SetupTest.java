@@ -107,7 +107,7 @@ class SetupTest {
   @BeforeAll
   void begin(@TempDir Path directory) throws IOException, InterruptedException {
     assumeTrue(Programs.present(), Programs.MISSING);
-    hotshot = closing(shared, new HotshotNetwork(directory));
+    hotshot = closing(shared, HotshotNetwork.single(directory));
     client = closing(shared, HotShotClient.of(hotshot.genesis(), hotshot.addresses(0)));
     l1 = closing(shared, Anvils.chain());
   }
@@ -191,6 +191,11 @@ class SetupTest {
       assertEquals(
           chain == 972 ? List.of(sent.get(0), sent.get(1), last) : List.of(sent.get(0), last),
           node.executed);
+
+      ListNode wrapped = new ListNode();
+      Anvil reads = closing(own, Anvils.rollup(chain));
+      closing(own, Adaptors.feeding(wrapped, hotshot, reads));
+      Eventually.until("an adaptor feeds it too", () -> wrapped.executed.equals(node.executed));
     }
   }
 

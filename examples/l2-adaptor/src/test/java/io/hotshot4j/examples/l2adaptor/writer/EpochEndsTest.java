@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.hotshot4j.adaptor.internal.writer.Backlog;
-import io.hotshot4j.adaptor.internal.writer.StateBatches;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
@@ -22,7 +20,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
-import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -42,6 +39,9 @@ import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.rollup.Backlog;
+import io.hotshot4j.support.internal.rollup.Range;
+import io.hotshot4j.support.internal.rollup.StateBatches;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -237,15 +237,17 @@ class EpochEndsTest {
     RollupId id = new RollupId(genesis.hash(), Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(ROLLUP));
     List<OrderedTransaction> transfer =
         List.of(new OrderedTransaction(5, 0, 5000, TRANSFER, Hash.ZERO));
-    Backlog.Source source =
+    Backlog.Source<OrderedTransaction> source =
         (from, more) -> {
           known = Math.max(known, Math.min(epochs.size(), (int) height / 10 + 1));
           assertFalse(
-              more.test(new NamespaceBlocks(from, height + 1, from <= 5 ? transfer : List.of())));
+              more.test(
+                  new Range<>(
+                      height + 1, from <= 5 ? transfer : List.of(), OrderedTransaction::height)));
         };
     return new StateBatches(
         () -> height,
-        new Backlog(source, new ValidTransactions(id, () -> Optional.of(Stage.USED))),
+        new Backlog<>(source, new ValidTransactions(id, () -> Optional.of(Stage.USED))),
         new LightClientCalls(
                 genesis,
                 this::fetchEpochs,

@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.adaptor.internal.writer.Backlog;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
@@ -23,6 +21,8 @@ import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.rollup.Backlog;
+import io.hotshot4j.support.internal.rollup.Range;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ class TransactionBatchesTest {
 
   /** Its source returns two blocks at a time. */
   private TransactionBatches batches(boolean release2) {
-    Backlog.Source source =
+    Backlog.Source<OrderedTransaction> source =
         (from, more) -> {
           for (long next = from; more.test(range(next, Math.min(next + 2, height + 1))); ) {
             next += 2;
@@ -81,13 +81,13 @@ class TransactionBatchesTest {
         source, () -> height, ID, () -> Math.min(reached, height + 1), () -> stage, release2);
   }
 
-  private NamespaceBlocks range(long from, long until) {
+  private Range<OrderedTransaction> range(long from, long until) {
     assertTrue(from < until, "block " + from + " is not decided");
     readHeights.add(from);
-    return new NamespaceBlocks(
-        from,
+    return new Range<>(
         until,
-        decided.stream().filter(it -> it.height() >= from && it.height() < until).toList());
+        decided.stream().filter(it -> it.height() >= from && it.height() < until).toList(),
+        OrderedTransaction::height);
   }
 
   /** Makes one call, as the contract takes it; returns whether there was one. */

@@ -8,11 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.adaptor.internal.writer.Backlog;
-import io.hotshot4j.adaptor.internal.writer.StateBatches;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
@@ -33,6 +30,9 @@ import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.ConfirmCalls;
 import io.hotshot4j.support.internal.l1.Payer;
 import io.hotshot4j.support.internal.l1.Sender;
+import io.hotshot4j.support.internal.rollup.Backlog;
+import io.hotshot4j.support.internal.rollup.Range;
+import io.hotshot4j.support.internal.rollup.StateBatches;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -94,7 +94,8 @@ class WriterRoundsTest {
             List.of(new JsonRpc(l1.url(), PATIENCE)), time());
     Sender sender = Sender.writer(client, Payer.of(KEY), PATIENCE, 50 * GWEI, 2 * GAS_LIMIT);
     RollupId id = new RollupId(HASH, Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(ROLLUP));
-    Backlog backlog = new Backlog(this::read, new ValidTransactions(id, () -> stage));
+    Backlog<OrderedTransaction> backlog =
+        new Backlog<>(this::read, new ValidTransactions(id, () -> stage));
     return new BatchWriter(
         client,
         ROLLUP,
@@ -133,12 +134,14 @@ class WriterRoundsTest {
   }
 
   /** Gives all blocks at once, including the newest, as a node does. */
-  private void read(long from, Predicate<NamespaceBlocks> more) {
+  private void read(long from, Predicate<Range<OrderedTransaction>> more) {
     blocksRead += (int) (height + 1 - from);
     assertFalse(
         more.test(
-            new NamespaceBlocks(
-                from, height + 1, namespace.stream().filter(it -> it.height() >= from).toList())));
+            new Range<>(
+                height + 1,
+                namespace.stream().filter(it -> it.height() >= from).toList(),
+                OrderedTransaction::height)));
   }
 
   private void decide(Bytes... envelopes) {

@@ -14,7 +14,10 @@ import picocli.CommandLine.Option;
     description =
         "Starts a CDN server and five sequencers as local processes, submits sample transactions"
             + " and runs until you press Ctrl-C.",
-    footer = {"", "Other demos, each with its own --help: demo --exchange, --rollup, --evm"})
+    footer = {
+      "",
+      "Other demos, each with its own --help: demo --exchange, --rollup, --evm, --full"
+    })
 public final class DemoProgram extends Program {
   @Option(
       names = "--background",

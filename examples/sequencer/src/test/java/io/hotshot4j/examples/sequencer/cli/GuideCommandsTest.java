@@ -75,6 +75,7 @@ class GuideCommandsTest {
     // With --rollup the demo is a program of the adaptor, and is tested there.
     GuideCommands.of("demo").stream()
         .filter(call -> !call.contains("--rollup") && !call.contains("--evm"))
+        .filter(call -> !call.contains("--full"))
         .forEach(call -> parse(new CommandLine(DemoProgram.class), call));
   }
 

@@ -1,0 +1,64 @@
+package io.hotshot4j.adaptor.internal;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.support.internal.rollup.Backlog;
+import io.hotshot4j.support.internal.rollup.DataBatches;
+import io.hotshot4j.support.internal.rollup.Namespace;
+import io.hotshot4j.support.internal.rollup.Records;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Phase 1 data with all entries of a namespace, as {@code doc/spec/rollup.md} specifies it. */
+public final class OpaqueData {
+  private static final int FORMAT = 2;
+
+  private final long namespace;
+  private final Records records = new Records(FORMAT);
+
+  /** Creates a reader of a rollup's parts, from its first one. Not thread-safe. */
+  public OpaqueData(long namespace) {
+    this.namespace = namespace;
+  }
+
+  /** Returns the batches that post a namespace. */
+  public static DataBatches<OrderedTransaction> batches(Namespace<OrderedTransaction> namespace) {
+    return new DataBatches<>(
+        Backlog.of(namespace),
+        () ->
+            Optional.of(
+                new DataBatches.Format<>(
+                    all -> all.blocks().stream().map(OpaqueData::cut).toList(),
+                    namespace.height().getAsLong() + 1)));
+  }
+
+  /** Returns the record of one block's transactions, of which there is at least one. */
+  public static DataBatches.Cut cut(List<OrderedTransaction> block) {
+    CanonicalWriter body = new CanonicalWriter(1024).i64(block.get(0).timestampMillis());
+    block.forEach(transaction -> body.bytes(transaction.payload()));
+    return new DataBatches.Cut(block.get(0).height(), Records.cut(FORMAT, body.toBytes()), true);
+  }
+
+  /** Takes the next part, and returns its block's transactions if the part completes them. */
+  public List<OrderedTransaction> add(long height, Bytes part) throws DecodeException {
+    Optional<Bytes> body = records.add(height, part);
+    if (body.isEmpty()) {
+      return List.of();
+    }
+    CanonicalReader reader = new CanonicalReader(body.get());
+    long time = reader.counter("the time");
+    List<OrderedTransaction> block = new ArrayList<>();
+    do {
+      Bytes payload = reader.bytes(reader.remaining(), "length of a transaction");
+      Hash hash = new NamespacedTransaction(namespace, payload).toTransaction().hash();
+      block.add(new OrderedTransaction(height, block.size(), time, payload, hash));
+    } while (reader.remaining() > 0);
+    return List.copyOf(block);
+  }
+}

@@ -1,0 +1,251 @@
+package io.hotshot4j.adaptor.internal;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.client.ClientException;
+import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.client.TransactionStatus;
+import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.support.internal.rollup.Courier;
+import io.hotshot4j.support.internal.rollup.OutboxLog;
+import io.hotshot4j.support.internal.rollup.Range;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps transactions of any format until they are decided. Thread-safe. */
+public final class OpaqueOutbox implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(OpaqueOutbox.class);
+  private static final int MAX_TRANSACTIONS = 20_000;
+  private static final long MAX_BYTES = 64L << 20;
+
+  private final long namespace;
+  private final Submitter hotshot;
+
+  /** The start of each record, so that one rollup's transactions never reach another. */
+  private final Bytes prefix;
+
+  private final OutboxLog<Entry> log;
+  private final Courier<Entry> courier;
+  private final Map<Hash, Entry> waiting = new LinkedHashMap<>();
+  private final Set<Entry> ready = new LinkedHashSet<>();
+
+  /** Those of an earlier run. They may be in blocks that the feed has not read yet. */
+  private final List<Entry> recovered;
+
+  private long bytes;
+  private boolean closed;
+
+  /**
+   * Opens an outbox, with the transactions that are stored in an existing directory.
+   *
+   * @throws IllegalArgumentException if those belong to another rollup
+   */
+  public OpaqueOutbox(
+      Submitter hotshot,
+      Hash genesis,
+      long namespace,
+      Optional<Path> directory,
+      Executor sender,
+      LongSupplier nanoClock) {
+    this.namespace = namespace;
+    this.hotshot = hotshot;
+    prefix = new CanonicalWriter(64).hash(genesis).i64(namespace).toBytes();
+    courier = new Courier<>(new Packer(), this, sender, nanoClock);
+    log = new OutboxLog<>(directory, new Codec());
+    recovered = new ArrayList<>(log.read());
+    recovered.forEach(this::put);
+  }
+
+  /** Implements {@link io.hotshot4j.adaptor.Adaptor#submit}. */
+  public Hash add(Bytes payload) throws IOException {
+    int maxLength = hotshot.maxEnvelopeBytes();
+    if (payload.length() > maxLength) {
+      throw new IllegalArgumentException(
+          "a transaction may have at most " + maxLength + " bytes, not " + payload.length());
+    }
+    Entry entry = new Entry(payload);
+    synchronized (this) {
+      if (closed) {
+        throw new IllegalStateException("the adaptor is closed");
+      }
+      if (!waiting.containsKey(entry.hash)) {
+        if (waiting.size() >= MAX_TRANSACTIONS || bytes + payload.length() > MAX_BYTES) {
+          throw new IOException(
+              "the outbox is full: it holds %d transactions or %d MiB; try again later"
+                  .formatted(MAX_TRANSACTIONS, MAX_BYTES >> 20));
+        }
+        put(entry);
+        log.add(entry);
+        ready.add(entry);
+        courier.send();
+      }
+    }
+    if (!log.sync()) {
+      throw new IOException("cannot write outbox.log, so a crash would lose the transaction");
+    }
+    return entry.hash;
+  }
+
+  /**
+   * Durably removes the transactions of these blocks. Call it before the rollup node stores a later
+   * position: after a crash, nothing else would show that they were decided.
+   */
+  public void decided(Range<OrderedTransaction> blocks) {
+    synchronized (this) {
+      blocks.transactions().forEach(transaction -> remove(transaction.hash()));
+      courier.reached(blocks.until());
+    }
+    log.sync();
+  }
+
+  /** Compacts the file, and submits again what has failed or takes too long. */
+  public void tick(boolean hasCaughtUp) {
+    synchronized (this) {
+      if (hasCaughtUp) {
+        recovered.stream().filter(Entry::isWaiting).forEach(ready::add);
+        recovered.clear();
+      }
+      if (log.needsRewrite(bytes + (long) prefix.length() * waiting.size())) {
+        log.rewrite(List.copyOf(waiting.values()));
+      }
+      courier.tidy();
+    }
+    try {
+      if (hasCaughtUp) {
+        courier.check();
+      }
+    } catch (ClientException e) {
+      LOG.debug("cannot check pending transactions: {}", e.getMessage());
+    }
+  }
+
+  /** Returns the number of transactions that are not known to be decided. */
+  public synchronized int size() {
+    return waiting.size();
+  }
+
+  /** Returns why HotShot does not take the transactions, or an empty string. */
+  public synchronized String problem() {
+    return waiting.isEmpty() ? "" : courier.problem();
+  }
+
+  private void put(Entry entry) {
+    waiting.put(entry.hash, entry);
+    bytes += entry.payload.length();
+  }
+
+  private void remove(Hash hash) {
+    Entry entry = waiting.remove(hash);
+    if (entry != null) {
+      bytes -= entry.payload.length();
+      ready.remove(entry);
+      log.drop(hash);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    log.close();
+  }
+
+  private final class Entry implements Courier.Parcel {
+    private final Bytes payload;
+    private final Hash hash;
+
+    Entry(Bytes payload) {
+      this.payload = payload;
+      this.hash = new NamespacedTransaction(namespace, payload).toTransaction().hash();
+    }
+
+    boolean isWaiting() {
+      return equals(waiting.get(hash));
+    }
+
+    @Override
+    public Bytes envelope() {
+      return payload;
+    }
+
+    @Override
+    public List<Hash> pending() {
+      return isWaiting() ? List.of(hash) : List.of();
+    }
+  }
+
+  private final class Packer implements Courier.Source<Entry> {
+    @Override
+    public CompletableFuture<?> submit(Bytes envelope) {
+      return hotshot.submitAsync(envelope);
+    }
+
+    @Override
+    public Optional<Long> decidedAt(Bytes envelope) {
+      return Optional.of(hotshot.status(envelope))
+          .filter(TransactionStatus::isDecided)
+          .map(TransactionStatus::height);
+    }
+
+    @Override
+    public boolean mayHaveMore() {
+      return !ready.isEmpty();
+    }
+
+    @Override
+    public Supplier<Optional<Entry>> wave() {
+      return () -> {
+        Optional<Entry> first = ready.stream().findFirst();
+        first.ifPresent(ready::remove);
+        return first;
+      };
+    }
+
+    @Override
+    public void recall(Entry entry, boolean wasDecided) {
+      if (wasDecided) {
+        remove(entry.hash);
+      } else if (entry.isWaiting()) {
+        ready.add(entry);
+      }
+    }
+  }
+
+  private final class Codec implements OutboxLog.Codec<Entry> {
+    @Override
+    public Bytes encode(Entry entry) {
+      return new CanonicalWriter(prefix.length() + entry.payload.length())
+          .raw(prefix)
+          .raw(entry.payload)
+          .toBytes();
+    }
+
+    @Override
+    public Entry decode(Bytes record) {
+      int length = record.length() - prefix.length();
+      if (length < 0 || !record.slice(0, prefix.length()).equals(prefix)) {
+        throw new IllegalArgumentException(
+            "outbox.log has transactions of another network or namespace: use another directory");
+      }
+      return new Entry(record.slice(prefix.length(), length));
+    }
+
+    @Override
+    public Hash hash(Entry entry) {
+      return entry.hash;
+    }
+  }
+}

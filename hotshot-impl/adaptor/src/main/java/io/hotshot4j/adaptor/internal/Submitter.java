@@ -1,0 +1,45 @@
+package io.hotshot4j.adaptor.internal;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.client.TransactionStatus;
+import io.hotshot4j.light.NamespacedTransaction;
+import java.util.concurrent.CompletableFuture;
+
+/** The HotShot calls that an outbox makes. An envelope is an entry of the rollup's namespace. */
+public interface Submitter {
+  /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
+  int MAX_BYTES = 512 << 10;
+
+  /** Submits an envelope without waiting for a node, so that several can share a request. */
+  CompletableFuture<?> submitAsync(Bytes envelope);
+
+  /** Returns the status of an envelope. Blocks, and throws if no node responds. */
+  TransactionStatus status(Bytes envelope);
+
+  /** Returns the size of the largest envelope that may be submitted. */
+  int maxEnvelopeBytes();
+
+  /** Returns the calls for a namespace of a client's network. */
+  static Submitter of(HotShotClient client, long namespace) {
+    // A block's payload also holds the number of transactions and the length of each.
+    int room =
+        client.genesis().maxBlockBytes() - 2 * Integer.BYTES - NamespacedTransaction.PREFIX_LENGTH;
+    return new Submitter() {
+      @Override
+      public CompletableFuture<?> submitAsync(Bytes envelope) {
+        return client.submitAsync(namespace, envelope);
+      }
+
+      @Override
+      public TransactionStatus status(Bytes envelope) {
+        return client.status(new NamespacedTransaction(namespace, envelope).toTransaction().hash());
+      }
+
+      @Override
+      public int maxEnvelopeBytes() {
+        return Math.min(MAX_BYTES, room);
+      }
+    };
+  }
+}

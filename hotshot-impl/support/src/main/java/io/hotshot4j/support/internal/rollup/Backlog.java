@@ -1,0 +1,108 @@
+package io.hotshot4j.support.internal.rollup;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Finds out whether a range of HotShot blocks has a rollup transaction. It remembers one range that
+ * has none. That is a fact about HotShot, so it stays true when L1 is reorganised. Not thread-safe.
+ */
+public final class Backlog<E> {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** The rollup's namespace. */
+  @FunctionalInterface
+  public interface Source<E> {
+    /** Passes on the blocks from this height, in order, until {@code more} returns false. */
+    void read(long from, Predicate<Range<E>> more) throws IOException, InterruptedException;
+  }
+
+  /** Decides what counts as a rollup transaction. Equal filters decide alike. */
+  @FunctionalInterface
+  public interface Filter<E> {
+
+    /** Returns a test that is given the entries of a range in order. */
+    Predicate<E> begin();
+  }
+
+  /** Signals that no node serves a block, usually because all have pruned it. */
+  static final class Unavailable extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Unavailable(long height) {
+      super("no HotShot node returns block " + height + "; it may have been pruned");
+    }
+  }
+
+  private final Source<E> source;
+  private final Supplier<Filter<E>> filter;
+
+  /** The filter when the range was begun. */
+  private Filter<E> assumed = () -> any -> true;
+
+  private Predicate<E> counts = assumed.begin();
+  private long emptyFrom;
+  private long emptyUntil;
+
+  /** Whether the block at {@link #emptyUntil} is known to have a transaction. */
+  private boolean found;
+
+  /** Creates a backlog, which reads its range again whenever the filter changes. */
+  public Backlog(Source<E> source, Supplier<Filter<E>> filter) {
+    this.source = source;
+    this.filter = filter;
+  }
+
+  /** Reads a namespace from a network. */
+  public static <E> Source<E> of(Namespace<E> namespace) {
+    return (from, more) -> {
+      try (Namespace.Reader<E> stream = namespace.read().apply(from)) {
+        Range<E> blocks = new Range<>(from, List.of(), any -> from);
+        do {
+          long next = blocks.until();
+          blocks = stream.poll().next(TIMEOUT).orElseThrow(() -> new Unavailable(next));
+        } while (more.test(blocks));
+      }
+    };
+  }
+
+  /** Returns whether a block from {@code from} up to but excluding {@code until} may have one. */
+  boolean hasTransaction(long from, long until) throws IOException, InterruptedException {
+    if (from >= until) {
+      return false;
+    }
+    Filter<E> current = filter.get();
+    if (from < emptyFrom || from > emptyUntil || !current.equals(assumed)) {
+      assumed = current;
+      counts = current.begin();
+      emptyFrom = from;
+      emptyUntil = from;
+      found = false;
+    }
+    if (!found && emptyUntil < until) {
+      try {
+        source.read(emptyUntil, blocks -> extend(blocks) && emptyUntil < until);
+      } catch (Unavailable e) {
+        // A needless commitment only costs gas, and moves the contract past the pruned blocks.
+        return true;
+      }
+    }
+    return emptyUntil < until;
+  }
+
+  /** Stops at the first block with a transaction, since checking signatures is expensive. */
+  private boolean extend(Range<E> blocks) {
+    for (E envelope : blocks.transactions()) {
+      if (counts.test(envelope)) {
+        emptyUntil = blocks.heightOf().applyAsLong(envelope);
+        found = true;
+        return false;
+      }
+    }
+    emptyUntil = blocks.until();
+    return true;
+  }
+}

@@ -1,0 +1,257 @@
+package io.hotshot4j.support.internal.rollup;
+
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The loop that feeds a rollup node: it streams the namespace, retries the node's failures, and
+ * reports why the node is out of date. Runs on its own two threads until it is closed.
+ */
+public final class Follower<E> implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration HEIGHT_CHECK = Duration.ofSeconds(2);
+  private static final Duration TICK = Duration.ofMillis(100);
+
+  /** Only a newer release can go on. The adaptor keeps running, and is not ready. */
+  private static final Duration UNTIL_UPGRADED = Duration.ofHours(1);
+
+  /** One pass over the namespace, which starts at the node's position. */
+  public interface Pass {
+    /** Feeds the node. If it returns, the next pass starts at once. */
+    void run() throws InterruptedException;
+  }
+
+  /** Takes the namespace's blocks. */
+  public interface Sink<E> {
+    /** Called with the next blocks, or without any after a short wait. */
+    void accept(Optional<Range<E>> blocks) throws IOException, InterruptedException;
+  }
+
+  /** A call to the rollup node. */
+  public interface NodeCall<T> {
+    /** Makes one attempt. */
+    T call() throws IOException;
+  }
+
+  private record Missing(long height, String reason) {}
+
+  private final Namespace<E> namespace;
+  private final Scheduler time;
+  private final Pass pass;
+  private final Runnable onTick;
+  private final Freshness freshness;
+  private final Worker feeder;
+  private final Worker ticker;
+  private volatile String nodeProblem = "the rollup node has not been contacted yet";
+  private volatile Missing missing = new Missing(-1, "");
+
+  // Only the feeding thread uses these.
+  private long warnedAt;
+  private boolean warned;
+
+  // Only the watching thread uses these.
+  private long askedAt;
+  private long awaited = -1;
+
+  /** Creates a follower, whose watching thread runs {@code onTick} ten times a second. */
+  public Follower(Namespace<E> namespace, Scheduler time, Pass pass, Runnable onTick) {
+    this.namespace = namespace;
+    this.time = time;
+    this.pass = pass;
+    this.onTick = onTick;
+    freshness = new Freshness(time.nanoTime());
+    warnedAt = time.nanoTime() - WARNING_INTERVAL.toNanos();
+    askedAt = time.nanoTime() - HEIGHT_CHECK.toNanos();
+    feeder = new Worker(time, "rollup-feed", this::round, this::failed);
+    ticker = new Worker(time, "rollup-heartbeat", this::tick, this::tickFailed);
+  }
+
+  /** Starts the threads. Call at most once. */
+  public void start() {
+    ticker.start();
+    feeder.start();
+  }
+
+  /** Returns why the node's state may be out of date, or an empty string. */
+  public String problem(boolean hasCaughtUp) {
+    String own = nodeProblem;
+    if (!own.isEmpty()) {
+      return own;
+    }
+    String lag = freshness.problem(hasCaughtUp, time.nanoTime());
+    Missing block = missing;
+    return !lag.isEmpty() && block.height() == reached() && responding()
+        ? "no HotShot node serves block " + block.height() + ": " + block.reason()
+        : lag;
+  }
+
+  /** Returns the height below which all blocks have been executed. */
+  public long reached() {
+    return freshness.reached();
+  }
+
+  /** Notes that all blocks below a height have been executed. */
+  public void reached(long height) {
+    freshness.reached(height);
+  }
+
+  /** Returns the highest height that is known to be decided. */
+  public long networkHeight() {
+    return freshness.networkHeight();
+  }
+
+  /** Returns whether the blocks below a height include the highest that a node has reported. */
+  public boolean caughtUp(long until) {
+    return freshness.caughtUp(until);
+  }
+
+  /** Returns whether a HotShot node has responded lately. */
+  public boolean responding() {
+    return freshness.responding(time.nanoTime());
+  }
+
+  /** Returns whether the node in use lacks blocks that have been executed. */
+  public boolean isAhead() {
+    return freshness.isAhead();
+  }
+
+  /** Passes on the blocks from a height, until the sink throws or this follower is closed. */
+  public void follow(long from, Sink<E> sink) throws IOException, InterruptedException {
+    reached(from);
+    try (Namespace.Reader<E> stream = namespace.read().apply(from)) {
+      while (!feeder.isClosed()) {
+        Optional<Range<E>> blocks = stream.poll().next(TICK);
+        blocks.ifPresent(any -> freshness.heard(time.nanoTime()));
+        sink.accept(blocks);
+      }
+    }
+  }
+
+  /**
+   * Repeats a call until it succeeds.
+   *
+   * @throws IOException only if the node has lost blocks
+   */
+  public <T> T persist(NodeCall<T> call, BooleanSupplier hasLostBlocks)
+      throws IOException, InterruptedException {
+    Backoff pauses = new Backoff(FIRST_PAUSE.toMillis(), LONGEST_PAUSE.toMillis());
+    while (true) {
+      try {
+        T result = call.call();
+        nodeProblem = "";
+        if (warned) {
+          warned = false;
+          LOG.info("the rollup node is being fed again");
+        }
+        return result;
+      } catch (IOException e) {
+        if (feeder.isClosed()) {
+          throw new InterruptedException();
+        }
+        String reason =
+            Objects.requireNonNullElse(
+                e.getMessage(), "no connection (" + Problems.describe(e) + ")");
+        nodeProblem = "cannot feed the rollup node: " + reason;
+        if (hasLostBlocks.getAsBoolean()) {
+          throw e;
+        }
+        warn(reason, e.getCause() instanceof RuntimeException defect ? defect : null);
+      }
+      time.sleep(Duration.ofMillis(pauses.next()));
+    }
+  }
+
+  private void warn(String reason, @Nullable RuntimeException defect) {
+    if (time.nanoTime() - warnedAt >= WARNING_INTERVAL.toNanos()) {
+      LOG.warn("cannot feed the rollup node, retrying: {}", reason, defect);
+      warnedAt = time.nanoTime();
+      warned = true;
+    }
+  }
+
+  private Duration round() throws InterruptedException {
+    try {
+      pass.run();
+      return Duration.ZERO;
+    } catch (RuntimeException e) {
+      // Failure policy: any exception but the client's is thrown again.
+      String reason = Namespace.reason(namespace.failure(), e);
+      if (namespace.outdated().isInstance(e)) {
+        nodeProblem = "upgrade the adaptor: " + reason;
+        LOG.error("the feed has stopped; upgrade the adaptor: {}", reason);
+        return UNTIL_UPGRADED;
+      }
+      // A block from before a DA committee's settlement tree can never be verified.
+      nodeProblem = "cannot feed the rollup node: " + reason;
+      warn(reason, null);
+      return WARNING_INTERVAL;
+    } catch (Error e) {
+      // Failure policy: the node's state is unknown, so the thread ends.
+      nodeProblem = "the feed has stopped: " + e;
+      throw e;
+    }
+  }
+
+  private Duration failed(RuntimeException defect) {
+    LOG.error("feeding the rollup node failed", defect);
+    nodeProblem = "feeding the rollup node failed: " + defect;
+    return LONGEST_PAUSE;
+  }
+
+  private Duration tick() {
+    try {
+      if (time.nanoTime() - askedAt >= HEIGHT_CHECK.toNanos()) {
+        askedAt = time.nanoTime();
+        long height = namespace.height().getAsLong();
+        freshness.heard(height, time.nanoTime());
+        explainStall(height);
+      }
+      onTick.run();
+    } catch (RuntimeException e) {
+      // Failure policy: the client logs which nodes failed, and problem() reports it if it lasts.
+      String reason = Namespace.reason(namespace.failure(), e);
+      LOG.debug("HotShot did not take a request: {}", reason);
+    }
+    return TICK;
+  }
+
+  /** A stream retries forever without giving a reason, such as that its next block is pruned. */
+  private void explainStall(long height) {
+    long next = reached();
+    boolean isStalled = next == awaited && next > 0 && nodeProblem.isEmpty();
+    awaited = next <= height ? next : -1;
+    if (isStalled) {
+      try {
+        namespace.requireBlock().accept(next);
+        missing = new Missing(-1, "");
+      } catch (RuntimeException e) {
+        // Failure policy: any exception but the client's is thrown again.
+        missing = new Missing(next, Namespace.reason(namespace.failure(), e));
+      }
+    }
+  }
+
+  private Duration tickFailed(RuntimeException defect) {
+    LOG.error("submitting a heartbeat failed", defect);
+    return LONGEST_PAUSE;
+  }
+
+  @Override
+  public void close() {
+    feeder.close();
+    ticker.close();
+  }
+}

@@ -1,0 +1,65 @@
+package io.hotshot4j.support.internal.rollup;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.l1.Contract;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What a rollup contract records about its rollup. It never changes.
+ *
+ * @param address the contract's address
+ * @param namespace the rollup's namespace
+ * @param genesis the network's genesis hash; empty for a phase 1 contract of release 2
+ * @param firstHeight the first HotShot block of the rollup; empty for a contract of release 2
+ */
+public record Identity(
+    EthereumAddress address, long namespace, Optional<Hash> genesis, Optional<Long> firstHeight) {
+  private static final String FIRST_HEIGHT = "firstHeight()";
+  private static final String PUSH4 = "63";
+
+  /**
+   * Reads a contract. Its code shows which functions it has, because a failed call does not: that
+   * may be the provider's fault.
+   *
+   * @param advice ends the error if the address has no rollup contract
+   */
+  public static Identity read(Rpc provider, EthereumAddress address, String advice)
+      throws IOException {
+    String code =
+        provider.call("eth_getCode", address.toString(), "latest").text().toLowerCase(Locale.ROOT);
+    if (!has(code, "sequencedUntil()")) {
+      throw new IOException(
+          provider.server() + " has no rollup contract at " + address + "; " + advice);
+    }
+    Contract rollup = new Contract(provider, address);
+    long namespace = rollup.read("namespace()", 1).asReadOnlyBuffer().getLong(Hash.LENGTH - 8);
+    if (has(code, FIRST_HEIGHT)) {
+      long firstHeight = rollup.number(FIRST_HEIGHT);
+      return new Identity(address, namespace, genesis(rollup), Optional.of(firstHeight));
+    }
+    Optional<Hash> genesis = Optional.empty();
+    if (operator(rollup).isEmpty()) {
+      genesis = genesis(new Contract(provider, rollup.address("lightClient()")));
+    }
+    return new Identity(address, namespace, genesis, Optional.empty());
+  }
+
+  /** Returns a rollup contract's operator; empty in phase 2. */
+  public static Optional<EthereumAddress> operator(Contract rollup) throws IOException {
+    return Optional.of(rollup.address("operator()"))
+        .filter(operator -> !operator.equals(EthereumAddress.ZERO));
+  }
+
+  private static boolean has(String code, String function) {
+    return code.contains(PUSH4 + AbiWriter.selector(function).toHex());
+  }
+
+  private static Optional<Hash> genesis(Contract contract) throws IOException {
+    return Optional.of(contract.hash("genesis()"));
+  }
+}

@@ -1,0 +1,169 @@
+package io.hotshot4j.support.internal.rollup;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.http.Rpc;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Contract;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Reads a rollup's inputs from its phase 1 contract. The events go to a temporary file first, and
+ * none is used until all of them match the contract's accumulator. Not thread-safe.
+ */
+public final class PostedParts implements AutoCloseable {
+  private static final Hash FORCED =
+      Keccak.hash(Bytes.ofUtf8("Forced(uint64,uint64,uint32,bytes)"));
+  private static final int WORD = Hash.LENGTH;
+
+  /** The most L1 blocks in one request. A provider that refuses is asked for half as many. */
+  private static final long MAX_PAGE = 10_000;
+
+  private static final int PAGES_BEFORE_GROWING = 8;
+
+  /** Enough to halve a page down to one block, and to repeat that a few times. */
+  private static final int MAX_FAILURES = 20;
+
+  /** A back end that lags may leave out the last block's events without an error. */
+  private static final int MAX_REREADS = 6;
+
+  private final FileChannel file;
+  private final DataOutputStream out;
+  private Hash sum = Hash.of(new byte[WORD]);
+  private long parts;
+
+  /** Takes the parts of records. */
+  public interface Consumer {
+    /** Called in the order of the blocks. */
+    void accept(long height, Bytes part) throws IOException;
+  }
+
+  private PostedParts() throws IOException {
+    file =
+        FileChannel.open(
+            Files.createTempFile("hotshot-adaptor", ".batches"),
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE);
+    out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
+  }
+
+  /**
+   * Downloads and verifies everything that has been posted.
+   *
+   * @param pause how much longer to wait after each consecutive failure of the provider
+   */
+  public static PostedParts download(Rpc provider, EthereumAddress rollup, Duration pause)
+      throws IOException, InterruptedException {
+    Contract contract = new Contract(provider, rollup);
+    if (Identity.operator(contract).isEmpty()) {
+      throw new IOException(
+          rollup + " is a phase 2 contract, which holds no transactions: run an adaptor instead");
+    }
+    PostedParts blocks = new PostedParts();
+    try {
+      blocks.fill(contract, pause);
+      return blocks;
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      blocks.close();
+      throw e;
+    }
+  }
+
+  private void fill(Contract contract, Duration pause) throws IOException, InterruptedException {
+    long from = Contract.number(contract.read("deployedAt()", 1), 0);
+    long last = contract.provider().call("eth_blockNumber").counter();
+    Hash accumulator =
+        Hash.of(
+            contract.read(Json.quantity(last), "accumulator()", new AbiWriter(), 1).toByteArray());
+    int added = 0;
+    int rereads = 0;
+    long page = MAX_PAGE;
+    int failures = 0;
+    int successes = 0;
+    while (from <= last && !sum.equals(accumulator)) {
+      long to = from + Math.min(page - 1, last - from);
+      List<Json> events;
+      try {
+        events = contract.logs(FORCED, from, to);
+      } catch (IOException e) {
+        if (++failures == MAX_FAILURES) {
+          throw new IOException(
+              "cannot get the events of L1 block " + from + ": " + Problems.text(e), e);
+        }
+        page = Math.max(1, (to - from + 1) / 2);
+        successes = 0;
+        Thread.sleep(pause.toMillis() * failures);
+        continue;
+      }
+      for (; added < events.size() && !sum.equals(accumulator); added++) {
+        add(events.get(added));
+      }
+      if (to == last && !sum.equals(accumulator) && ++rereads <= MAX_REREADS) {
+        Thread.sleep(pause.toMillis() * rereads);
+        continue;
+      }
+      added -= Math.min(added, events.size());
+      from = to + 1;
+      failures = 0;
+      page = ++successes % PAGES_BEFORE_GROWING == 0 ? Math.min(MAX_PAGE, 2 * page) : page;
+    }
+    if (!sum.equals(accumulator)) {
+      throw new IOException(
+          "the events do not match the contract's accumulator: the provider omits or alters some,"
+              + " or L1 was reorganised meanwhile");
+    }
+    out.flush();
+  }
+
+  /** An event's data is the height, the part's number, an offset, a length and the part. */
+  private void add(Json event) throws IOException {
+    Bytes words;
+    try {
+      words = event.field("data").bytes();
+    } catch (IOException e) {
+      words = Bytes.EMPTY;
+    }
+    if (words.length() < 4 * WORD || Contract.number(words, 3) > words.length() - 4 * WORD) {
+      throw new IOException("the provider returned a malformed event");
+    }
+    long height = Contract.number(words, 0);
+    Bytes part = words.slice(4 * WORD, (int) Contract.number(words, 3));
+    AbiWriter link = new AbiWriter().word(sum).number(height).number(Contract.number(words, 1));
+    sum = Keccak.hash(link.word(Keccak.hash(part)).toBytes());
+    out.writeLong(height);
+    out.writeInt(part.length());
+    out.write(part.toByteArray());
+    parts++;
+  }
+
+  /** Delivers each part. */
+  public void forEach(Consumer consumer) throws IOException {
+    DataInputStream in =
+        new DataInputStream(new BufferedInputStream(Channels.newInputStream(file.position(0))));
+
+    for (long i = 0; i < parts; i++) {
+      long height = in.readLong();
+      consumer.accept(height, Bytes.wrap(in.readNBytes(in.readInt())));
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

@@ -1,0 +1,84 @@
+package io.hotshot4j.support.internal.rollup;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.l1.Batches;
+import io.hotshot4j.support.internal.l1.Batches.Batch;
+import io.hotshot4j.support.internal.l1.Contract;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Phase 2: one finalized state, signed by the members, fixes all blocks below it. While those have
+ * no rollup transaction, states go only to the light client, to keep its escape hatch closed. The
+ * ends of epochs come first, whether or not there is a batch.
+ */
+public record StateBatches(
+    LongSupplier hotshotHeight, Backlog<?> backlog, Updates updates, Duration maxStateAge)
+    implements Batches {
+  private static final int STATE_WORDS = 7;
+  private static final String SEQUENCE =
+      "sequence((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)";
+
+  /** See {@code LightClientCalls.update}. */
+  public interface Updates {
+    /** Returns the next call of {@code update}, if one is due. */
+    Optional<Bytes> towards(String lightClient, long height)
+        throws IOException, InterruptedException;
+  }
+
+  @Override
+  public Optional<Batch> next(Contract rollup) throws IOException, InterruptedException {
+    EthereumAddress address = rollup.address("lightClient()");
+    Optional<Bytes> end = updates.towards(address.toString(), 0);
+    if (end.isPresent()) {
+      return Optional.of(batch(end.get(), false, address));
+    }
+    Contract lightClient = new Contract(rollup.provider(), address);
+    long height = hotshotHeight.getAsLong();
+    long written = rollup.number("sequencedUntil()");
+    boolean hasBatch = backlog.hasTransaction(written, height);
+    // The backlog's blocks may have shown that the epoch has ended.
+    Optional<Bytes> update =
+        updates.towards(address.toString(), hasBatch || isOld(lightClient) ? height : 0);
+    if (update.isPresent()) {
+      return Optional.of(batch(update.get(), hasBatch, address));
+    }
+    return hasBatch && Contract.number(lightClient.read("newest()", 4), 1) >= height
+        ? Optional.of(new Batch(noState().call(SEQUENCE), false))
+        : Optional.empty();
+  }
+
+  /** The rollup contract takes the same arguments as the light client, and passes them on. */
+  private static Batch batch(Bytes update, boolean hasBatch, EthereumAddress lightClient)
+      throws IOException {
+    Bytes arguments = update.slice(4, update.length() - 4);
+    boolean endsEpoch = Contract.number(arguments, 0) != Contract.number(arguments, 5);
+    if (endsEpoch || !hasBatch) {
+      return new Batch(update, endsEpoch, Optional.of(lightClient));
+    }
+    CanonicalWriter call = new CanonicalWriter(update.length()).raw(AbiWriter.selector(SEQUENCE));
+    return new Batch(call.raw(arguments).toBytes(), false);
+  }
+
+  /** Given a state that is not newer, the rollup contract uses the light client's own. */
+  private static AbiWriter noState() {
+    AbiWriter arguments = new AbiWriter();
+    Collections.nCopies(STATE_WORDS, Hash.ZERO).forEach(arguments::word);
+    return arguments.bytes(Bytes.EMPTY).bytes(Bytes.EMPTY);
+  }
+
+  /** The light client measures the age, so it is L1's clock that counts, as for the hatch. */
+  private boolean isOld(Contract lightClient) throws IOException {
+    AbiWriter age = new AbiWriter().number(maxStateAge.toSeconds());
+    return !maxStateAge.isZero()
+        && Contract.number(lightClient.read("lagOverEscapeHatchThreshold(uint256)", age, 1), 0)
+            != 0;
+  }
+}

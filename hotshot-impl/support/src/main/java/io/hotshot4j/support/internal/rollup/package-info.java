@@ -1,0 +1,8 @@
+/**
+ * The parts of a rollup's adaptor that do not depend on its transactions' format: the feed's loop,
+ * the outbox's file and retries, and the batches for L1. Each class states which threads use it.
+ */
+@NullMarked
+package io.hotshot4j.support.internal.rollup;
+
+import org.jspecify.annotations.NullMarked;

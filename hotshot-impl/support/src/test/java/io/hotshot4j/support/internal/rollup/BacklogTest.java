@@ -1,0 +1,27 @@
+package io.hotshot4j.support.internal.rollup;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BacklogTest {
+  /** An idle rollup's contract stays behind, so its writer may restart at a pruned height. */
+  @Test
+  void prunedBlocksCauseABatch() throws Exception {
+    Optional<Range<Long>> rest = Optional.of(new Range<>(9, List.of(), height -> height));
+    Namespace<Long> fromFive =
+        new Namespace<>(
+            from -> new Namespace.Reader<>(most -> rest.filter(any -> from >= 5), () -> {}),
+            () -> 8,
+            height -> {},
+            UncheckedIOException.class,
+            UncheckedIOException.class);
+    Backlog<Long> backlog = new Backlog<>(Backlog.of(fromFive), () -> () -> any -> true);
+    assertTrue(backlog.hasTransaction(4, 8));
+    assertFalse(backlog.hasTransaction(5, 8));
+  }
+}
