@@ -39,7 +39,7 @@ public interface DispersedApplication extends Application {
    * that is already certified still goes to {@link #validateHeader}, which must return the same
    * state. This must be a fast, pure function: it is called on any thread, with headers that nobody
    * has validated. An exception counts as true. An application that wraps another must forward this
-   * call.
+   * call, which comes first for the genesis block.
    */
   default boolean needsPayload(BlockHeader header) {
     return false;

@@ -11,6 +11,7 @@ import io.hotshot4j.settlement.internal.l1.EpochEnds;
 import io.hotshot4j.settlement.internal.l1.HttpCertificates;
 import io.hotshot4j.settlement.internal.l1.KnownLightClients;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.signing.Aim;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.Batches;
 import io.hotshot4j.support.internal.l1.L1Client;
@@ -35,6 +36,7 @@ public final class LightClientCalls implements AutoCloseable {
   private final L1Client l1;
   private final HttpCertificates certificates;
   private final EpochEnds ends;
+  private final Optional<Aim> aim;
   private final Confirmations.Chain chain;
   private final Supplier<EpochHistory> epochs;
   private final KnownLightClients known = new KnownLightClients();
@@ -61,6 +63,7 @@ public final class LightClientCalls implements AutoCloseable {
       List<URI> providers) {
     this.genesis = genesis.hash();
     this.epochs = epochs;
+    aim = Optional.of(new Aim()).filter(any -> genesis.availability().isDispersed());
     l1 = SharedClient.open(providers);
     certificates = new HttpCertificates(genesis, sequencers);
     ends = new EpochEnds(epochs, certificates);
@@ -81,7 +84,8 @@ public final class LightClientCalls implements AutoCloseable {
   /**
    * Returns the data of the next call of {@code update} that takes a light client towards a height,
    * or empty if it is there. If the light client's epoch has ended, the call brings that end,
-   * whatever the height.
+   * whatever the height. With a DA committee, it may bring a height that was asked for before,
+   * because members sign later there.
    *
    * @param height a decided height, or 0 for the ends of epochs alone
    * @throws IOException if L1 cannot be read, too few members sign, or the light client's state is
@@ -90,7 +94,10 @@ public final class LightClientCalls implements AutoCloseable {
   public Optional<Bytes> update(String lightClient, long height)
       throws IOException, InterruptedException {
     LightClientContract contract = new LightClientContract(l1, EthereumAddress.parse(lightClient));
-    Optional<Batches.Batch> call = ends.next(contract, newest -> height);
+    Optional<Batches.Batch> call =
+        ends.next(
+            contract,
+            newest -> height > newest && aim.isPresent() ? aim.get().next(newest, height) : height);
     long decided = call.isPresent() ? Math.max(height, call.get().stateHeight()) : height;
     if (decided > 0) {
       LightClientContract.Newest state = contract.requireNewest("latest");

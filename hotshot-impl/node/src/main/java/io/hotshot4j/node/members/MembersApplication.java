@@ -79,6 +79,10 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   private volatile StoredMembers.At decided;
 
   private volatile boolean isRestored;
+
+  /** False behind a wrapper that hides {@link #needsPayload} from the engine. */
+  private volatile boolean isAskedForNeeds;
+
   private long decidedAtStart;
 
   MembersApplication(Application inner, Host host) {
@@ -228,12 +232,20 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
 
   @Override
   public final CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
+    if (!isAskedForNeeds
+        && host.genesis().availability().isDispersed()
+        && host.format().announcesEntry(block.header())) {
+      return CompletableFuture.failedStage(
+          new IllegalStateException(
+              "the block's L1 entry would go unchecked: an application that wraps Members must forward needsPayload"));
+    }
     return validate(
         block, null, parentState, false, parent -> dispersed().validateHeader(block, parent));
   }
 
   @Override
   public final boolean needsPayload(BlockHeader header) {
+    isAskedForNeeds = true;
     return host.format().announcesEntry(header)
         || inner instanceof DispersedApplication && dispersed().needsPayload(header);
   }

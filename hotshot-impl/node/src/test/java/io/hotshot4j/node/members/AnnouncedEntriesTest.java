@@ -5,6 +5,7 @@ import static io.hotshot4j.node.members.SampleMembers.genesis;
 import static io.hotshot4j.node.members.SampleMembers.roster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.Verdict;
@@ -19,6 +20,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.NamespacedTransaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 /** Rules W1, W3 and W4: L1 entries in a network with a DA committee. */
@@ -41,6 +43,15 @@ class AnnouncedEntriesTest {
     inbox.send(7, Bytes.ofUtf8("message"));
     node.l1 = Optional.of(inbox);
     node.restart(0);
+    assertFalse(node.application.needsPayload(genesis.block().header()));
+  }
+
+  @Test
+  void noHeaderAnnouncesAnEntryBehindAWrapperThatHidesTheNeed() {
+    node.restart(0);
+    Exception failure =
+        assertThrows(CompletionException.class, () -> acceptsHeader(position().announcingPrefix()));
+    assertTrue(failure.toString().contains("must forward needsPayload"), failure::toString);
   }
 
   private static Transaction transaction(String text) {

@@ -67,10 +67,13 @@ record DispersedMode(
             node::fail);
     node.onClose(retrieval::close);
 
+    // The first call precedes all validations, so an application can tell if a wrapper hides it.
+    PayloadNeed needs = new PayloadNeed(application, node.epochs().history());
+    needs.ask(node.components().genesis().block().header());
     Execution execution =
         new HeadersFirst(
             application,
-            new PayloadNeed(application, node.epochs().history()),
+            needs,
             retrieval::want,
             retrieves,
             pool.unseen()::isOnlySearched,

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.EpochHistory;
 import java.util.function.Predicate;
 
@@ -13,12 +14,15 @@ public record PayloadNeed(Application application, EpochHistory epochs)
     implements Predicate<Block> {
   @Override
   public boolean test(Block block) {
-    if (!(application instanceof DispersedApplication dispersed)
-        || !epochs.membership(block.leaf().epoch()).orElseThrow().hasSettlementTree()) {
-      return false;
-    }
+    return application instanceof DispersedApplication
+        && epochs.membership(block.leaf().epoch()).orElseThrow().hasSettlementTree()
+        && ask(block.header());
+  }
+
+  /** Asks the application, whatever the protocol version. */
+  public boolean ask(BlockHeader header) {
     try {
-      return dispersed.needsPayload(block.header());
+      return ((DispersedApplication) application).needsPayload(header);
     } catch (RuntimeException e) {
       // Failure policy: a leader's malformed header must neither stop this node nor avoid W2.
       return true;

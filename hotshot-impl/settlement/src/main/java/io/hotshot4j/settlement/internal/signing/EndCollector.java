@@ -80,6 +80,7 @@ final class EndCollector {
   private final Inbox inbox;
   private final Peers peers;
   private final Random random;
+  private final Vouchers vouchers;
   private final Map<Epoch, End> published = new ConcurrentHashMap<>();
   private volatile Status status = new Status(Epoch.FIRST, Optional.empty(), false);
 
@@ -120,6 +121,7 @@ final class EndCollector {
     this.inbox = inbox;
     this.peers = peers;
     this.random = random;
+    this.vouchers = new Vouchers(chain);
     inbox.admit(membership(Epoch.FIRST).committee());
   }
 
@@ -150,6 +152,7 @@ final class EndCollector {
     messages.forEach(this::handle);
     if (maySign) {
       open.replaceAll(this::signed);
+      open.forEach(this::vouch);
     }
     if (file.save()) {
       List.copyOf(open.keySet()).forEach(this::finish);
@@ -206,8 +209,10 @@ final class EndCollector {
     } else if (signers.isPresent()
         && chain.committees().apply(end.next()).isPresent()
         && tried.add(end)) {
-      List.copyOf(file.roots(end))
-          .forEach(kept -> adopt(end, kept, file.peek(end), this::isCredible));
+      for (Hash kept : List.copyOf(file.roots(end))) {
+        adopt(end, kept, file.peek(end), this::isCredible);
+        adopt(end, kept, state -> vouchers.isSignedBy(key.address(), state, file.peek(end)));
+      }
     }
   }
 
@@ -235,6 +240,12 @@ final class EndCollector {
     }
   }
 
+  private void adopt(Epoch end, Hash root, Predicate<FinalizedState> isTrue) {
+    if (!open.containsKey(end)) {
+      unsigned(end, root).filter(it -> isTrue.test(it.state())).ifPresent(it -> open(end, it));
+    }
+  }
+
   private boolean isCredible(StateCertificate certificate) {
     return certificate.hasHonestSigner() || certificate.isSignedBy(key.address());
   }
@@ -258,6 +269,17 @@ final class EndCollector {
     // At once: if it completes the certificate here, no later round sends it.
     peers.broadcast(new Signatures(end, List.of(own)));
     return new Open(certificate, Optional.of(own));
+  }
+
+  /** The stored signature lets this node trust the root in its file once the block is pruned. */
+  private void vouch(Epoch end, Open entry) {
+    if (vouchers.lacksOwn(end) && !entry.certificate().isComplete()) {
+      EthereumSignature own = key.sign(entry.certificate().state().signingHash(genesis));
+      vouchers.setOwn(end, own);
+      if (entry.own().isEmpty()) {
+        file.add(end, own);
+      }
+    }
   }
 
   private boolean mayHaveSeat(Epoch end) {
@@ -289,6 +311,7 @@ final class EndCollector {
   private void finish(Epoch end) {
     if (Objects.requireNonNull(open.get(end)).certificate().isComplete()) {
       open.remove(end);
+      vouchers.forget(end);
       lacking.remove(end);
       stored.add(end);
       hurry();
@@ -306,7 +329,7 @@ final class EndCollector {
       signatures(end).ifPresent(it -> answer(received.from(), new Signatures(end, it.verified())));
     } else if (message instanceof FetchState) {
       signatures(end)
-          .map(it -> new SignedState(end, it.state().blocks(), it.verified()))
+          .map(it -> new SignedState(end, it.state().blocks(), vouchers.after(end, it.verified())))
           .ifPresent(it -> answer(received.from(), it));
     } else if (message instanceof Poll) {
       forEnd.flatMap(Receipts::own).ifPresent(own -> answer(received.from(), own));
@@ -322,6 +345,7 @@ final class EndCollector {
       Predicate<StateCertificate> enough =
           isOutOfReach(end) ? this::isCredible : StateCertificate::isComplete;
       adopt(end, some.root(), some.signatures(), enough);
+      adopt(end, some.root(), state -> isOutOfReach(end) && vouchers.add(state, some.signatures()));
       collect(end, some.signatures());
     }
   }

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * The messages that have arrived since the last tick. Each current or former member has a budget of
- * its own, and all other peers share one. Thread-safe.
+ * its own, and all other peers share one, of which each gets a part. Thread-safe.
  */
 final class Inbox {
   private static final int BUDGET_BYTES = 64 << 10;
@@ -23,10 +23,14 @@ final class Inbox {
   /** A short frame still costs a signature check or an answer. */
   private static final int MIN_COST = 4 << 10;
 
+  /** An observer may ask for so many ends in a round. */
+  private static final int MAX_FRAMES_OF_STRANGER = 8;
+
   record Received(PeerId from, boolean isMember, Message message) {}
 
   private final Set<PeerId> members = new HashSet<>();
   private final Map<Optional<PeerId>, Integer> used = new HashMap<>();
+  private final Map<PeerId, Integer> frames = new HashMap<>();
   private final List<Received> received = new ArrayList<>();
 
   /** Gives the members of a committee their own budgets. */
@@ -37,7 +41,9 @@ final class Inbox {
   /** Queues a frame, unless it is malformed or over budget. Senders repeat what is needed. */
   synchronized void offer(PeerId from, ByteBuffer frame) {
     Optional<PeerId> account = Optional.of(from).filter(members::contains);
-    if (frame.remaining() > Message.MAX_BYTES || used.getOrDefault(account, 0) >= BUDGET_BYTES) {
+    if (frame.remaining() > Message.MAX_BYTES
+        || used.getOrDefault(account, 0) >= BUDGET_BYTES
+        || (account.isEmpty() && frames.merge(from, 1, Integer::sum) > MAX_FRAMES_OF_STRANGER)) {
       return;
     }
     used.merge(account, Math.max(MIN_COST, frame.remaining()), Integer::sum);
@@ -53,6 +59,7 @@ final class Inbox {
     List<Received> all = List.copyOf(received);
     received.clear();
     used.clear();
+    frames.clear();
     return all;
   }
 }

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,11 +30,15 @@ final class PrunedVerdicts {
   static final int PATIENCE_TICKS = 120;
   static final int REPEAT_TICKS = 20;
 
+  /** Unless a quorum lacks the payload, the others get this long to serve it. */
+  static final int LONG_PATIENCE_TICKS = 10 * PATIENCE_TICKS;
+
   /** Each costs a read of a block. */
   private static final int ANSWERS_PER_TICK = 4;
 
   private final OwnChain chain;
   private final OwnTree tree;
+  private final EthereumAddress own;
   private final Peers peers;
   private final Random random;
 
@@ -43,7 +48,8 @@ final class PrunedVerdicts {
   private long awaited;
   private long ticks;
 
-  PrunedVerdicts(OwnChain chain, Peers peers, Random random) {
+  PrunedVerdicts(OwnChain chain, EthereumAddress own, Peers peers, Random random) {
+    this.own = own;
     this.chain = chain;
     this.tree = chain.tree().orElseThrow();
     this.peers = peers;
@@ -79,14 +85,18 @@ final class PrunedVerdicts {
     if (ticks % REPEAT_TICKS == 0) {
       peers.broadcast(new Message.Lacking(present.epoch(), awaited));
     } else if (ticks % REPEAT_TICKS == REPEAT_TICKS / 4) {
-      skip(present.committee());
+      skip(present);
     }
   }
 
   /** A jump loses the proofs of older blocks, so faulty members alone must not cause one. */
-  private void skip(Committee committee) {
+  private void skip(Membership present) {
+    Committee committee = present.committee();
     answers.keySet().retainAll(Set.copyOf(committee.members()));
-    if (answers.keySet().stream().mapToLong(Member::stake).sum() < committee.oneHonest()) {
+    long stake = answers.keySet().stream().mapToLong(Member::stake).sum();
+    long ownStake = chain.committees().apply(present.epoch()).map(it -> it.stakeOf(own)).orElse(0L);
+    if (stake < committee.oneHonest()
+        || (stake + ownStake < committee.quorum() && ticks < LONG_PATIENCE_TICKS)) {
       return;
     }
     Optional<CertifiedTree> best =

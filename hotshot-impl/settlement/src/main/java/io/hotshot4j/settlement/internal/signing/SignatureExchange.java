@@ -63,7 +63,7 @@ public final class SignatureExchange implements AutoCloseable {
     certificates = new PeerCertificates(time, chain, ends::signatures, key, transport, maySign);
     usableKey = () -> Optional.of(key).filter(any -> maySign.getAsBoolean());
     clients = chain.tree().map(any -> new ClientCertificates(chain, usableKey, transport));
-    pruned = chain.tree().map(any -> new PrunedVerdicts(chain, transport, random));
+    pruned = chain.tree().map(any -> new PrunedVerdicts(chain, key.address(), transport, random));
     worker = new Worker(time, "hotshot-settlement-signer", this::tick, this::failed);
     worker.start();
   }

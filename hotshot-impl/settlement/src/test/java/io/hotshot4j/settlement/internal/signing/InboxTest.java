@@ -10,6 +10,17 @@ import org.junit.jupiter.api.Test;
 
 class InboxTest {
   @Test
+  void oneNonMemberCannotKeepAnotherOut() {
+    Inbox inbox = new Inbox();
+    for (int i = 0; i <= 100; i++) {
+      inbox.offer(
+          PeerId.of(new byte[] {(byte) (i / 100)}),
+          new Message.Sign(Epoch.FIRST, i).encoded().toFrame());
+    }
+    assertEquals(2, inbox.drain().stream().map(Inbox.Received::from).distinct().count());
+  }
+
+  @Test
   void aFloodFromNonMembersIsBoundedAndKeepsNoMemberOut() {
     PeerId member = SampleChain.KEYS.get(0).publicKey().toPeerId();
     Inbox inbox = new Inbox();

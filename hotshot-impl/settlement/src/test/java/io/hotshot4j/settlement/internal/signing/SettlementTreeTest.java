@@ -16,12 +16,15 @@ import io.hotshot4j.node.internal.CertifiedTree;
 import io.hotshot4j.settlement.internal.signing.TreeNetwork.Site;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.TreeCertificate;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SettlementTreeTest {
   private static final int LONG_WAIT =
@@ -133,6 +136,42 @@ class SettlementTreeTest {
     network.tick(2 * PrunedVerdicts.REPEAT_TICKS);
     assertEquals(OptionalLong.of(7), own.tree.first());
     assertEquals(Optional.of(network.root(0, 11)), own.clients.rootBelow(11));
+  }
+
+  @Test
+  void aNodeWaitsLongerIfMostMembersMayStillServeThePayload() {
+    own.lacks = height -> height == 4;
+    result(others.get(0).certify(7));
+    network.growTo(7);
+    network.sites.subList(1, 4).forEach(site -> site.prunedBelow = 7);
+    network.tick(LONG_WAIT);
+    assertEquals(4, own.tree.size());
+    network.tick(PrunedVerdicts.LONG_PATIENCE_TICKS);
+    assertEquals(OptionalLong.of(7), own.tree.first());
+  }
+
+  /** Members 0 and 1 have skipped the end, 2 has signed it, and 3 is silent. */
+  @Test
+  void membersThatHaveSkippedTheirEndSignTheRootThatCurrentMembersVouchFor(@TempDir Path directory)
+      throws IOException {
+    network.growTo(7);
+    network.sites.subList(0, 2).forEach(site -> site.skipTo(14));
+    Site late = network.sites.get(5);
+    late.collectEnds(directory.resolve("late"));
+    network.tick(2);
+    late.ends = Optional.empty();
+    for (int member : new int[] {0, 1, 2, 4}) {
+      network.sites.get(member).collectEnds(directory.resolve("" + member));
+    }
+    network.tick(500);
+    assertEquals(Optional.empty(), own.ends.orElseThrow().signatures(Epoch.FIRST));
+
+    late.skipTo(14);
+    late.collectEnds(directory.resolve("late"));
+    network.tick(500);
+    EndCollector.End end = own.ends.orElseThrow().signatures(Epoch.FIRST).orElseThrow();
+    assertTrue(end.isComplete());
+    assertEquals(network.root(0, 11), end.state().blocks());
   }
 
   @Test

@@ -5,28 +5,37 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.PayloadVerifier;
 import io.hotshot4j.node.internal.CertifiedTree;
 import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.transport.PeerId;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 
 /** Four members with a DA committee that share one chain, in which every third block is void. */
 final class TreeNetwork {
+  private static final Map<Integer, EthereumCommittee> COMMITTEES = new ConcurrentHashMap<>();
+
   final SampleChain sample;
   final EthereumCommittee committee;
   final List<Block> blocks = new ArrayList<>();
@@ -41,6 +50,21 @@ final class TreeNetwork {
     blocks.add(sample.genesis().block());
     SampleChain.KEYS.forEach(key -> sites.add(new Site(key)));
     decide(10);
+  }
+
+  private static EthereumCommittee committeeOf(Membership epoch) {
+    return COMMITTEES.computeIfAbsent(
+        epoch.committee().size(),
+        size ->
+            Committees.of(new Roster(SampleChain.keys(0, size).stream().map(Seat::of).toList())));
+  }
+
+  /** Ends the epoch, and adds members up to this number. */
+  void growTo(int members) {
+    blocks.add(sample.ending(SampleChain.keys(0, members)).block());
+    SampleChain.keys(sites.size(), members).forEach(key -> sites.add(new Site(key)));
+    decide(5);
+    sites.forEach(site -> site.inbox.admit(sample.epochs().latest().committee()));
   }
 
   void decide(int count) {
@@ -78,7 +102,7 @@ final class TreeNetwork {
                 sample.epochs(),
                 () -> blocks.size() - 1,
                 any -> Optional.empty(),
-                any -> Optional.of(committee),
+                epoch -> sample.epochs().membership(epoch).map(TreeNetwork::committeeOf),
                 any -> Optional.empty(),
                 any -> Optional.empty())
             .with(tree);
@@ -88,17 +112,19 @@ final class TreeNetwork {
     LongPredicate lacks = height -> false;
 
     long prunedBelow;
+    Optional<EndCollector> ends = Optional.empty();
     UnaryOperator<Message> forgery = UnaryOperator.identity();
 
     private final EthereumKey key;
     private final Inbox inbox = new Inbox();
     private final StateSigner signer;
-    private final PrunedVerdicts pruned = new PrunedVerdicts(chain, this, new Random(1));
+    private final PrunedVerdicts pruned;
 
     Site(KeyPair pair) {
       id = pair.publicKey().toPeerId();
       key = EthereumKey.ofMember(pair::deriveSecret);
       inbox.admit(sample.genesis().committee());
+      pruned = new PrunedVerdicts(chain, key.address(), this, new Random(1));
       signer = new StateSigner(chain, key, this, new Random(1));
       clients = new ClientCertificates(chain, () -> Optional.of(key), this);
     }
@@ -107,10 +133,23 @@ final class TreeNetwork {
       return tree.certifier().certify(height).toCompletableFuture();
     }
 
+    /** Starts or restarts the collection of signatures on ends. */
+    void collectEnds(Path file) throws IOException {
+      ends =
+          Optional.of(
+              new EndCollector(
+                  chain, key, new SignatureFile(Optional.of(file)), inbox, this, new Random(1)));
+    }
+
+    void skipTo(long height) {
+      files.reset(tree.below(height).orElseThrow());
+    }
+
     private void tick() {
       List<Inbox.Received> messages = inbox.drain();
       tree.grow();
       clients.tick(messages);
+      ends.ifPresent(it -> it.tick(messages, true));
       pruned.tick(messages);
       tree.certifier().tick(messages, chain, Optional.of(key), this);
       signer.tick(messages);

@@ -1,0 +1,78 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The signatures of later members on ends that lack their certificates. Signers of such an end who
+ * have skipped its part of the settlement tree learn its root from them. Not thread-safe.
+ */
+final class Vouchers {
+  private final OwnChain chain;
+  private final Map<Epoch, EthereumSignature> own = new HashMap<>();
+
+  /** The root that each member has signed last. */
+  private final Map<Epoch, Map<EthereumAddress, Hash>> roots = new HashMap<>();
+
+  Vouchers(OwnChain chain) {
+    this.chain = chain;
+  }
+
+  boolean lacksOwn(Epoch end) {
+    return chain.tree().isPresent() && !own.containsKey(end);
+  }
+
+  void setOwn(Epoch end, EthereumSignature signature) {
+    own.put(end, signature);
+  }
+
+  /** Returns the signatures of an end's own members, followed by this node's if it has one. */
+  List<EthereumSignature> after(Epoch end, List<EthereumSignature> signatures) {
+    return Stream.concat(signatures.stream(), Stream.ofNullable(own.get(end))).toList();
+  }
+
+  /** Returns whether one of some signatures on a state is by this address. */
+  boolean isSignedBy(
+      EthereumAddress signer, FinalizedState state, List<EthereumSignature> signatures) {
+    Hash signed = state.signingHash(chain.genesis());
+    return signatures.stream().anyMatch(it -> it.signer(signed).equals(Optional.of(signer)));
+  }
+
+  /**
+   * Counts the last signature, and returns whether an honest current member has signed the state.
+   */
+  boolean add(FinalizedState state, List<EthereumSignature> signatures) {
+    Optional<EthereumCommittee> current = chain.committees().apply(chain.epochs().latest().epoch());
+    if (chain.tree().isEmpty() || current.isEmpty() || signatures.isEmpty()) {
+      return false;
+    }
+    Map<EthereumAddress, Hash> signed =
+        roots.computeIfAbsent(new Epoch(state.epoch()), any -> new HashMap<>());
+    signatures
+        .get(signatures.size() - 1)
+        .signer(state.signingHash(chain.genesis()))
+        .filter(signer -> current.get().stakeOf(signer) > 0)
+        .ifPresent(signer -> signed.put(signer, state.blocks()));
+    return current
+        .get()
+        .hasHonest(
+            signed.keySet().stream()
+                .filter(signer -> Objects.equals(signed.get(signer), state.blocks()))
+                .toList());
+  }
+
+  void forget(Epoch end) {
+    own.remove(end);
+    roots.remove(end);
+  }
+}
