@@ -1,8 +1,5 @@
 package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.internal.NodeFeed;
-import io.hotshot4j.adaptor.internal.OpaqueOutbox;
-import io.hotshot4j.adaptor.internal.Submitter;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;

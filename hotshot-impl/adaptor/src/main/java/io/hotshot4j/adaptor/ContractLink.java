@@ -1,6 +1,5 @@
 package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.internal.OpaqueData;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.OrderedTransaction;

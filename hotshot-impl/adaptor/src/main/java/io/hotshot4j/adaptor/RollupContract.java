@@ -1,7 +1,5 @@
 package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.internal.NodeFeed;
-import io.hotshot4j.adaptor.internal.OpaqueData;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;

@@ -1,4 +1,7 @@
-/** Connects a rollup node to a HotShot network and to L1. All classes are thread-safe. */
+/**
+ * Connects a rollup node to a HotShot network and to L1. An adaptor is thread-safe, and calls its
+ * node on one thread at a time.
+ */
 @NullMarked
 package io.hotshot4j.adaptor;
 

@@ -1,17 +1,18 @@
 package io.hotshot4j.adaptor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.adaptor.internal.NodeFeed;
-import io.hotshot4j.adaptor.internal.OpaqueOutbox;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.support.internal.rollup.Range;
+import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -203,6 +206,43 @@ class FeedTest {
       pass(3);
       assertEquals("", feed.problem());
     }
+  }
+
+  @Test
+  void closingWaitsForTheNodeWithoutInterruptingIt() {
+    CompletableFuture<Boolean> entered = new CompletableFuture<>();
+    CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
+    Semaphore release = new Semaphore(0);
+    RollupNode slow =
+        new RollupNode() {
+          @Override
+          public Optional<Position> position() {
+            return Optional.empty();
+          }
+
+          @Override
+          public void execute(List<OrderedTransaction> transactions, Position next) {
+            node.executed.addAll(transactions);
+            entered.complete(true);
+            release.acquireUninterruptibly();
+            wasInterrupted.complete(Thread.currentThread().isInterrupted());
+            release.release();
+          }
+        };
+    network.decide("a");
+    network.decide("b");
+    NodeFeed feed =
+        new NodeFeed(
+            network.namespace(), slow, () -> 1L, FakeNetwork::at, any -> {}, Scheduler.SYSTEM);
+    feed.follower().start();
+    entered.join();
+    Thread closing = new Thread(feed::close);
+    closing.start();
+    Eventually.until("close waits", () -> closing.getState().name().endsWith("WAITING"));
+    release.release();
+    Eventually.until("close returns", () -> !closing.isAlive());
+    assertFalse(wasInterrupted.join());
+    assertEquals(network.decided.subList(0, 1), node.executed);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.hotshot4j.fuzz;
 
+import io.hotshot4j.adaptor.AdaptorFuzz;
 import io.hotshot4j.crypto.KeyFilesFuzz;
 import io.hotshot4j.crypto.KeyTableFuzz;
 import io.hotshot4j.examples.sequencer.cli.OptionsFuzz;

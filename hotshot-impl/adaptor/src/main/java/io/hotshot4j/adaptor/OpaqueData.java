@@ -1,4 +1,4 @@
-package io.hotshot4j.adaptor.internal;
+package io.hotshot4j.adaptor;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
@@ -16,19 +16,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** Phase 1 data with all entries of a namespace, as {@code doc/spec/rollup.md} specifies it. */
-public final class OpaqueData {
+final class OpaqueData {
   private static final int FORMAT = 2;
 
   private final long namespace;
   private final Records records = new Records(FORMAT);
 
   /** Creates a reader of a rollup's parts, from its first one. Not thread-safe. */
-  public OpaqueData(long namespace) {
+  OpaqueData(long namespace) {
     this.namespace = namespace;
   }
 
   /** Returns the batches that post a namespace. */
-  public static DataBatches<OrderedTransaction> batches(Namespace<OrderedTransaction> namespace) {
+  static DataBatches<OrderedTransaction> batches(Namespace<OrderedTransaction> namespace) {
     return new DataBatches<>(
         Backlog.of(namespace),
         () ->
@@ -39,14 +39,14 @@ public final class OpaqueData {
   }
 
   /** Returns the record of one block's transactions, of which there is at least one. */
-  public static DataBatches.Cut cut(List<OrderedTransaction> block) {
+  static DataBatches.Cut cut(List<OrderedTransaction> block) {
     CanonicalWriter body = new CanonicalWriter(1024).i64(block.get(0).timestampMillis());
     block.forEach(transaction -> body.bytes(transaction.payload()));
     return new DataBatches.Cut(block.get(0).height(), Records.cut(FORMAT, body.toBytes()), true);
   }
 
   /** Takes the next part, and returns its block's transactions if the part completes them. */
-  public List<OrderedTransaction> add(long height, Bytes part) throws DecodeException {
+  List<OrderedTransaction> add(long height, Bytes part) throws DecodeException {
     Optional<Bytes> body = records.add(height, part);
     if (body.isEmpty()) {
       return List.of();

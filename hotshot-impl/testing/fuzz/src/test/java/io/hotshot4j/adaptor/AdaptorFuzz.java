@@ -1,12 +1,11 @@
-package io.hotshot4j.fuzz;
+package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.Position;
-import io.hotshot4j.adaptor.internal.OpaqueData;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.fuzz.Laws;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

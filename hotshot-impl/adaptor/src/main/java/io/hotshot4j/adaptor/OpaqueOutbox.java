@@ -1,4 +1,4 @@
-package io.hotshot4j.adaptor.internal;
+package io.hotshot4j.adaptor;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps transactions of any format until they are decided. Thread-safe. */
-public final class OpaqueOutbox implements AutoCloseable {
+final class OpaqueOutbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OpaqueOutbox.class);
   private static final int MAX_TRANSACTIONS = 20_000;
   private static final long MAX_BYTES = 64L << 20;
@@ -54,7 +54,7 @@ public final class OpaqueOutbox implements AutoCloseable {
    *
    * @throws IllegalArgumentException if those belong to another rollup
    */
-  public OpaqueOutbox(
+  OpaqueOutbox(
       Submitter hotshot,
       Hash genesis,
       long namespace,
@@ -70,8 +70,8 @@ public final class OpaqueOutbox implements AutoCloseable {
     recovered.forEach(this::put);
   }
 
-  /** Implements {@link io.hotshot4j.adaptor.Adaptor#submit}. */
-  public Hash add(Bytes payload) throws IOException {
+  /** Implements {@link Adaptor#submit}. */
+  Hash add(Bytes payload) throws IOException {
     int maxLength = hotshot.maxEnvelopeBytes();
     if (payload.length() > maxLength) {
       throw new IllegalArgumentException(
@@ -104,7 +104,7 @@ public final class OpaqueOutbox implements AutoCloseable {
    * Durably removes the transactions of these blocks. Call it before the rollup node stores a later
    * position: after a crash, nothing else would show that they were decided.
    */
-  public void decided(Range<OrderedTransaction> blocks) {
+  void decided(Range<OrderedTransaction> blocks) {
     synchronized (this) {
       blocks.transactions().forEach(transaction -> remove(transaction.hash()));
       courier.reached(blocks.until());
@@ -113,7 +113,7 @@ public final class OpaqueOutbox implements AutoCloseable {
   }
 
   /** Compacts the file, and submits again what has failed or takes too long. */
-  public void tick(boolean hasCaughtUp) {
+  void tick(boolean hasCaughtUp) {
     synchronized (this) {
       if (hasCaughtUp) {
         recovered.stream().filter(Entry::isWaiting).forEach(ready::add);
@@ -134,12 +134,12 @@ public final class OpaqueOutbox implements AutoCloseable {
   }
 
   /** Returns the number of transactions that are not known to be decided. */
-  public synchronized int size() {
+  synchronized int size() {
     return waiting.size();
   }
 
   /** Returns why HotShot does not take the transactions, or an empty string. */
-  public synchronized String problem() {
+  synchronized String problem() {
     return waiting.isEmpty() ? "" : courier.problem();
   }
 

@@ -1,4 +1,4 @@
-package io.hotshot4j.adaptor.internal;
+package io.hotshot4j.adaptor;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.client.HotShotClient;
@@ -7,7 +7,7 @@ import io.hotshot4j.light.NamespacedTransaction;
 import java.util.concurrent.CompletableFuture;
 
 /** The HotShot calls that an outbox makes. An envelope is an entry of the rollup's namespace. */
-public interface Submitter {
+interface Submitter {
   /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
   int MAX_BYTES = 512 << 10;
 

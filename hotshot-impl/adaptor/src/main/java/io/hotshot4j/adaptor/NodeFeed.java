@@ -1,7 +1,5 @@
-package io.hotshot4j.adaptor.internal;
+package io.hotshot4j.adaptor;
 
-import io.hotshot4j.adaptor.Position;
-import io.hotshot4j.adaptor.RollupNode;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.support.internal.rollup.Follower;
@@ -20,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives a {@link RollupNode} each block once. The node's own position is the only cursor. */
-public final class NodeFeed implements AutoCloseable {
+final class NodeFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeFeed.class);
 
   /** Without transactions the position must still move, or pruning would overtake it. */
@@ -55,7 +53,7 @@ public final class NodeFeed implements AutoCloseable {
    * @param positions gives this rollup's position at a height
    * @param onDecided sees blocks before the node does
    */
-  public NodeFeed(
+  NodeFeed(
       Namespace<OrderedTransaction> namespace,
       RollupNode node,
       Follower.NodeCall<Long> firstHeight,
@@ -71,7 +69,7 @@ public final class NodeFeed implements AutoCloseable {
   }
 
   /** Throws an {@link IllegalArgumentException} if a position belongs to another rollup. */
-  public static void requireOwn(Position position, Hash genesis, long namespace) {
+  static void requireOwn(Position position, Hash genesis, long namespace) {
     if (!position.genesis().equals(genesis) || position.namespace() != namespace) {
       throw new IllegalArgumentException(
           "the rollup node's state is from namespace %s of network %s, not namespace %s of %s: correct the settings, or start without state"
@@ -84,17 +82,17 @@ public final class NodeFeed implements AutoCloseable {
   }
 
   /** Returns the loop, which the caller starts. */
-  public Follower<OrderedTransaction> follower() {
+  Follower<OrderedTransaction> follower() {
     return follower;
   }
 
   /** Returns whether the node has reached the network's height since it last lost blocks. */
-  public boolean hasCaughtUp() {
+  boolean hasCaughtUp() {
     return caughtUp;
   }
 
   /** Returns why the node's state may be out of date, or an empty string. */
-  public String problem() {
+  String problem() {
     return isEarly() && follower.responding()
         ? "HotShot has not reached the rollup node's height " + follower.reached()
         : follower.problem(caughtUp);
