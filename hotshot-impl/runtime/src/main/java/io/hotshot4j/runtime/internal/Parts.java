@@ -68,6 +68,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -234,9 +235,17 @@ final class Parts {
       ReplicaLoop loop = base.loop;
       ApplicationLane application = applying.application;
       AvailabilityMode mode = applying.mode;
+      Snapshots snapshots = base.startup.snapshots();
+      LongSupplier retainedFrom = () -> retainedFrom(node, applying.applied.get(), snapshots);
       epochSwitch =
           new EpochSwitch(
-              node, loop, base.guard, applying.change, base.attestations, mode.inventory());
+              node,
+              loop,
+              base.guard,
+              applying.change,
+              base.attestations,
+              mode.inventory(),
+              retainedFrom);
       decisions =
           new Decisions(
               node,
@@ -246,7 +255,7 @@ final class Parts {
               applying.cursor,
               base.repairRequests,
               loop,
-              () -> keptFrom(node, applying.applied.get(), base.startup.snapshots()),
+              () -> keptFrom(node, retainedFrom.getAsLong(), snapshots),
               epochSwitch::onDurable);
       snapshotSync =
           new SnapshotSync(
@@ -286,13 +295,17 @@ final class Parts {
   }
 
   /** Returns the lowest height that the log must keep, for its retention, peers and application. */
-  private static long keptFrom(NodeContext node, BlockHeight applied, Snapshots snapshots) {
+  private static long keptFrom(NodeContext node, long retained, Snapshots snapshots) {
+    return Math.min(retained, Math.min(snapshots.neededFrom(), node.epochs().neededFrom()));
+  }
+
+  private static long retainedFrom(NodeContext node, BlockHeight applied, Snapshots snapshots) {
     long retained = snapshots.retainedFrom(applied);
     if (retained > 0) {
       Optional<BlockHeight> needed = node.components().application().oldestNeededBlock();
       retained = Math.min(retained, needed.orElse(applied).value());
     }
-    return Math.min(retained, Math.min(snapshots.neededFrom(), node.epochs().neededFrom()));
+    return retained;
   }
 
   private static List<Lane> preparingLanes(NodeContext node) {

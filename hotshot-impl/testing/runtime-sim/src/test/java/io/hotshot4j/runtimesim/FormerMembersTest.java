@@ -353,6 +353,29 @@ class FormerMembersTest {
     assertEquals(0, askers.get(1).receipts);
   }
 
+  /** Members that start from a snapshot report the blocks below it as pruned. */
+  @ParameterizedTest
+  @ValueSource(longs = {100, NodeOptions.RETAIN_ALL})
+  void blocksThatTheSuccessorsNeverHadAreServedUntilTheyExpire(long retained) {
+    network = new QuietNetwork(SEED, 8, 4, new Availability(1), 3);
+    network.options = network.options.withSnapshotEvery(8).withRetainedBlocks(retained);
+    for (int i = 0; i < 8; i++) {
+      network.machine(i).ledger = network.new SnapshotLedger();
+    }
+    found(8);
+    network.start(SUCCESSORS);
+    changeTo(SUCCESSORS);
+    assertFalse(storesAll(4));
+    if (retained != NodeOptions.RETAIN_ALL) {
+      assertMustStay("until they are outside its retention");
+      long end = network.node(0).epochs().latest().root().height().value();
+      while (network.node(0).status().appliedHeight().value() <= end + retained) {
+        network.decide(4);
+      }
+    }
+    dismiss(FOUNDERS);
+  }
+
   /** Takes the place of a node, and claims to store every payload. */
   private final class Liar implements InboundHandler, SimTransport.Outgoing {
     private final SimTransport transport;

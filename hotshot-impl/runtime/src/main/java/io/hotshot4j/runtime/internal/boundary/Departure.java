@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.boundary;
 
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Collects receipts from the current members for the payloads that a former member stores, whole or
  * as shares, up to the end of its last epoch. They are safe once members with more than a third of
  * the stake have them all, because one of those is neither faulty nor offline. Pruned blocks count
- * only towards a quorum, so a minority cannot discard what the others want to keep.
+ * only towards a quorum, so a minority cannot discard what the others want to keep. From version 3
+ * on, they must also be outside this node's retention, if it has one: a member that started from a
+ * snapshot never had them.
  *
  * <p>Receipts are not stored: after a restart the node asks again. On the replica thread unless
  * stated otherwise.
@@ -40,6 +44,9 @@ final class Departure {
   private final NodeContext node;
   private final ReplicaLoop loop;
   private final Inventory inventory;
+
+  /** The lowest height that the retention and the application require. */
+  private final LongSupplier retainedFrom;
 
   /** The epochs up to this one have been searched for this node's key. */
   private long searched;
@@ -60,9 +67,12 @@ final class Departure {
     /** It needs nothing from this node below this height. */
     long next = 1;
 
+    /** It has pruned blocks of this node below this height, unless that is 0. */
+    long prunedBelow;
+
     long stake;
     boolean hasAnswered;
-    boolean hasPruned;
+
     boolean skipping;
     long askNanos;
     final Backoff pauses = new Backoff(TICK_NANOS, LONGEST_PAUSE_NANOS);
@@ -72,7 +82,8 @@ final class Departure {
     }
   }
 
-  Departure(NodeContext node, ReplicaLoop loop, Inventory inventory) {
+  Departure(NodeContext node, ReplicaLoop loop, Inventory inventory, LongSupplier retainedFrom) {
+    this.retainedFrom = retainedFrom;
     this.node = node;
     this.loop = loop;
     this.inventory = inventory;
@@ -128,7 +139,7 @@ final class Departure {
       return;
     }
     long lastHeight = lastHeight(ended);
-    Optional<String> obstacle = evaluate(current.committee(), lastHeight);
+    Optional<String> obstacle = evaluate(current, lastHeight);
     State before = state;
     state = new State(current.epoch(), obstacle);
     if (obstacle.isEmpty()) {
@@ -150,11 +161,24 @@ final class Departure {
     loop.timers().set(now + TICK_NANOS, () -> tick(current, ended));
   }
 
-  private Optional<String> evaluate(Committee committee, long lastHeight) {
-    long storing = stake(each -> each.next > lastHeight && !each.hasPruned);
+  private Optional<String> evaluate(Membership current, long lastHeight) {
+    Committee committee = current.committee();
+    long floor =
+        current.hasSettlementTree()
+                && node.components().options().retainedBlocks() != NodeOptions.RETAIN_ALL
+            ? retainedFrom.getAsLong()
+            : Long.MAX_VALUE;
+    long storing = stake(each -> each.next > lastHeight && each.prunedBelow == 0);
     if (storing >= committee.oneHonest()
-        || stake(each -> each.next > lastHeight) >= committee.quorum()) {
+        || stake(each -> each.next > lastHeight && each.prunedBelow <= floor)
+            >= committee.quorum()) {
       return Optional.empty();
+    }
+    if (stake(each -> each.next > lastHeight) >= committee.quorum()) {
+      long lacking = successors.values().stream().mapToLong(it -> it.prunedBelow).max().orElse(0);
+      return Optional.of(
+          "current members lack the blocks below height %d, so it serves them until they are outside its retention, which now starts at height %d"
+              .formatted(lacking, floor));
     }
     List<Successor> behind =
         successors.values().stream().filter(each -> each.next <= lastHeight).toList();
@@ -217,7 +241,9 @@ final class Departure {
       return;
     }
     successor.hasAnswered = true;
-    successor.hasPruned |= receipt.keptFrom() > successor.next;
+    if (receipt.keptFrom() > successor.next) {
+      successor.prunedBelow = Math.min(receipt.keptFrom(), lastHeight(ended) + 1);
+    }
     advance(successor, receipt.until());
     skipAbsent(successor, lastHeight(ended));
   }

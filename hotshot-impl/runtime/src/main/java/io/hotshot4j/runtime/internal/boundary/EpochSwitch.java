@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -83,7 +84,8 @@ public final class EpochSwitch implements EpochSink {
       SafetyGuard guard,
       DueChange change,
       Attestations attestations,
-      Optional<Inventory> inventory) {
+      Optional<Inventory> inventory,
+      LongSupplier retainedFrom) {
     this.node = node;
     this.epochs = node.epochs();
     this.loop = loop;
@@ -91,7 +93,7 @@ public final class EpochSwitch implements EpochSink {
     this.change = change;
     this.founder = new Founder(node, guard, loop.timers());
     this.upToDate = new UpToDate(node, loop, change);
-    departure = inventory.map(stored -> new Departure(node, loop, stored));
+    departure = inventory.map(stored -> new Departure(node, loop, stored, retainedFrom));
     takeover = inventory.map(stored -> new Takeover(node, loop, stored, attestations));
     epochs.onEnd(end -> onEndAdded());
   }
