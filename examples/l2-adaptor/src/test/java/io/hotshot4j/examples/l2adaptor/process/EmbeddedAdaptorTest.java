@@ -9,6 +9,7 @@ import io.hotshot4j.adaptor.Adaptor;
 import io.hotshot4j.adaptor.Position;
 import io.hotshot4j.adaptor.RollupContract;
 import io.hotshot4j.adaptor.RollupNode;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.OrderedTransaction;
@@ -53,7 +54,7 @@ class EmbeddedAdaptorTest {
   @Test
   void anyBytesReachL1AndRebuildAnotherNode(@TempDir Path directory) throws Exception {
     assumeTrue(Programs.present(), Programs.MISSING);
-    try (HotshotNetwork hotshot = HotshotNetwork.single(directory);
+    try (HotshotNetwork hotshot = HotshotNetwork.single(directory, Availability.committee(1));
         Anvil l1 =
             Anvils.with("--slots-in-an-epoch", "1", "--block-time", "0.2", "--mixed-mining");
         L1Contracts contracts = Anvils.deployment(l1).contracts()) {

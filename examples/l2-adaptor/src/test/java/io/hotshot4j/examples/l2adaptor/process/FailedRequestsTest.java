@@ -4,6 +4,7 @@ import static io.hotshot4j.harness.RequestFailure.Kind.LOST;
 import static io.hotshot4j.harness.RequestFailure.Kind.LOST_THEN_OUTAGE;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
@@ -45,7 +46,7 @@ class FailedRequestsTest {
       check(l1, 1, "inbox", "deploy-inbox --genesis 0x" + "22".repeat(32));
       l1.call("evm_setAutomine", true);
       String rollup;
-      try (HotshotNetwork hotshot = HotshotNetwork.single(directory)) {
+      try (HotshotNetwork hotshot = HotshotNetwork.single(directory, Availability.ALL)) {
         rollup = checkWithNetwork(l1, hotshot);
       }
       check(l1, 1, "proposed", "operator --propose " + payer + " --rollup-address " + rollup);

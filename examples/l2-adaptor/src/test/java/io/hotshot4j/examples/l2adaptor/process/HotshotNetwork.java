@@ -3,6 +3,7 @@ package io.hotshot4j.examples.l2adaptor.process;
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.crypto.Ed25519;
@@ -50,15 +51,16 @@ final class HotshotNetwork implements AutoCloseable {
   }
 
   HotshotNetwork(Path directory, Access access) throws IOException {
-    this(directory, access, 4);
+    this(directory, access, 4, Availability.ALL);
   }
 
   /** Returns a network of one member, for tests in which HotShot only has to decide. */
-  static HotshotNetwork single(Path directory) throws IOException {
-    return new HotshotNetwork(directory, Access.OPEN, 1);
+  static HotshotNetwork single(Path directory, Availability availability) throws IOException {
+    return new HotshotNetwork(directory, Access.OPEN, 1, availability);
   }
 
-  private HotshotNetwork(Path directory, Access access, int members) throws IOException {
+  private HotshotNetwork(Path directory, Access access, int members, Availability availability)
+      throws IOException {
     this.members = members;
     this.access = access;
     this.directory = directory;
@@ -75,6 +77,7 @@ final class HotshotNetwork implements AutoCloseable {
             CdnServerOptions.of(0, members)
                 .withStartDelay(Duration.ZERO)
                 .withTiming(timing)
+                .withAvailability(availability)
                 .withApplicationGenesis(new MemberAddresses()),
             Ed25519.verifier());
     for (int i = 0; i < members; i++) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -72,7 +73,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Deploying, checking, upgrading and rebuilding rollups. Each test has its own namespace. */
+/**
+ * Deploying, checking, upgrading and rebuilding rollups, on a DA committee. Each test has its own
+ * namespace.
+ */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SetupTest {
@@ -107,7 +111,7 @@ class SetupTest {
   @BeforeAll
   void begin(@TempDir Path directory) throws IOException, InterruptedException {
     assumeTrue(Programs.present(), Programs.MISSING);
-    hotshot = closing(shared, HotshotNetwork.single(directory));
+    hotshot = closing(shared, HotshotNetwork.single(directory, Availability.committee(1)));
     client = closing(shared, HotShotClient.of(hotshot.genesis(), hotshot.addresses(0)));
     l1 = closing(shared, Anvils.chain());
   }
