@@ -41,7 +41,9 @@ class FullDemoTest {
       for (String step :
           List.of(
               "4 members run",
+              "block 250",
               "block 500",
+              "block 750",
               "has set the stakes",
               "posts commitments",
               "member-5 has joined",

@@ -48,7 +48,10 @@ public record StateBatches(
     Optional<Bytes> update =
         updates.towards(address.toString(), hasBatch || isOld(lightClient) ? height : 0);
     if (update.isPresent()) {
-      return Optional.of(batch(update.get(), hasBatch, address));
+      // With a DA committee, the state may be an earlier one, which the rollup contract would
+      // refuse.
+      boolean advances = hasBatch && new Batch(update.get(), false).stateHeight() > written;
+      return Optional.of(batch(update.get(), advances, address));
     }
     return hasBatch && Contract.number(lightClient.read("newest()", 4), 1) >= height
         ? Optional.of(new Batch(noState().call(SEQUENCE), false))
