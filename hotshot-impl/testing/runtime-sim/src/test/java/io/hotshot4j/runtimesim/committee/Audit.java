@@ -77,6 +77,10 @@ final class Audit {
         !hasRules || header.end().isEmpty() || header.payloadLength() == 0,
         "D2",
         () -> block + " ends an epoch and has a payload");
+    Violation.unless(
+        named.map(L1Position::next).orElse(0L) <= world.inbox.messages.size(),
+        "D2",
+        () -> block + " moves the L1 position past the last message");
     position = named;
 
     boolean beginsChange =

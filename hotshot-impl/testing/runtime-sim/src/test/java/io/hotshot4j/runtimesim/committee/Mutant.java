@@ -4,11 +4,13 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.settlement.Settlement;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Breaks one rule in every node, by altering the calls between the real parts. */
 enum Mutant {
@@ -36,15 +38,20 @@ enum Mutant {
           if (this == SIGNS_VOID_BLOCKS && method.equals("attach")) {
             arguments[1] = withoutVoidBlocks((HotShotNode) arguments[1]);
           } else if (this == VOTES_WITHOUT_ENTRY && method.equals("wrapApplication")) {
-            arguments[1] =
-                Alteration.of(
-                    (Application) arguments[1],
-                    (name, any) -> name.equals("needsPayload") ? false : null);
+            arguments[1] = Alteration.of((Application) arguments[1], Mutant::hidingEntries);
           } else if (this == IGNORES_RETENTION && method.equals("options")) {
             arguments[1] = ((NodeOptions) arguments[1]).withRetainedBlocks(1);
           }
           return null;
         });
+  }
+
+  /** Members notices if it is never asked, so it is asked about another header. */
+  private static @Nullable Object hidingEntries(String method, Object[] arguments) {
+    if (method.equals("needsPayload")) {
+      arguments[0] = BlockHeader.closing();
+    }
+    return null;
   }
 
   private static HotShotNode withoutVoidBlocks(HotShotNode real) {
