@@ -4,12 +4,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.support.internal.rollup.Courier;
 import java.util.concurrent.CompletableFuture;
 
 /** The HotShot calls that an outbox makes. An envelope is an entry of the rollup's namespace. */
 interface Submitter {
-  /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
-  int MAX_BYTES = 512 << 10;
 
   /** Submits an envelope without waiting for a node, so that several can share a request. */
   CompletableFuture<?> submitAsync(Bytes envelope);
@@ -22,9 +21,7 @@ interface Submitter {
 
   /** Returns the calls for a namespace of a client's network. */
   static Submitter of(HotShotClient client, long namespace) {
-    // A block's payload also holds the number of transactions and the length of each.
-    int room =
-        client.genesis().maxBlockBytes() - 2 * Integer.BYTES - NamespacedTransaction.PREFIX_LENGTH;
+
     return new Submitter() {
       @Override
       public CompletableFuture<?> submitAsync(Bytes envelope) {
@@ -38,7 +35,7 @@ interface Submitter {
 
       @Override
       public int maxEnvelopeBytes() {
-        return Math.min(MAX_BYTES, room);
+        return Math.min(Courier.MAX_ENVELOPE_BYTES, client.maxPayloadBytes());
       }
     };
   }

@@ -287,6 +287,12 @@ public final class HotShotClient implements AutoCloseable {
     return ask(Node::height);
   }
 
+  /** Returns the length of the largest payload that fits into a block. Nodes may accept less. */
+  public int maxPayloadBytes() {
+    // A block also holds the number of transactions and the length of each.
+    return genesis().maxBlockBytes() - 2 * Integer.BYTES - NamespacedTransaction.PREFIX_LENGTH;
+  }
+
   /**
    * Returns the verified block at a height, or throws a {@link ClientException} if no node has it.
    * With a DA committee, its header may describe transactions that do not count: see {@link
@@ -355,8 +361,7 @@ public final class HotShotClient implements AutoCloseable {
    * @param from the height of the first block: 0 for all blocks, or the cursor of an earlier stream
    */
   public L1MessageStream l1Messages(long from) {
-    return new L1MessageStream(
-        stream(L1Entry.NAMESPACE, from), new L1Sequence(from, network.hasDaCommittee()));
+    return new L1MessageStream(stream(L1Entry.NAMESPACE, from), from);
   }
 
   /** Asks one node after the other. */

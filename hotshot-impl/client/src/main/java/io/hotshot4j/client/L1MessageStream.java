@@ -22,9 +22,9 @@ public final class L1MessageStream implements AutoCloseable {
   private final L1Sequence sequence;
   private @Nullable ClientException broken;
 
-  L1MessageStream(NamespaceStream entries, L1Sequence sequence) {
+  L1MessageStream(NamespaceStream entries, long from) {
     this.entries = entries;
-    this.sequence = sequence;
+    this.sequence = new L1Sequence(from, entries.hasDaCommittee());
   }
 
   /**

@@ -148,6 +148,10 @@ public final class NamespaceStream implements AutoCloseable {
     return batch;
   }
 
+  boolean hasDaCommittee() {
+    return ring.inUse().settled().network().hasDaCommittee();
+  }
+
   private void fail(Node node, NodeFault fault) {
     if (fault.isUnreadable()) {
       unreadable = new ClientException(node.uri(), fault.reason(), fault);

@@ -37,6 +37,7 @@ import io.hotshot4j.settlement.internal.signing.SignatureExchange;
 import io.hotshot4j.settlement.internal.signing.SignatureFile;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.settlement.types.SettlementTree;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;

@@ -237,7 +237,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
         && host.format().announcesEntry(block.header())) {
       return CompletableFuture.failedStage(
           new IllegalStateException(
-              "the block's L1 entry would go unchecked: an application that wraps Members must forward needsPayload"));
+              "the block's L1 entry would go unchecked: a wrapper of the application does not forward its need for payloads"));
     }
     return validate(
         block, null, parentState, false, parent -> dispersed().validateHeader(block, parent));

@@ -51,7 +51,8 @@ class AnnouncedEntriesTest {
     node.restart(0);
     Exception failure =
         assertThrows(CompletionException.class, () -> acceptsHeader(position().announcingPrefix()));
-    assertTrue(failure.toString().contains("must forward needsPayload"), failure::toString);
+    assertTrue(
+        failure.toString().contains("does not forward its need for payloads"), failure::toString);
   }
 
   private static Transaction transaction(String text) {

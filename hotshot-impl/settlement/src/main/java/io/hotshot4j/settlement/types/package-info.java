@@ -1,4 +1,4 @@
-/** What members sign for contracts. These values are immutable, so any thread may use them. */
+/** What members sign for contracts. Any thread may use these types. */
 @NullMarked
 package io.hotshot4j.settlement.types;
 

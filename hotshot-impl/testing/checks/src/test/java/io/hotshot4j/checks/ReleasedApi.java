@@ -84,9 +84,15 @@ final class ReleasedApi {
             .compare(
                 new JApiCmpArchive(old, "released", "old"), new JApiCmpArchive(now, "now", "new"));
     classes.removeIf(type -> type.getFullyQualifiedName().equals(UNREACHABLE));
-    return classes.stream().allMatch(JApiClass::isBinaryCompatible)
+    List<String> broken =
+        classes.stream()
+            .filter(type -> !type.isBinaryCompatible())
+            .map(JApiClass::getFullyQualifiedName)
+            .toList();
+    // The report does not show every change that counts.
+    return broken.isEmpty()
         ? ""
-        : new StdoutOutputGenerator(options, classes).generate();
+        : broken + "\n" + new StdoutOutputGenerator(options, classes).generate();
   }
 
   /** A jar that is the same whenever it is made. */

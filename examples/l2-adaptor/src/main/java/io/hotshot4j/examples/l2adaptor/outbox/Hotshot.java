@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.support.internal.rollup.Courier;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -11,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
  * responds.
  */
 public interface Hotshot {
-  /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
-  int MAX_ENVELOPE_BYTES = 512 << 10;
+  /** The limit on an envelope, whatever the size of blocks. */
+  int MAX_ENVELOPE_BYTES = Courier.MAX_ENVELOPE_BYTES;
 
   /** Submits an envelope. */
   void submit(Bytes envelope);
@@ -32,9 +33,7 @@ public interface Hotshot {
 
   /** Returns the calls for a namespace of a client's network. */
   static Hotshot of(HotShotClient client, long namespace) {
-    // A block's payload also holds the number of transactions and the length of each.
-    int room =
-        client.genesis().maxBlockBytes() - 2 * Integer.BYTES - NamespacedTransaction.PREFIX_LENGTH;
+
     return new Hotshot() {
       @Override
       public void submit(Bytes envelope) {
@@ -53,7 +52,7 @@ public interface Hotshot {
 
       @Override
       public int maxEnvelopeBytes() {
-        return Math.min(MAX_ENVELOPE_BYTES, room);
+        return Math.min(MAX_ENVELOPE_BYTES, client.maxPayloadBytes());
       }
     };
   }

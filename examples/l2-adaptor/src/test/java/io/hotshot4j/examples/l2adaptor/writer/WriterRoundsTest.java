@@ -69,6 +69,7 @@ class WriterRoundsTest {
   private Runnable whileWaiting = () -> {};
   private long height = 1;
   private long newest;
+  private long signedUntil = Long.MAX_VALUE;
   private long nanos;
   private int blocksRead;
 
@@ -109,7 +110,9 @@ class WriterRoundsTest {
 
   private Optional<Bytes> update(String lightClient, long to) {
     AbiWriter state = new AbiWriter();
-    new FinalizedState(1, to, HASH, HASH, 0, 1, HASH).words().forEach(state::word);
+    new FinalizedState(1, Math.min(to, signedUntil), HASH, HASH, 0, 1, HASH)
+        .words()
+        .forEach(state::word);
     return Optional.of(state.call("update()")).filter(any -> to > newest);
   }
 
@@ -185,6 +188,14 @@ class WriterRoundsTest {
     whileWaiting = () -> {};
     nanos = 0;
     writer = writer(Duration.ZERO);
+  }
+
+  @Test
+  void aStateThatTheRollupHasPassedGoesOnlyToTheLightClient() throws Exception {
+    decideTransfer();
+    signedUntil = 1;
+    assertBatchesAfterRound(0);
+    assertEquals(1, writer.stateUpdates());
   }
 
   @Test

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.settlement.SettlementTree;
+import io.hotshot4j.settlement.types.SettlementTree;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.TreeCertificate;
 import java.io.IOException;

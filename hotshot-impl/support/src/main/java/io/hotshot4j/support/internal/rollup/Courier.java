@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * outbox's lock, which callers hold unless stated otherwise.
  */
 public final class Courier<F extends Courier.Parcel> {
+  /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
+  public static final int MAX_ENVELOPE_BYTES = 512 << 10;
+
   private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
 
   /** After this, HotShot is asked about an envelope. */
