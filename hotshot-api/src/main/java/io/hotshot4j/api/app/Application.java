@@ -220,7 +220,8 @@ public interface Application {
    * stage. That only withholds this member's vote: if the block is certified all the same, it is
    * passed to {@link #validate}, which must run to the end. Allow more time after {@linkplain
    * VoteContext#failedViews failed views}, so that slow honest blocks are decided. A verdict must
-   * be the one that {@link #validate} gives (A1). Not called if payloads are dispersed.
+   * be the one that {@link #validate} gives (A1). If payloads are dispersed, it is called only for
+   * those that the application {@linkplain DispersedApplication#needsPayload asks for}.
    */
   default CompletionStage<Verdict> validateForVote(ProposedBlock block, VoteContext vote) {
     return validate(block);

@@ -4,8 +4,10 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -38,8 +40,9 @@ public interface DispersedApplication extends Application {
    * #validateForVote}. Every member does that, so such blocks should be small and rare. A block
    * that is already certified still goes to {@link #validateHeader}, which must return the same
    * state. This must be a fast, pure function: it is called on any thread, with headers that nobody
-   * has validated. An exception counts as true. An application that wraps another must forward this
-   * call, which comes first for the genesis block.
+   * has validated. An exception counts as true. The first call is for the genesis block. Override
+   * {@link #validate} too. An application that wraps another must forward this call and {@code
+   * validateForVote}.
    */
   default boolean needsPayload(BlockHeader header) {
     return false;
@@ -55,7 +58,7 @@ public interface DispersedApplication extends Application {
   CompletionStage<Void> onDecideHeader(Block block, CommitProof proof);
 
   /**
-   * Returns the part of a payload that takes effect; by default, all of it. Payloads are not
+   * Returns the part of a payload that takes effect; by default, all of it. Most payloads are not
    * validated before they are decided, so a faulty leader can have one decided that {@code build}
    * would never produce. To ignore such a payload, return the empty payload: its transactions then
    * stay in the pools for a later block.
@@ -92,6 +95,12 @@ public interface DispersedApplication extends Application {
 
   @Override
   default CompletionStage<Verdict> validate(ProposedBlock block) {
+    BlockHeader header = block.block().header();
+    if (!header.vidCommitment().equals(Hash.ZERO) && needsPayload(header)) {
+      return CompletableFuture.failedStage(
+          new IllegalStateException(
+              "an application that asks for a payload must override validate to check it"));
+    }
     return validateHeader(block.block(), block.parentState());
   }
 

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -29,6 +30,7 @@ final class FakeNetwork implements Submitter {
   long prunedBelow;
   boolean refuses;
   boolean loses;
+  Set<Bytes> withoutStatus = Set.of();
   TransactionStatus status = TransactionStatus.UNKNOWN;
   private final Scheduler time;
 
@@ -100,6 +102,9 @@ final class FakeNetwork implements Submitter {
 
   @Override
   public TransactionStatus status(Bytes envelope) {
+    if (withoutStatus.contains(envelope)) {
+      throw new IllegalStateException("no status");
+    }
     return status;
   }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,20 @@ class SubmitTest {
       outbox.add(A);
       tick(outbox);
       assertEquals(0, outbox.size(), "HotShot remembers these bytes");
+    }
+  }
+
+  @Test
+  void aStatusThatAlwaysFailsDoesNotHoldUpOtherTransactions() throws Exception {
+    try (OpaqueOutbox outbox = open()) {
+      network.loses = true;
+      network.withoutStatus = Set.of(A);
+      outbox.add(A);
+      outbox.add(Bytes.ofUtf8("b"));
+      network.loses = false;
+      assertThrows(IllegalStateException.class, () -> tick(outbox));
+      outbox.tick(true);
+      assertEquals(List.of("b"), network.texts());
     }
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data availability side of a view, where payloads are dispersed: members of the data
  * availability committee vouch for the payload they store, and the others vote for a block only
- * with their share and a certificate of those.
+ * with their share and a certificate of those, or their own check under W2.
  */
 final class DataAvailability {
   private final ReplicaState state;

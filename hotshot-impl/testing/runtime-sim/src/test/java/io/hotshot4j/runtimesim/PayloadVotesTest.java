@@ -96,7 +96,7 @@ class PayloadVotesTest {
       if (commit(proposed.payload()).equals(proposed.block().header().payloadCommitment())) {
         accepted.add(new Choice(member, proposed.block().commitment()));
       }
-      return validate(proposed);
+      return validateHeader(proposed.block(), proposed.parentState());
     }
   }
 

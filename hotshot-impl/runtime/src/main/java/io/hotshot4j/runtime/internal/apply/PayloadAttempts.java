@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines whether this leader's next block may have transactions, if payloads are dispersed.
  *
- * <p>A block with transactions needs a quorum of the DA committee, and an empty one does not. After
- * its block with transactions has failed, a leader therefore <em>pauses</em>: it proposes empty
- * blocks until one of them is decided. Only its own views count, so other leaders cannot start a
- * pause by failing.
+ * <p>A block with transactions usually needs a quorum of the DA committee, and an empty one does
+ * not. After its block with transactions has failed, a leader therefore <em>pauses</em>: it
+ * proposes empty blocks until one of them is decided. Only its own views count, so other leaders
+ * cannot start a pause by failing.
  *
  * <p>The payload may also have failed because it needs a longer timeout, and quick empty blocks
  * keep the timeout short. So the 4th, 16th, 64th... pause in a row begins only after an attempt has

@@ -221,7 +221,7 @@ public class Custody {
   /**
    * Returns the evidence of a stored block as messages.
    *
-   * @throws UncheckedIOException if it cannot be decoded
+   * @throws java.io.UncheckedIOException if it cannot be decoded
    */
   public static List<VidShare> evidence(BlockRecord stored) {
     Block block = stored.block();

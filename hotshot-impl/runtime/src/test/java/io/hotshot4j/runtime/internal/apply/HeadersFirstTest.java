@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
@@ -17,6 +18,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.lane.Lane;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,10 +61,7 @@ class HeadersFirstTest {
             0,
             Hash.ZERO,
             Bytes.EMPTY);
-    Block block =
-        new Block(
-            new Leaf(new View(1), Epoch.FIRST, new BlockHeight(1), Hash.ZERO, header.commitment()),
-            header);
+    Block block = first(header);
     StateRef parent = StateRef.of(Hash.ZERO);
     VoteContext vote = recording(VoteContext.class);
 
@@ -74,5 +73,33 @@ class HeadersFirstTest {
     execution.validateForVote(block, payload, parent, vote);
     execution.validate(block, Payload.EMPTY, parent);
     assertEquals(List.of("validateForVote", "validateHeader"), calls);
+  }
+
+  @Test
+  void aNeededPayloadIsNeverValidatedByItsHeaderAlone() {
+    DispersedApplication forgetful =
+        (DispersedApplication)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {DispersedApplication.class},
+                (proxy, method, arguments) ->
+                    method.getName().equals("needsPayload")
+                        ? true
+                        : InvocationHandler.invokeDefault(proxy, method, arguments));
+    BlockHeader header =
+        new BlockHeader(Hash.ZERO, 9, 1, Payload.EMPTY.merkleRoot(), 0, Hash.ZERO, Bytes.EMPTY);
+    ProposedBlock proposed =
+        new ProposedBlock(first(header), Payload.EMPTY, StateRef.of(Hash.ZERO));
+    assertTrue(
+        forgetful
+            .validateForVote(proposed, recording(VoteContext.class))
+            .toCompletableFuture()
+            .isCompletedExceptionally());
+  }
+
+  private static Block first(BlockHeader header) {
+    return new Block(
+        new Leaf(new View(1), Epoch.FIRST, new BlockHeight(1), Hash.ZERO, header.commitment()),
+        header);
   }
 }

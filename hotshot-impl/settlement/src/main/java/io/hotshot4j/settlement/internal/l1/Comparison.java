@@ -43,7 +43,7 @@ public record Comparison(
     return new Comparison(
         chain.genesis(),
         chain.decidedHeight().getAsLong(),
-        chain.blocks(),
+        chain.allBlocks(),
         chain.roots(),
         known,
         nowMillis);

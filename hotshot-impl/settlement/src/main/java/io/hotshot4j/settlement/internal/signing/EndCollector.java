@@ -246,8 +246,12 @@ final class EndCollector {
     }
   }
 
+  /**
+   * With a settlement tree, clients trust this node's signature, so former keys must not obtain it.
+   */
   private boolean isCredible(StateCertificate certificate) {
-    return certificate.hasHonestSigner() || certificate.isSignedBy(key.address());
+    return (chain.tree().isPresent() ? certificate.isComplete() : certificate.hasHonestSigner())
+        || certificate.isSignedBy(key.address());
   }
 
   private void open(Epoch end, StateCertificate certificate) {

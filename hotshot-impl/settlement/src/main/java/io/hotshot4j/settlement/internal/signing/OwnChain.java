@@ -55,6 +55,11 @@ public record OwnChain(
         Optional.of(own));
   }
 
+  /** Like {@link #blocks}, but with those below the settlement tree. */
+  public LongFunction<Optional<Block>> allBlocks() {
+    return tree.isPresent() ? tree.get().log::block : blocks;
+  }
+
   /** Returns the hash of the genesis. */
   public Hash genesis() {
     return epochs.latest().genesis().hash();

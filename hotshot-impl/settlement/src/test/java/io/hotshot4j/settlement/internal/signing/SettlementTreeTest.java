@@ -13,8 +13,13 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.settlement.internal.l1.Comparison;
+import io.hotshot4j.settlement.internal.l1.KnownLightClients;
 import io.hotshot4j.settlement.internal.signing.TreeNetwork.Site;
 import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.TreeCertificate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -172,6 +177,33 @@ class SettlementTreeTest {
     EndCollector.End end = own.ends.orElseThrow().signatures(Epoch.FIRST).orElseThrow();
     assertTrue(end.isComplete());
     assertEquals(network.root(0, 11), end.state().blocks());
+  }
+
+  @Test
+  void formerKeysDoNotMakeANewcomerSignARoot(@TempDir Path directory) throws IOException {
+    network.growTo(7);
+    Site newcomer = network.sites.get(4);
+    newcomer.skipTo(14);
+    newcomer.collectEnds(directory.resolve("ends"));
+    Hash forged =
+        FinalizedState.at(
+                network.blocks.get(11), Hash.ZERO, own.chain.committee(new Epoch(2)).hash())
+            .signingHash(own.chain.genesis());
+    List<EthereumSignature> half =
+        SampleChain.keys(0, 2).stream()
+            .map(key -> EthereumKey.ofMember(key::deriveSecret).sign(forged))
+            .toList();
+    own.send(newcomer.id, new Message.SignedState(Epoch.FIRST, Hash.ZERO, half));
+    network.tick(2);
+    assertEquals(Optional.empty(), newcomer.ends.orElseThrow().signatures(Epoch.FIRST));
+  }
+
+  @Test
+  void aStateBelowTheTreeIsStillComparedWithTheLog() {
+    own.skipTo(7);
+    assertEquals(
+        Optional.of(network.blocks.get(3)),
+        Comparison.of(own.chain, new KnownLightClients(), 0).blocks().apply(3));
   }
 
   @Test

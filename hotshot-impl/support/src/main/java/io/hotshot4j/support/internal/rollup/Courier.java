@@ -171,6 +171,10 @@ public final class Courier<F extends Courier.Parcel> {
     Wave<F> again = new Wave<>();
     try {
       for (F flight : overdue()) {
+        // One by one, so that an envelope whose status always fails does not stay first.
+        synchronized (lock) {
+          flights.replace(flight, now());
+        }
         Optional<Long> height = source.decidedAt(flight.envelope());
         if (height.isPresent()) {
           decided(flight, height.get());
@@ -188,16 +192,12 @@ public final class Courier<F extends Courier.Parcel> {
   private List<F> overdue() {
     synchronized (lock) {
       long now = now();
-      List<F> overdue =
-          flights.entrySet().stream()
-              .filter(
-                  it -> now - it.getValue() >= PATIENCE_NANOS && !it.getKey().pending().isEmpty())
-              .sorted(Comparator.comparingLong(it -> it.getValue() - now))
-              .limit(MAX_QUESTIONS)
-              .map(Map.Entry::getKey)
-              .toList();
-      overdue.forEach(flight -> flights.put(flight, now));
-      return overdue;
+      return flights.entrySet().stream()
+          .filter(it -> now - it.getValue() >= PATIENCE_NANOS && !it.getKey().pending().isEmpty())
+          .sorted(Comparator.comparingLong(it -> it.getValue() - now))
+          .limit(MAX_QUESTIONS)
+          .map(Map.Entry::getKey)
+          .toList();
     }
   }
 
