@@ -140,7 +140,7 @@
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-adaptor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-vid</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-common</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-rollup-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-contracts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-l2-adaptor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-sequencer</artifactId><version>${project.version}</version></dependency>
@@ -168,6 +168,8 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <!-- Jetty's websocket jars ask for 2.1.0 and 2.1.1. -->
+      <dependency><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId><version>2.1.1</version></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -16,19 +16,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <!-- Jetty's websocket jars ask for 2.1.0 and 2.1.1. -->
-      <dependency>
-        <groupId>jakarta.annotation</groupId>
-        <artifactId>jakarta.annotation-api</artifactId>
-        <version>2.1.1</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <modules>
-    <module>common</module>
     <module>contracts</module>
     <module>evm-node</module>
     <module>hello-consensus</module>

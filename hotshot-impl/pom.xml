@@ -26,6 +26,7 @@
     <module>node</module>
     <module>query</module>
     <module>rollup</module>
+    <module>server</module>
     <module>adaptor</module>
     <module>runtime</module>
     <module>settlement</module>

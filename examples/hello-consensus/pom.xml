@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-rollup-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
     </dependency>
     <!-- The remaining dependencies are for the guides; the greeting example does not need them. -->

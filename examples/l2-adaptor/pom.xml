@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-common</artifactId>
+      <artifactId>hotshot-rollup-server</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>

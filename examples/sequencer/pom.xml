@@ -34,7 +34,7 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-common</artifactId>
+      <artifactId>hotshot-rollup-server</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -4,7 +4,7 @@
   <!-- Until a program opens its log. Standard output belongs to what it prints as its result. -->
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder class="io.hotshot4j.examples.common.log.TextLines"/>
+    <encoder class="io.hotshot4j.server.internal.log.TextLines"/>
   </appender>
   <root level="warn">
     <appender-ref ref="stderr"/>

@@ -2,8 +2,6 @@ package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.examples.common.seats.TableSettings;
-import io.hotshot4j.examples.common.seats.TableUrls;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
@@ -19,6 +17,8 @@ import io.hotshot4j.examples.l2adaptor.writer.RollupPhases;
 import io.hotshot4j.examples.l2adaptor.writer.RollupReader;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.server.internal.seats.TableSettings;
+import io.hotshot4j.server.internal.seats.TableUrls;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClientCalls;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;

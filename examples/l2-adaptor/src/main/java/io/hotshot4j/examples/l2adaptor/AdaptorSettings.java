@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.server.internal.http.TrustedProxies;
+import io.hotshot4j.server.internal.seats.TableSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.l1.WriterSettings;

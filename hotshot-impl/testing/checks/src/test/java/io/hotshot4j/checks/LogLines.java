@@ -26,7 +26,7 @@ final class LogLines {
           "hotshot-impl/transport/tcp",
           "hotshot-impl/query",
           "hotshot-impl/engine-api",
-          "examples/common",
+          "hotshot-impl/server",
           "examples/sequencer",
           "examples/l2-adaptor");
 

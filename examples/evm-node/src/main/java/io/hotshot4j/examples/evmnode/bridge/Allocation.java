@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.file.FileFaults;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.file.FileFaults;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.RlpWriter;
 import io.hotshot4j.support.internal.json.Json;

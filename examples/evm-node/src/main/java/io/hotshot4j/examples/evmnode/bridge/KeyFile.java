@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Passwords;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Passwords;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.nio.file.Path;
 

@@ -2,10 +2,10 @@ package io.hotshot4j.examples.evmnode.bridge;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Progress;
 import io.hotshot4j.examples.evmnode.settlement.NodeApi;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.Progress;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.L1Client;

@@ -1,7 +1,5 @@
 package io.hotshot4j.examples.evmnode.cli;
 
-import io.hotshot4j.examples.common.cli.Program;
-import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.evmnode.demo.BridgeDemo;
 import io.hotshot4j.examples.evmnode.demo.Chain;
@@ -10,6 +8,8 @@ import io.hotshot4j.examples.evmnode.demo.Workspace;
 import io.hotshot4j.examples.sequencer.cli.DemoOptions;
 import io.hotshot4j.examples.sequencer.cli.DemoSteps;
 import io.hotshot4j.examples.sequencer.demo.Demo;
+import io.hotshot4j.server.internal.cli.Program;
+import io.hotshot4j.server.internal.cli.Programs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,5 @@
 package io.hotshot4j.examples.evmnode.cli;
 
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Program;
-import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.evmnode.demo.Chain;
 import io.hotshot4j.examples.evmnode.demo.Clients;
 import io.hotshot4j.examples.evmnode.demo.EthereumJs;
@@ -18,6 +13,11 @@ import io.hotshot4j.examples.evmnode.drill.Measurement;
 import io.hotshot4j.examples.sequencer.cli.DemoSteps;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.Program;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.file.Directories;
+import io.hotshot4j.server.internal.file.FileFaults;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

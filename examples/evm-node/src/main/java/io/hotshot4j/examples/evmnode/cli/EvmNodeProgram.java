@@ -2,7 +2,6 @@ package io.hotshot4j.examples.evmnode.cli;
 
 import com.google.common.collect.ImmutableMap;
 import io.hotshot4j.engine.EngineClient;
-import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.evmnode.bridge.DepositProgram;
 import io.hotshot4j.examples.evmnode.bridge.WithdrawProgram;
 import io.hotshot4j.examples.evmnode.node.EngineExecution;
@@ -12,6 +11,7 @@ import io.hotshot4j.examples.sequencer.cli.MemberKey;
 import io.hotshot4j.examples.sequencer.cli.NodeProgram;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.server.internal.cli.Programs;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

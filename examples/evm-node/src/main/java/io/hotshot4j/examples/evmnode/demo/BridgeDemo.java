@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.evmnode.demo;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.evmnode.bridge.Ether;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
+import io.hotshot4j.server.internal.cli.L1Arguments;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;

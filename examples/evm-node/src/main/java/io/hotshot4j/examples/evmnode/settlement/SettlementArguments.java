@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.GasArguments;
-import io.hotshot4j.examples.common.cli.L1Arguments;
-import io.hotshot4j.examples.common.seats.ReachArgument;
-import io.hotshot4j.examples.common.seats.TableSettings;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.GasArguments;
+import io.hotshot4j.server.internal.cli.L1Arguments;
+import io.hotshot4j.server.internal.seats.ReachArgument;
+import io.hotshot4j.server.internal.seats.TableSettings;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;

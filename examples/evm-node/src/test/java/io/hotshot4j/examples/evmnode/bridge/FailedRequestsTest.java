@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.common.cli.L1Arguments;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
@@ -14,6 +13,7 @@ import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.PaysOnce;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.server.internal.cli.L1Arguments;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;

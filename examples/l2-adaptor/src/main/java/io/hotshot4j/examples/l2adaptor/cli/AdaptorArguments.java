@@ -1,16 +1,16 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.GasArguments;
-import io.hotshot4j.examples.common.cli.Passwords;
-import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.ServiceArguments;
-import io.hotshot4j.examples.common.cli.Storage;
-import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.common.seats.ReachArgument;
 import io.hotshot4j.examples.sequencer.cli.NodeConverters;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.GasArguments;
+import io.hotshot4j.server.internal.cli.Passwords;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.cli.ServiceArguments;
+import io.hotshot4j.server.internal.cli.Storage;
+import io.hotshot4j.server.internal.http.TrustedProxies;
+import io.hotshot4j.server.internal.seats.ReachArgument;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.server.internal.cli.Converters;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import picocli.CommandLine.Option;
 

@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import io.hotshot4j.examples.common.cli.LogLevel;
-import io.hotshot4j.examples.common.cli.Program;
-import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.l2adaptor.demo.FullDemo;
 import io.hotshot4j.examples.sequencer.cli.DemoOptions;
 import io.hotshot4j.examples.sequencer.cli.DemoSteps;
+import io.hotshot4j.server.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.cli.Program;
+import io.hotshot4j.server.internal.cli.Programs;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

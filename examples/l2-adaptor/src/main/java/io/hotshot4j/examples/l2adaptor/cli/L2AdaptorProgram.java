@@ -1,15 +1,15 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.L1Arguments;
-import io.hotshot4j.examples.common.cli.Program;
-import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.ServiceArguments;
-import io.hotshot4j.examples.common.cli.Subcommand;
-import io.hotshot4j.examples.common.seats.TableSettings;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.L1Arguments;
+import io.hotshot4j.server.internal.cli.Program;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.cli.ServiceArguments;
+import io.hotshot4j.server.internal.cli.Subcommand;
+import io.hotshot4j.server.internal.seats.TableSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.l1.WriterSettings;

@@ -2,10 +2,10 @@ package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
 import io.hotshot4j.examples.sequencer.cli.NodeConverters;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.server.internal.cli.Converters;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.L1Arguments;
-import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.writer.OperatorRole;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.L1Arguments;
+import io.hotshot4j.server.internal.cli.Subcommand;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.l1.L1Client;

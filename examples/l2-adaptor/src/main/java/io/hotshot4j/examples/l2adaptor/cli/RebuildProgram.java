@@ -1,15 +1,15 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.L1Arguments;
-import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.ChainBuilder;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.L1Arguments;
+import io.hotshot4j.server.internal.cli.Subcommand;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;

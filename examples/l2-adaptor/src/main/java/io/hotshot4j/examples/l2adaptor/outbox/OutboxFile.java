@@ -3,7 +3,7 @@ package io.hotshot4j.examples.l2adaptor.outbox;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.server.internal.file.Directories;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import io.hotshot4j.support.internal.rollup.OutboxLog;
 import io.hotshot4j.support.internal.text.Problems;

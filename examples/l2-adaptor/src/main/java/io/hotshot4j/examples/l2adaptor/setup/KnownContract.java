@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.setup;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
+import io.hotshot4j.server.internal.file.Directories;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.http.Rpc;
 import io.hotshot4j.support.internal.http.RpcException;

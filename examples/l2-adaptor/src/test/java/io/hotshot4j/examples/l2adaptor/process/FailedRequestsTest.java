@@ -5,12 +5,12 @@ import static io.hotshot4j.harness.RequestFailure.Kind.LOST_THEN_OUTAGE;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Availability;
-import io.hotshot4j.examples.common.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.PaysOnce;
+import io.hotshot4j.server.internal.cli.Subcommand;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.l1.L1Client;
 import io.hotshot4j.support.internal.l1.Payer;

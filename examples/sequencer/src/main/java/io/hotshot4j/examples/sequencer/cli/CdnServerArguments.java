@@ -2,9 +2,9 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.ServiceArguments;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.PoolLimits;
-import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.sequencer.node.AcceptedDamage;
 import io.hotshot4j.examples.sequencer.node.AcceptedLog;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.server.internal.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

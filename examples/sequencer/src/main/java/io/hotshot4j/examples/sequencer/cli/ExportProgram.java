@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.OutputStream;

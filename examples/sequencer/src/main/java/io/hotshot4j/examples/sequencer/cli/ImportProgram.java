@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.InputStream;

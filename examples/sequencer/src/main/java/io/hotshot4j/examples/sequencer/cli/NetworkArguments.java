@@ -2,11 +2,11 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Secret;
-import io.hotshot4j.examples.common.cli.Sources;
 import io.hotshot4j.examples.sequencer.node.NetworkSettings;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.Secret;
+import io.hotshot4j.server.internal.cli.Sources;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.nats.NatsOptions;
 import io.hotshot4j.transport.tcp.PeerAddress;

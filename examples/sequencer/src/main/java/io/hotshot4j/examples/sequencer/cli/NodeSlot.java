@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.file.Directories;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.cdn.CdnAddress;

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.text.TimeLeft;
 import io.hotshot4j.node.chain.Progress;
+import io.hotshot4j.server.internal.text.TimeLeft;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -1,15 +1,15 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.examples.common.cli.AccessArguments;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.ServiceArguments;
-import io.hotshot4j.examples.common.cli.Storage;
-import io.hotshot4j.examples.common.http.PageOrigins;
-import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.query.Retention;
+import io.hotshot4j.server.internal.cli.AccessArguments;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.cli.ServiceArguments;
+import io.hotshot4j.server.internal.cli.Storage;
+import io.hotshot4j.server.internal.http.PageOrigins;
+import io.hotshot4j.server.internal.http.TrustedProxies;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import com.google.common.base.Throwables;
 import io.hotshot4j.api.StartMode;
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Sources;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.cli.Sources;
 import io.hotshot4j.transport.cdn.CdnRefusedException;
 import java.io.IOException;
 import java.net.URI;

@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Passwords;
-import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Subcommand;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.Passwords;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.cli.Subcommand;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.l1.L1Client;

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.settlement.StakeTerms;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.settlement.StakeTable;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,9 +1,5 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.LogLevel;
-import io.hotshot4j.examples.common.cli.Program;
-import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.node.NodeException;
@@ -11,6 +7,10 @@ import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.cli.Program;
+import io.hotshot4j.server.internal.cli.Programs;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.server.internal.cli.Programs;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;

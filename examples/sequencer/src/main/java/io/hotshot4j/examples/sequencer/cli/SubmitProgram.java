@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeFile;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

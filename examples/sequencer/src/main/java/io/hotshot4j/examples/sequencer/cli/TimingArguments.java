@@ -2,11 +2,11 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.sequencer.node.SpacedTiming;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.demo;
 
-import io.hotshot4j.examples.common.http.PortFault;
+import io.hotshot4j.server.internal.http.PortFault;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.Optional;

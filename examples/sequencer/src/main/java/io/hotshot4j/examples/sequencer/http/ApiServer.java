@@ -1,14 +1,14 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.http.ApiSettings;
-import io.hotshot4j.examples.common.http.Guards;
-import io.hotshot4j.examples.common.http.HttpBounds;
-import io.hotshot4j.examples.common.http.PortFault;
-import io.hotshot4j.examples.common.http.Quota;
-import io.hotshot4j.examples.common.http.ReaderTimeout;
-import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.http.ApiSettings;
+import io.hotshot4j.server.internal.http.Guards;
+import io.hotshot4j.server.internal.http.HttpBounds;
+import io.hotshot4j.server.internal.http.PortFault;
+import io.hotshot4j.server.internal.http.Quota;
+import io.hotshot4j.server.internal.http.ReaderTimeout;
+import io.hotshot4j.server.internal.http.Throttle;
 import io.javalin.Javalin;
 import io.javalin.http.HandlerType;
 import io.javalin.router.Endpoint;

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.examples.common.http.Json;
-import io.hotshot4j.examples.common.http.Throttle;
+import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Throttle;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;

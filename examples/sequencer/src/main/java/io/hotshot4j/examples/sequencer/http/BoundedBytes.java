@@ -2,8 +2,8 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.server.internal.http.ApiError;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 

@@ -1,14 +1,14 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.http.Json;
-import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.examples.sequencer.http.EspressoShapes.CommonAnswer;
 import io.hotshot4j.examples.sequencer.http.EspressoShapes.ExplorerAnswer;
 import io.hotshot4j.examples.sequencer.http.EspressoShapes.NamespaceAnswer;
 import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Throttle;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;

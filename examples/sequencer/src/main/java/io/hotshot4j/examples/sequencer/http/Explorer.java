@@ -2,12 +2,12 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.http.ApiError;
-import io.hotshot4j.examples.common.http.Json;
-import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.query.LatestReader;
 import io.hotshot4j.query.Totals;
 import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Throttle;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.server.internal.http.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.server.internal.http.ApiError;
 import io.javalin.http.Context;
 import org.jspecify.annotations.Nullable;
 

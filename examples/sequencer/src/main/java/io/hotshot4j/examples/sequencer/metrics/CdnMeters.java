@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.sequencer.metrics;
 
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.examples.common.http.Errors;
-import io.hotshot4j.examples.common.http.HttpBounds;
-import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.server.internal.http.Errors;
+import io.hotshot4j.server.internal.http.HttpBounds;
+import io.hotshot4j.server.internal.http.TrustedProxies;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerStatus;
 import io.javalin.Javalin;

@@ -1,12 +1,12 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.PoolLimits;
-import io.hotshot4j.examples.common.log.LogOutput;
 import io.hotshot4j.examples.sequencer.http.ApiServer;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.lifecycle.Resources;

@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.cli.LogLevel;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.server.internal.cli.LogLevel;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.server.internal.cli.ServiceArguments;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,5 +1,0 @@
-/** Tests of the log. */
-@NullMarked
-package io.hotshot4j.examples.common.log;
-
-import org.jspecify.annotations.NullMarked;

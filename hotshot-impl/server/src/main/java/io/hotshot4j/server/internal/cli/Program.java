@@ -1,0 +1,36 @@
+package io.hotshot4j.server.internal.cli;
+
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The base class of commands. It adds {@code --help} and {@code --version}. */
+@Command(mixinStandardHelpOptions = true, versionProvider = Version.class)
+public abstract class Program implements Callable<Integer> {
+  @Spec private @Nullable CommandSpec spec;
+
+  /** Returns the command line that runs this program. */
+  protected final CommandLine program() {
+    return Objects.requireNonNull(spec).commandLine();
+  }
+
+  /** Prints a result to standard output. */
+  protected final void say(String line) {
+    print(program().getOut(), line);
+  }
+
+  /** Prints to standard error, so that scripts that read the results do not see it. */
+  protected final void tell(String line) {
+    print(program().getErr(), line);
+  }
+
+  private static void print(PrintWriter writer, String line) {
+    writer.println(line);
+    writer.flush();
+  }
+}

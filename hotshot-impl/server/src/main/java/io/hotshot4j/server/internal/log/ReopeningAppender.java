@@ -1,0 +1,54 @@
+package io.hotshot4j.server.internal.log;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.rolling.RollingFileAppender;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
+
+/** Writes to a log file that another program may move away. */
+final class ReopeningAppender extends RollingFileAppender<ILoggingEvent> {
+  private volatile boolean followsName;
+
+  /** The identity of the open file. */
+  private volatile Optional<Object> opened = Optional.empty();
+
+  /** From now on, checks before each line whether the file has been moved. */
+  void followName() {
+    followsName = true;
+  }
+
+  /** Opens the file of the configured name. If that fails, the previous file stays in use. */
+  void reopen() throws IOException {
+    openFile(getFile());
+  }
+
+  @Override
+  public void openFile(String name) throws IOException {
+    super.openFile(name);
+    opened = named();
+  }
+
+  @Override
+  protected void subAppend(ILoggingEvent event) {
+    if (followsName && !opened.equals(named())) {
+      try {
+        reopen();
+      } catch (IOException e) {
+        // The line goes to the previous file, and the next line tries again.
+      }
+    }
+    super.subAppend(event);
+  }
+
+  private Optional<Object> named() {
+    try {
+      return Optional.ofNullable(
+          Files.readAttributes(Path.of(getFile()), BasicFileAttributes.class).fileKey());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Log destinations and formats. */
+@NullMarked
+package io.hotshot4j.server.internal.log;
+
+import org.jspecify.annotations.NullMarked;

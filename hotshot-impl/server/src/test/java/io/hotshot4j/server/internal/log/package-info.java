@@ -1,0 +1,5 @@
+/** Tests of the log. */
+@NullMarked
+package io.hotshot4j.server.internal.log;
+
+import org.jspecify.annotations.NullMarked;
