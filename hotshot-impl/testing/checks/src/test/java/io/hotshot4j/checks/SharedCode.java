@@ -24,7 +24,7 @@ enum SharedCode {
       "DirectoryLock, which a second attempt in the same JVM does not release",
       "\\bFileLock\\b|(?s)\\bFileChannel\\b.*\\.(tryLock|lock)\\(\\s*(\\d|\\)\\s*[=!]=)"
           + "|[cC]hannel\\w*(\\(\\))?\\s*\\.(tryLock|lock)\\(",
-      Map.of("examples/contracts/Packages.java", "it waits for another build's installation")),
+      Map.of()),
   DECODE(
       "UserText, which reports the line of an invalid byte",
       "\\bCharsetDecoder\\b|\\.newDecoder\\(|\\bUTF_16",

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.contracts;
+package io.hotshot4j.support.internal.file;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,26 +12,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The packages of the lock file next to {@code owner}, installed into a directory by npm. */
-record Packages(Path directory, Path npm, Class<?> owner) {
+public record NpmPackages(Path directory, Path npm, Class<?> owner) {
   private static final String LOCK = "package-lock.json";
 
-  /** The packages of this module. */
-  Packages(Path directory, Path npm) {
-    this(directory, npm, Packages.class);
-  }
-
-  /** Where they are. */
-  Path modules() {
+  /** Returns the directory of the installed packages. */
+  public Path modules() {
     return directory.resolve("node_modules");
   }
 
   /**
    * Installs them unless that was done before, by whatever process.
    *
-   * @param all with compiler and test runner
+   * @param all whether to include the development dependencies
    */
-  void install(boolean all) throws IOException, InterruptedException {
-    synchronized (Packages.class) {
+  public void install(boolean all) throws IOException, InterruptedException {
+    synchronized (NpmPackages.class) {
       if (!Files.isDirectory(directory)) {
         Files.createDirectories(directory);
       }
