@@ -17,7 +17,8 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
-      io.hotshot4j.settlement;
+      io.hotshot4j.settlement,
+      io.hotshot4j.state;
   exports io.hotshot4j.support.internal.file to
       io.hotshot4j.adaptor,
       io.hotshot4j.crypto,

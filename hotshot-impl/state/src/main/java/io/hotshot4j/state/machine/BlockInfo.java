@@ -22,7 +22,8 @@ public interface BlockInfo {
 
   /**
    * Returns the key that has signed the request with this transaction. Unless a client has signed
-   * it itself, this is the key of the node that it was submitted to.
+   * it itself, this is the key of the node that it was submitted to. For an Ethereum account, it
+   * has the 20 bytes of the address.
    *
    * @throws IllegalStateException in a hook, a migration or a message from L1
    */

@@ -4,9 +4,12 @@ import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +45,19 @@ public final class Request {
             .join());
   }
 
+  /**
+   * Signs a request as an Ethereum wallet does, with EIP-712. It needs state rules version 3. The
+   * other arguments are those of {@link #sign}.
+   *
+   * @param secret the 32 bytes of the account's private key
+   */
+  public static Request signEthereum(
+      Genesis network, Bytes secret, long sequence, Instant expiry, String call) {
+    return new Request(
+        EthereumForm.sign(
+            network.hash(), EthereumKey.of(secret), sequence, expiry.toEpochMilli(), call));
+  }
+
   /** Decodes the result of {@link #encoded}. The signature is checked when it is submitted. */
   public static Request decode(Bytes encoded) throws DecodeException {
     Envelope envelope = Envelope.decode(Transaction.of(encoded));
@@ -57,7 +73,12 @@ public final class Request {
     return envelope.encoded().bytes();
   }
 
-  /** Returns the key that claims to have signed the request. */
+  /** Returns the hash of everything but the signature. Each id runs at most once. */
+  public Hash id() {
+    return envelope.id();
+  }
+
+  /** Returns the key, or the 20 bytes of the Ethereum address, that claims to have signed. */
   public PublicKey client() {
     return envelope.client();
   }

@@ -12,7 +12,10 @@ public final class RequestException extends HotShotException {
     REFUSED,
     /** The state machine has thrown an exception, which is the cause if this node still has it. */
     THREW,
-    /** The request is too large, has a wrong signature, or expires too far in the future. */
+    /**
+     * The request is too large, has a wrong signature, needs later state rules, or expires too far
+     * in the future.
+     */
     INVALID,
     /** The request has expired in block time, and cannot run from now on. */
     EXPIRED,

@@ -12,6 +12,7 @@ import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.EthereumForm;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
@@ -175,8 +176,11 @@ public final class Admissions implements Screening {
     // A larger block is a faulty leader's, or one of release 3. A voter's allowance covers its
     // rest.
     List<Transaction> all = EntryForm.requests(payload.transactions());
-    return signatures.verifications(
-        all.subList(0, Math.min(all.size(), Quarantine.MOST_REQUESTS + Drafting.MOST_BARRIERS)));
+    int count = 0;
+    for (int weight = 0; count < all.size() && weight < Drafting.MOST_WEIGHT; count++) {
+      weight += EthereumForm.weight(all.get(count));
+    }
+    return signatures.verifications(all.subList(0, count));
   }
 
   /**

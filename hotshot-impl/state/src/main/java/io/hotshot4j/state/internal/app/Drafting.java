@@ -16,6 +16,7 @@ import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.EthereumForm;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
 final class Drafting<R> {
   /** A block begins with up to so many requests without calls, which cannot make it fail. */
   static final int MOST_BARRIERS = 256;
+
+  /** Bounds the time to verify a block's signatures, which precedes a voter's allowance. */
+  static final int MOST_WEIGHT = Quarantine.MOST_REQUESTS + MOST_BARRIERS;
 
   /** A leader begins no further call after this time. */
   private static final long BUILD_NANOS = 200_000_000;
@@ -127,6 +131,7 @@ final class Drafting<R> {
     int transactionsLeft;
 
     long bytesLeft;
+    int weightLeft = MOST_WEIGHT;
     boolean hasCalled;
 
     /** Whether the check has refused a call of the current request. */
@@ -176,6 +181,7 @@ final class Drafting<R> {
 
     private boolean hasRoomFor(Envelope request) {
       return transactionsLeft > 0
+          && weightLeft > 0
           && Payload.encodedLength(request.encoded()) <= bytesLeft
           && run.hasRoomFor(request);
     }
@@ -206,6 +212,7 @@ final class Drafting<R> {
       if (isTaken) {
         taken.add(request);
         transactionsLeft--;
+        weightLeft -= EthereumForm.weight(request.encoded());
         bytesLeft -= Payload.encodedLength(request.encoded());
       } else {
         skipped.clear();

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.app;
 
+import io.hotshot4j.api.crypto.Claim;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -8,6 +9,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.EthereumForm;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -66,7 +68,7 @@ public final class Signatures {
   public Envelope open(Transaction transaction) throws DecodeException {
     Standing known = standing(transaction);
     if (known != null) {
-      return Envelope.decode(transaction, signed -> known.id);
+      return Envelope.decodeAgain(transaction, known.id);
     }
     Envelope request = Envelope.decode(transaction);
     verify(request);
@@ -115,17 +117,26 @@ public final class Signatures {
     // Another thread may have finished some of them meanwhile.
     List<Envelope> requests =
         candidates.stream().filter(each -> standing(each.encoded()) == null).toList();
-    if (requests.isEmpty()) {
-      return true;
+    List<Claim> claims =
+        requests.stream()
+            .filter(each -> !each.isEthereum())
+            .map(each -> each.claim(domain))
+            .toList();
+    BitSet confirmed = claims.isEmpty() ? new BitSet() : clients.verifyAll(claims);
+    int claim = 0;
+    boolean areSigned = true;
+    for (Envelope request : requests) {
+      if (request.isEthereum()
+          ? EthereumForm.isSigned(domain.genesis(), request)
+          : confirmed.get(claim++)) {
+        Standing standing = new Standing(request);
+        standing.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
+        valid.put(request.encoded().hash(), standing);
+      } else {
+        areSigned = false;
+      }
     }
-    BitSet signed = clients.verifyAll(requests.stream().map(each -> each.claim(domain)).toList());
-    for (int i = signed.nextSetBit(0); i >= 0; i = signed.nextSetBit(i + 1)) {
-      Envelope request = requests.get(i);
-      Standing standing = new Standing(request);
-      standing.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
-      valid.put(request.encoded().hash(), standing);
-    }
-    return signed.cardinality() == requests.size();
+    return areSigned;
   }
 
   /** Returns the standing of a request, unless its signature has yet to be verified. */

@@ -295,7 +295,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       if (node != null && request.isPrematureAt(node.nowMillis() + Envelope.MAX_LIFETIME_MILLIS)) {
         return Optional.of(request + " expires too far in the future");
       }
-      return hasRun.test(request) ? Optional.of(request + " has been executed") : Optional.empty();
+      return hasRun.test(request)
+          ? Optional.of(request + " has been executed")
+          : regime.objectionTo(request).map(why -> request + " " + why);
     } catch (DecodeException e) {
       return Optional.of("not a valid request: " + e.getMessage());
     }

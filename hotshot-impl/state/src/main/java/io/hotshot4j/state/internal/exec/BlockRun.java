@@ -233,7 +233,7 @@ public final class BlockRun<R> {
    */
   public Optional<String> add(Envelope request, IntPredicate skips) {
     begin();
-    Optional<String> objection = objection(request);
+    Optional<String> objection = regime.objectionTo(request).or(() -> objection(request));
     if (objection.isPresent()) {
       return objection;
     }

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
@@ -55,6 +56,16 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
   /** Returns whether state rules version 3 or later applies. */
   public boolean hasThirdRules() {
     return rules >= 3;
+  }
+
+  /** Returns why a request's format is not valid yet, as the end of a sentence about it. */
+  public Optional<String> objectionTo(Envelope request) {
+    return request.isEthereum() && !hasThirdRules()
+        ? Optional.of(
+            "is signed by an Ethereum account, which needs state rules version 3, but version "
+                + rules
+                + " is in force")
+        : Optional.empty();
   }
 
   /** Returns whether a block may have an entry from L1. */

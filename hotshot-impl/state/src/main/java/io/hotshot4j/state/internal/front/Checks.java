@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -204,6 +205,12 @@ final class Checks<R> {
   }
 
   private Supplier<Runnable> examine(Flight<R> flight, Envelope request, List<Envelope> toVerify) {
+    Optional<String> objection = node.application().regime().objectionTo(request);
+    if (objection.isPresent()) {
+      // In doubt, because this node may lag, or the rules may change before the expiry.
+      return () ->
+          () -> flights.fail(flight, Reason.INVALID, true, request + " " + objection.get());
+    }
     long start = node.scheduler().nanoTime();
     Line<R> line = places.lineOf(request.client());
     Supplier<Runnable> busy = () -> () -> flights.fail(flight, QueueDelay.busy(true));

@@ -51,17 +51,32 @@ public record Envelope(
   /** Signs a request. */
   public static CompletionStage<Envelope> sign(
       SigningDomain domain, Signer signer, long sequence, long expiry, List<Transaction> calls) {
+    return sign(
+        VERSION,
+        signer.publicKey(),
+        sequence,
+        expiry,
+        calls,
+        id -> signer.sign(Statement.request(domain, id)));
+  }
+
+  static CompletionStage<Envelope> sign(
+      int version,
+      PublicKey client,
+      long sequence,
+      long expiry,
+      List<Transaction> calls,
+      Function<Hash, CompletionStage<Signature>> signerOfId) {
     if (expiry < 0 || expiry > View.MAX_VALUE) {
       throw new IllegalArgumentException(
           "the expiry is out of range: " + Instant.ofEpochMilli(expiry));
     }
-    PublicKey client = signer.publicKey();
     int length = OVERHEAD + calls.stream().mapToInt(Payload::encodedLength).sum();
-    CanonicalWriter writer = start(length, client, sequence, expiry).i32(calls.size());
+    CanonicalWriter writer = start(version, length, client, sequence, expiry).i32(calls.size());
     calls.forEach(call -> writer.bytes(call.bytes()));
     Hash id = writer.sha256();
-    return signer
-        .sign(Statement.request(domain, id))
+    return signerOfId
+        .apply(id)
         .thenApply(
             signature -> {
               Transaction encoded = Transaction.of(writer.bytes(signature.encoded()).toBytes());
@@ -69,9 +84,10 @@ public record Envelope(
             });
   }
 
-  private static CanonicalWriter start(int length, PublicKey client, long sequence, long expiry) {
+  private static CanonicalWriter start(
+      int version, int length, PublicKey client, long sequence, long expiry) {
     return new CanonicalWriter(length)
-        .u8(VERSION)
+        .u8(version)
         .bytes(client.encoded())
         .i64(sequence)
         .i64(expiry);
@@ -79,22 +95,30 @@ public record Envelope(
 
   /** Returns the id of a request without calls. */
   public static Hash barrierId(PublicKey client, long sequence, long expiry) {
-    return start(OVERHEAD, client, sequence, expiry).i32(0).sha256();
+    return start(VERSION, OVERHEAD, client, sequence, expiry).i32(0).sha256();
   }
 
   /** Decodes a request without verifying it. The calls are slices of the input. */
   public static Envelope decode(Transaction encoded) throws DecodeException {
-    return decode(encoded, Sha256::hash);
+    Envelope request = decode(encoded, Sha256::hash);
+    if (request.isEthereum()) {
+      EthereumForm.requireWellFormed(request);
+    }
+    return request;
   }
 
-  /** The same, with a function from the signed bytes to the id, which the caller may know. */
-  public static Envelope decode(Transaction encoded, Function<Bytes, Hash> ids)
+  /** Decodes bytes that have been decoded before, with the id that they had then. */
+  public static Envelope decodeAgain(Transaction encoded, Hash id) throws DecodeException {
+    return decode(encoded, signed -> id);
+  }
+
+  private static Envelope decode(Transaction encoded, Function<Bytes, Hash> ids)
       throws DecodeException {
     Bytes bytes = encoded.bytes();
     CanonicalReader reader = new CanonicalReader(bytes);
     int version = reader.u8();
-    if (version != VERSION) {
-      throw new DecodeException("unsupported request version " + version + "; expected " + VERSION);
+    if (version != VERSION && version != EthereumForm.VERSION) {
+      throw new DecodeException("unsupported request version " + version + "; expected 1 or 4");
     }
     Bytes key = reader.bytes(PeerId.MAX_LENGTH, "length of the client's key");
     if (key.isEmpty()) {
@@ -114,7 +138,12 @@ public record Envelope(
     return new Envelope(client, sequence, expiry, calls, id, signature, encoded);
   }
 
-  /** Returns what a verifier must confirm. */
+  /** Returns whether the client is an Ethereum account. */
+  public boolean isEthereum() {
+    return EthereumForm.matches(encoded);
+  }
+
+  /** Returns what a verifier must confirm, unless the client is an Ethereum account. */
   public Claim claim(SigningDomain domain) {
     return new Claim(client, Statement.request(domain, id), signature);
   }
