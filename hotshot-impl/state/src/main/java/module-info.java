@@ -17,6 +17,7 @@ module io.hotshot4j.state {
   exports io.hotshot4j.state.machine;
   exports io.hotshot4j.state.receipt;
   exports io.hotshot4j.state.request;
+  exports io.hotshot4j.state.typed;
   exports io.hotshot4j.state.internal.app to
       io.hotshot4j.runtimesim;
   exports io.hotshot4j.state.internal.front to

@@ -1,0 +1,56 @@
+package io.hotshot4j.state.typed;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Message;
+
+/**
+ * A user of a state machine.
+ *
+ * @param bytes an Ethereum address of 20 bytes, or an Ed25519 key of 32
+ */
+public record Account(Bytes bytes) {
+  private static final int ADDRESS_BYTES = 20;
+  private static final int KEY_BYTES = 32;
+  private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[ADDRESS_BYTES]);
+
+  /** Checks the length. */
+  public Account {
+    if (bytes.length() != ADDRESS_BYTES && bytes.length() != KEY_BYTES) {
+      throw new IllegalArgumentException("an account has 20 or 32 bytes, not " + bytes.length());
+    }
+  }
+
+  /** Returns the account of the client that has signed a request. */
+  public static Account of(PublicKey client) {
+    return new Account(client.encoded());
+  }
+
+  /** Parses 40 or 64 hex digits, in either case and with an optional {@code 0x}. */
+  public static Account parse(String hex) {
+    return new Account(Bytes.ofHex(hex));
+  }
+
+  /**
+   * Returns the account that a deposit names in its data.
+   *
+   * @throws IllegalArgumentException unless that is an address other than zero, or a valid key. In
+   *     {@code onL1Message}, this refunds the deposit
+   */
+  public static Account recipientOf(L1Message deposit) {
+    Bytes data = deposit.data();
+    if (data.equals(ZERO_ADDRESS)
+        || (data.length() == KEY_BYTES && !Ed25519.verifier().isValidKey(new PublicKey(data)))) {
+      throw new IllegalArgumentException(
+          "expected an address other than zero, or a valid Ed25519 key");
+    }
+    return new Account(data);
+  }
+
+  /** Returns {@code 0x} and lower-case hex. */
+  @Override
+  public String toString() {
+    return "0x" + bytes.toHex();
+  }
+}

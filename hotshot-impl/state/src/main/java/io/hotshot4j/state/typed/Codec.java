@@ -1,0 +1,80 @@
+package io.hotshot4j.state.typed;
+
+import io.hotshot4j.api.types.Bytes;
+import java.util.List;
+
+/**
+ * Converts between values and JSON in printable ASCII. Each value has exactly one encoding, and all
+ * other input is refused. Thread-safe.
+ *
+ * <p>It supports {@code long}, {@code int}, {@code boolean}, {@code String}, {@link Bytes}, {@link
+ * Account}, enums, records, sealed interfaces of records, and lists as components. No value is
+ * null, and no type contains itself. A record's constructor may throw to refuse a value.
+ *
+ * <p>The encoding depends on simple names and on the order of a record's components, but not on the
+ * order of records or enum constants.
+ *
+ * @param <T> the type of values
+ */
+public final class Codec<T> {
+  private static final ClassValue<Shape> SHAPES =
+      new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+          return Shapes.of(type, List.of());
+        }
+      };
+
+  final Shape shape;
+
+  private Codec(Shape shape) {
+    this.shape = shape;
+  }
+
+  /**
+   * Returns the codec of a type. A named module must open the type's package to this module.
+   *
+   * @throws UnsupportedOperationException if the type cannot be encoded
+   */
+  public static <T> Codec<T> of(Class<T> type) {
+    return new Codec<>(SHAPES.get(type));
+  }
+
+  /**
+   * Returns the encoding of a value.
+   *
+   * @throws IllegalArgumentException if it contains null, an unpaired surrogate, or a number that
+   *     violates {@link Positive}
+   */
+  public Bytes encode(T value) {
+    StringBuilder json = new StringBuilder();
+    shape.write(Shape.present(value), json);
+    return Bytes.ofUtf8(json.toString());
+  }
+
+  /**
+   * Returns the value that has this encoding, in any version of the machine.
+   *
+   * @throws IllegalArgumentException if there is none. The message says what was expected where
+   */
+  public T decode(Bytes json) {
+    return decode(json, Integer.MAX_VALUE);
+  }
+
+  T decode(Bytes json, int machineVersion) {
+    Cursor in = new Cursor(json, machineVersion);
+    @SuppressWarnings("unchecked") // The shape is that of T.
+    T value = (T) shape.read(in);
+    in.expectEnd();
+    if (!encode(value).equals(json)) {
+      throw new IllegalArgumentException(
+          "expected values that the records' constructors leave unchanged");
+    }
+    return value;
+  }
+
+  /** Returns a description of the type for clients, in JSON. */
+  public String schema() {
+    return shape.schema();
+  }
+}

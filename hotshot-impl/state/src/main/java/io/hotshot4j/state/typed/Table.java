@@ -1,0 +1,116 @@
+package io.hotshot4j.state.typed;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.machine.Store;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A sorted map in the state, under the keys that start with its name and a slash. It holds no data
+ * itself, so it can be a constant. Each operation costs the same work as that of the {@link Store}.
+ *
+ * <p>A key is a number, boolean, string, {@link Bytes}, {@link Account} or enum, or a record of
+ * those. Records sort by their first component first, numbers by value, and enums by name.
+ *
+ * @param <K> the type of keys
+ * @param <V> the type of values
+ */
+public sealed class Table<K, V> permits Counters {
+  private final String name;
+  private final Codec<K> keys;
+  private final Codec<V> values;
+  private final KeyForm form;
+
+  Table(String name, Class<K> keyType, Class<V> valueType) {
+    if (!name.matches("[A-Za-z][\\w-]{0,63}")) {
+      throw new IllegalArgumentException(
+          "a table's name must be a letter and up to 63 letters, digits, _ or -, not '"
+              + name
+              + "'");
+    }
+    this.name = name;
+    this.keys = Codec.of(keyType);
+    this.values = Codec.of(valueType);
+    this.form = new KeyForm(name, keys.shape);
+  }
+
+  /**
+   * Returns a table. No other table of the machine may have its name.
+   *
+   * @throws UnsupportedOperationException if a type cannot be encoded
+   */
+  public static <K, V> Table<K, V> of(String name, Class<K> keyType, Class<V> valueType) {
+    return new Table<>(name, keyType, valueType);
+  }
+
+  /** Returns the name. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the codec for keys as JSON. The store has them as {@link #storeKey} returns them. */
+  public Codec<K> keys() {
+    return keys;
+  }
+
+  /** Returns the codec of the stored values. */
+  public Codec<V> values() {
+    return values;
+  }
+
+  /** Returns an entry's key in the store, which a proof needs. It is UTF-8 text. */
+  public Bytes storeKey(K key) {
+    return form.encode(Shape.present(key));
+  }
+
+  /** Returns the value of a key. */
+  public Optional<V> get(StateView state, K key) {
+    return state.get(storeKey(key)).map(values::decode);
+  }
+
+  /** Sets the value of a key. */
+  public void put(Store state, K key, V value) {
+    state.put(storeKey(key), values.encode(value));
+  }
+
+  /** Removes a key if it is present. */
+  public void delete(Store state, K key) {
+    state.delete(storeKey(key));
+  }
+
+  /**
+   * Returns entries in ascending order, as lazily as {@link StateView#scan(Bytes, Bytes)}.
+   *
+   * @param leading values that the first components of the key must have; fewer than it has in all
+   */
+  public Stream<Map.Entry<K, V>> scan(StateView state, Object... leading) {
+    return state.scan(form.prefix(leading)).map(this::entry);
+  }
+
+  /** Like {@link #scan}, from a key on. */
+  public Stream<Map.Entry<K, V>> scanFrom(StateView state, K from, Object... leading) {
+    return state.scan(form.prefix(leading), storeKey(from)).map(this::entry);
+  }
+
+  /** Like {@link #scan}, in descending order. */
+  public Stream<Map.Entry<K, V>> scanBackward(StateView state, Object... leading) {
+    return state.scanBackward(form.prefix(leading)).map(this::entry);
+  }
+
+  /** Like {@link #scanBackward}, for the keys that are less than {@code before}. */
+  public Stream<Map.Entry<K, V>> scanBefore(StateView state, K before, Object... leading) {
+    return state.scanBackward(form.prefix(leading), storeKey(before)).map(this::entry);
+  }
+
+  /**
+   * Decodes an entry of the store.
+   *
+   * @throws IllegalArgumentException if it is not an entry of this table
+   */
+  @SuppressWarnings("unchecked") // The form is that of K.
+  public Map.Entry<K, V> entry(Map.Entry<Bytes, Bytes> stored) {
+    return Map.entry((K) form.decode(stored.getKey()), values.decode(stored.getValue()));
+  }
+}
