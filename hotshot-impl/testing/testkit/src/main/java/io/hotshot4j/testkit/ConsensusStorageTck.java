@@ -154,6 +154,21 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
+  @DisplayName("a decision that is repeated after a restart is ignored")
+  void repeatedDecisionIsIgnored() throws Exception {
+    try (ConsensusStorage storage = recovered()) {
+      waiting().appendSteps(storage, 1, 3);
+    }
+    ConsensusStorage again = recovered();
+    append(again, Records.decide(1));
+    append(again, Records.decide(3));
+    append(again, Records.decide(2));
+
+    expectDecided(again, 1, 3);
+    assertEquals(Optional.of(new BlockHeight(3)), reopen(again).lastDecided());
+  }
+
+  @Test
   @DisplayName("undecided blocks are recovered in view order")
   void undecidedBlocksAreInOrderOfViews() throws Exception {
     ConsensusStorage storage = recovered();

@@ -22,6 +22,7 @@ enum StorageDefect implements Defect {
   FINDS_BLOCKS_LATE("blockIsReadableOnceAcknowledged"),
   FINDS_DECISIONS_TOO_EARLY("decisionIsReadableOnceAcknowledged"),
   KEEPS_ONE_DECISION_OF_A_BATCH("oneBatchDecidesSeveral"),
+  REFUSES_AN_EARLIER_DECISION("repeatedDecisionIsIgnored"),
   KEEPS_THE_FIRST_SNAPSHOT("latestSnapshotIsKept"),
   LOSES_THE_SNAPSHOT_ON_CLOSE("latestSnapshotIsKept"),
   PRUNES_ONE_HEIGHT_TOO_MANY("pruningSparesWhatIsNeeded"),

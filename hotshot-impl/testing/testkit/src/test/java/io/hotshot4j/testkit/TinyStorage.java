@@ -191,7 +191,8 @@ final class TinyStorage implements ConsensusStorage {
     long last = decided.isEmpty() ? -1 : decided.lastKey();
     for (WriteBatch.DecidedRecord record : batch.decided()) {
       long height = record.height().value();
-      if (height <= last) {
+      if (height == last
+          || (height < last && defect != StorageDefect.REFUSES_AN_EARLIER_DECISION)) {
         continue;
       }
       if (last >= 0 && height != last + 1) {
