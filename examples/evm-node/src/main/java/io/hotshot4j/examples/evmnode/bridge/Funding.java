@@ -45,8 +45,9 @@ public final class Funding {
                       + " fail; fund it with 'evm-node deploy --bridge'")
                   .formatted(address, Ether.format(lacking), Ether.format(coins)));
     } catch (Exception e) {
-      return Optional.of(
-          "cannot check the funding of the bridge %s: %s".formatted(address, Problems.text(e)));
+      // A defect must not activate the bridge either, but keeps the name of its class.
+      String why = e instanceof RuntimeException ? Problems.describe(e) : Problems.text(e);
+      return Optional.of("cannot check the funding of the bridge %s: %s".formatted(address, why));
     }
   }
 }

@@ -117,6 +117,8 @@ class BridgeFundingTest extends WithWorld {
                   throw new IOException("offline");
                 })
             .matches("cannot check .*: offline"));
+    String defect = objection(false, () -> BigInteger.ONE.divide(BigInteger.ZERO));
+    assertTrue(defect.matches("cannot check .*ArithmeticException.*"), defect);
 
     blockZero(genesis.initialState(), Bytes.ofHex(HASH));
     assertTrue(objection(false, () -> Ether.parse("9")).contains("cannot establish the supply"));
