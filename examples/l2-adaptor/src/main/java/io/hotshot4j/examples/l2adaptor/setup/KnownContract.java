@@ -30,7 +30,7 @@ public final class KnownContract {
   private static final String ABSENT = "-";
   private static final int MAX_FILE = 1024;
 
-  /** How often each provider is asked, if none answers and nothing is stored. */
+  /** A server that lags reports no code for a new contract, which the client does not retry. */
   private static final int ATTEMPTS = 3;
 
   private KnownContract() {}
