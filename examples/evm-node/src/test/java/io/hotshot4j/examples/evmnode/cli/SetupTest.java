@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.sequencer.cli.DerivedProgram;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

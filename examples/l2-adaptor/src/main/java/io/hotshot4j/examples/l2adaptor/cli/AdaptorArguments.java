@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.sequencer.cli.NodeConverters;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.server.internal.cli.Converters;
 import io.hotshot4j.server.internal.cli.GasArguments;
@@ -10,6 +9,7 @@ import io.hotshot4j.server.internal.cli.Programs;
 import io.hotshot4j.server.internal.cli.ServiceArguments;
 import io.hotshot4j.server.internal.cli.Storage;
 import io.hotshot4j.server.internal.http.TrustedProxies;
+import io.hotshot4j.server.internal.options.NodeConverters;
 import io.hotshot4j.server.internal.seats.ReachArgument;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;

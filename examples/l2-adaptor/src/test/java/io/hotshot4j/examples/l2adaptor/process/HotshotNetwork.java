@@ -10,7 +10,6 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.sequencer.node.EpochOptions;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
@@ -21,6 +20,8 @@ import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.server.internal.http.Access;
 import io.hotshot4j.server.internal.http.PageOrigins;
 import io.hotshot4j.server.internal.http.TrustedProxies;
+import io.hotshot4j.server.internal.options.EpochOptions;
+import io.hotshot4j.server.internal.options.MeshSettings;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnServer;
@@ -128,7 +129,7 @@ final class HotshotNetwork implements AutoCloseable {
         access,
         new NetworkSettings(
             Optional.of(new CdnAddress("localhost", server.port())),
-            Optional.of(NetworkSettings.Mesh.DEFAULTS),
+            Optional.of(MeshSettings.DEFAULTS),
             Optional.empty(),
             Timing.defaults()),
         Optional.empty(),

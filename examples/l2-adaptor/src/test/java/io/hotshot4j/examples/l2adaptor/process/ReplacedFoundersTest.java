@@ -9,12 +9,12 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
-import io.hotshot4j.examples.sequencer.cli.StakeProgram;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.server.internal.commands.StakesProgram;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
@@ -291,7 +291,7 @@ class ReplacedFoundersTest {
     Map<String, String> environment =
         Map.of("ESPRESSO_STAKE_PAYER", STAKER, "ESPRESSO_SEQUENCER_STAKE_TABLE", table);
     if (!PROCESSES) {
-      return capture(status, streams -> StakeProgram.run(words, environment, streams));
+      return capture(status, streams -> StakesProgram.run(words, environment, streams));
     }
     List<String> command = concat(List.of(Program.launchers().resolve("stake").toString()), words);
     try (Program program =

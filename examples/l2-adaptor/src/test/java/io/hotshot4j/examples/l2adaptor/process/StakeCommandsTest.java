@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.sequencer.cli.StakeProgram;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.server.internal.commands.StakesProgram;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
@@ -107,7 +107,7 @@ class StakeCommandsTest {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code =
-        StakeProgram.run(
+        StakesProgram.run(
             arguments,
             environment,
             it -> it.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)));

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.sequencer.cli.StakeProgram;
 import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.PaysOnce;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.server.internal.commands.StakesProgram;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
@@ -66,7 +66,7 @@ class StakePaymentsTest {
         l1,
         client -> {
           CommandLine program =
-              StakeProgram.commandLine(name, environment, urls -> client).orElseThrow();
+              StakesProgram.commandLine(name, environment, urls -> client).orElseThrow();
           StringWriter out = new StringWriter();
           StringWriter err = new StringWriter();
           if (program.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(options)

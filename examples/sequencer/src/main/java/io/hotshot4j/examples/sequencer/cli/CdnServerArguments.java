@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.server.internal.cli.Converters;
 import io.hotshot4j.server.internal.cli.ServiceArguments;
+import io.hotshot4j.server.internal.options.TimingArguments;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,20 +1,18 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.server.internal.cli.HelpText;
 import io.hotshot4j.server.internal.cli.Programs;
 import io.hotshot4j.server.internal.cli.Sources;
+import io.hotshot4j.server.internal.options.OptionGroups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -37,7 +35,7 @@ public record DerivedProgram(
   public CommandLine commandLine(NodeProgram program, Map<String, String> environment) {
     CommandSpec spec = CommandSpec.forAnnotatedObject(program);
     requirePort(spec);
-    adaptArguments(spec);
+    help().adaptArguments(spec);
     Map<String, String> all = new HashMap<>(SequencerArguments.VARIABLES);
     all.putAll(variables);
     return OptionGroups.apply(Programs.commandLine(spec, all, environment));
@@ -78,43 +76,14 @@ public record DerivedProgram(
    */
   public Optional<Integer> runCommand(
       List<String> arguments, Map<String, String> environment, UnaryOperator<CommandLine> streams) {
-    return StatePrograms.run(arguments, environment, program -> streams.apply(renamed(program)));
+    return StatePrograms.run(
+        arguments, environment, program -> streams.apply(help().adapt(program)));
   }
 
-  private CommandLine renamed(CommandLine program) {
-    CommandSpec spec = program.getCommandSpec();
-    UsageMessageSpec usage = spec.usageMessage();
-    spec.name(renamed(spec.name())[0]);
-    usage
-        .customSynopsis(renamed(usage.customSynopsis()))
-        .description(renamed(usage.description()))
-        .footer(renamed(usage.footer()));
-    adaptArguments(spec);
-    return program;
-  }
-
-  private String[] renamed(String... lines) {
-    return Stream.of(lines)
-        .map(line -> line.replaceAll("(?<![\\w/])sequencer(?= |$)", name))
-        .toArray(String[]::new);
-  }
-
-  /** Arguments are immutable, so all are replaced, which keeps their order. */
-  private void adaptArguments(CommandSpec spec) {
-    for (ArgSpec argument : List.copyOf(spec.args())) {
-      if (argument instanceof OptionSpec option) {
-        String text = descriptions.get(option.longestName());
-        spec.remove(option);
-        spec.addOption(
-            option.toBuilder()
-                .hidden(option.hidden() || refused.containsKey(option.longestName()))
-                .description(text == null ? renamed(option.description()) : new String[] {text})
-                .build());
-      } else if (argument instanceof PositionalParamSpec parameter) {
-        spec.remove(parameter);
-        spec.addPositional(
-            parameter.toBuilder().description(renamed(parameter.description())).build());
-      }
-    }
+  private HelpText help() {
+    return new HelpText(
+        line -> line.replaceAll("(?<![\\w/])sequencer(?= |$)", name),
+        descriptions,
+        refused.keySet());
   }
 }

@@ -1,8 +1,10 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.commands.ChainProgram;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +22,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Writes the decided blocks of a state directory, with their certificates, to a file that"
             + " any new node of the network can import. The sequencer may be running.")
-final class ExportProgram extends StateProgram {
+final class ExportProgram extends ChainProgram {
   private final OutputStream standardOutput;
 
   @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a sequencer.")
@@ -47,11 +49,12 @@ final class ExportProgram extends StateProgram {
   private @Nullable Long to;
 
   ExportProgram(OutputStream standardOutput) {
+    super(SequencerChain::tools);
     this.standardOutput = standardOutput;
   }
 
   @Override
-  void run() {
+  protected void run() {
     Path target = Objects.requireNonNull(file);
     tell("exported " + timed(() -> export(target)));
   }

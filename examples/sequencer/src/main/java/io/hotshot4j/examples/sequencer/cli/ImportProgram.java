@@ -1,10 +1,13 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.commands.ChainProgram;
+import io.hotshot4j.server.internal.members.GenesisFile;
+import io.hotshot4j.server.internal.options.NodeConverters;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +26,7 @@ import picocli.CommandLine.Parameters;
         "Verifies every block of an exported chain and creates a state directory from it, or"
             + " extends an earlier import. A sequencer started on that directory fetches only the"
             + " remaining blocks from the network.")
-final class ImportProgram extends StateProgram {
+final class ImportProgram extends ChainProgram {
   private final InputStream standardInput;
 
   @Parameters(
@@ -53,11 +56,12 @@ final class ImportProgram extends StateProgram {
   private @Nullable Checkpoint checkpoint;
 
   ImportProgram(InputStream standardInput) {
+    super(SequencerChain::tools);
     this.standardInput = standardInput;
   }
 
   @Override
-  void run() {
+  protected void run() {
     say("imported " + timed(this::take) + " to " + directory);
     if (genesis == null) {
       say(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.examples.sequencer.state.Inspection;
 import io.hotshot4j.examples.sequencer.state.Inspector;
+import io.hotshot4j.server.internal.commands.StateProgram;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ final class InspectProgram extends StateProgram {
   private boolean json;
 
   @Override
-  void run() {
+  protected void run() {
     Inspection found = Inspector.inspect(Objects.requireNonNull(directory));
     try {
       say(

@@ -1,35 +1,27 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.Timing;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.server.internal.ProgramException;
-import io.hotshot4j.server.internal.cli.Converters;
 import io.hotshot4j.server.internal.cli.Secret;
-import io.hotshot4j.server.internal.cli.Sources;
+import io.hotshot4j.server.internal.options.Arguments;
+import io.hotshot4j.server.internal.options.MeshArguments;
+import io.hotshot4j.server.internal.options.TimingArguments;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.nats.NatsOptions;
-import io.hotshot4j.transport.tcp.PeerAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options that say how a sequencer reaches the other nodes. */
-final class NetworkArguments {
-  private static final int MAX_OBSERVERS = 1_024;
-  private static final int MAX_ADDRESSES = 8;
+final class NetworkArguments extends Arguments {
   private static final List<String> CDN = List.of("--cdn-url");
   private static final List<String> MESH =
       List.of("--peers", "--peer-port", "--peer-host", "--peer-address", "--peer-observers");
@@ -42,9 +34,6 @@ final class NetworkArguments {
     CDN,
     NATS
   }
-
-  @Spec(Spec.Target.MIXEE)
-  private @Nullable CommandSpec spec;
 
   @Option(
       names = {"-c", "--cdn-url"},
@@ -63,56 +52,7 @@ final class NetworkArguments {
               + " behind the mesh if a --peer option is set. [default: auto]")
   private Choice transport = Choice.AUTO;
 
-  @Option(
-      names = "--peers",
-      paramLabel = "HOST:PORT,...",
-      description =
-          "Mesh addresses of other nodes; the list may include this one. The remaining addresses"
-              + " are learnt from them. [default: learnt through the CDN server]")
-  private String peers = "";
-
-  @Option(
-      names = "--peer-port",
-      paramLabel = "PORT",
-      converter = Converters.Port.class,
-      description =
-          "Port that the mesh listens on. [default: the port of the previous run, otherwise a free"
-              + " one]")
-  private int peerPort;
-
-  @Option(
-      names = "--peer-host",
-      paramLabel = "ADDRESS",
-      description =
-          "Address that the mesh listens on; 0.0.0.0 for all interfaces. [default: the interface"
-              + " that reaches the CDN server or NATS, otherwise --peers]")
-  private @Nullable String peerHost;
-
-  @Option(
-      names = "--peer-address",
-      paramLabel = "HOST:PORT,...",
-      description =
-          "Addresses at which other nodes reach --peer-port, behind NAT or in a container."
-              + " [default: the address that the mesh listens on]")
-  private String peerAddresses = "";
-
-  @Option(
-      names = "--peer-observers",
-      defaultValue = "0",
-      paramLabel = "COUNT",
-      converter = ToObservers.class,
-      description =
-          "Number of non-members that may attach to this node over the mesh. They can read the"
-              + " chain and submit transactions without a token. [default: 0]")
-  private int peerObservers;
-
-  @Option(
-      names = "--deny-keys",
-      paramLabel = "KEY,...",
-      description =
-          "Public keys, such as stolen ones, that this node ignores on every transport. A member"
-              + " whose key is denied counts as offline. [default: none]")
-  private String deniedKeys = "";
+  @Mixin private MeshArguments mesh = new MeshArguments();
 
   @Secret
   @Option(
@@ -165,24 +105,10 @@ final class NetworkArguments {
     }
     return new NetworkSettings(
         Optional.ofNullable(cdnUrl).map(url -> parse("--cdn-url", () -> CdnAddress.parse(url))),
-        usesMesh ? Optional.of(mesh()) : Optional.empty(),
+        usesMesh ? Optional.of(mesh.get()) : Optional.empty(),
         nats,
         timing(),
-        keys("--deny-keys", deniedKeys));
-  }
-
-  /** Returns the keys in the value of an option. */
-  List<PublicKey> keys(String option, String value) {
-    return parse(option, () -> split(value).stream().map(NetworkArguments::key).toList());
-  }
-
-  /** A shortened key, as in some log lines, would deny nobody. */
-  private static PublicKey key(String hex) {
-    if (!hex.matches("(0[xX])?\\p{XDigit}{64}")) {
-      throw new IllegalArgumentException(
-          "each key must be 64 hex digits, as 'members status' prints them");
-    }
-    return PublicKey.parse(hex.toLowerCase(Locale.ROOT));
+        mesh.denied());
   }
 
   private void refuseContradictions() {
@@ -215,27 +141,6 @@ final class NetworkArguments {
     }
   }
 
-  private NetworkSettings.Mesh mesh() {
-    List<PeerAddress> advertised = addresses("--peer-address", peerAddresses);
-    if (!advertised.isEmpty() && peerPort == 0) {
-      throw wrong("--peer-address needs --peer-port: specify the port that the address leads to");
-    }
-    if (advertised.size() > MAX_ADDRESSES) {
-      throw wrong("--peer-address has more than " + MAX_ADDRESSES + " addresses: remove some");
-    }
-    return new NetworkSettings.Mesh(
-        addresses("--peers", peers),
-        Optional.ofNullable(peerHost)
-            .map(host -> parse("--peer-host", () -> new PeerAddress(host, 1).host())),
-        peerPort,
-        advertised,
-        peerObservers);
-  }
-
-  private List<PeerAddress> addresses(String option, String list) {
-    return parse(option, () -> items(option, list).stream().map(PeerAddress::parse).toList());
-  }
-
   private Optional<NetworkSettings.Nats> nats() {
     List<String> urls = items("--nats-url", natsUrls);
     if (urls.isEmpty()) {
@@ -253,45 +158,12 @@ final class NetworkArguments {
             natsSubjectPrefix));
   }
 
-  private static List<String> split(String list) {
-    return Stream.of(list.split("[,\\s]+")).filter(item -> !item.isEmpty()).distinct().toList();
-  }
-
-  private List<String> items(String option, String list) {
-    List<String> items = split(list);
-    if (items.isEmpty() && firstSet(List.of(option)).isPresent()) {
-      throw wrong(option + " is empty: list at least one address, or remove the option");
-    }
-    return items;
-  }
-
   private Timing timing() {
     try {
       return timing.get();
     } catch (ProgramException e) {
       throw wrong(String.valueOf(e.getMessage()));
     }
-  }
-
-  private <T> T parse(String option, Supplier<T> parser) {
-    try {
-      return parser.get();
-    } catch (IllegalArgumentException e) {
-      throw wrong("Invalid value for option '" + option + "': " + e.getMessage());
-    }
-  }
-
-  private Optional<String> firstSet(List<String> options) {
-    return options.stream().flatMap(name -> Sources.whereSet(program(), name).stream()).findFirst();
-  }
-
-  /** The field is only the mixin that contains this one. */
-  private CommandSpec program() {
-    return Objects.requireNonNull(spec).commandLine().getCommandSpec();
-  }
-
-  private ParameterException wrong(String message) {
-    return new ParameterException(program().commandLine(), message);
   }
 
   static final class ToChoice implements ITypeConverter<Choice> {
@@ -302,13 +174,6 @@ final class NetworkArguments {
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException("'" + value + "' is not auto, mesh, cdn or nats");
       }
-    }
-  }
-
-  static final class ToObservers implements ITypeConverter<Integer> {
-    @Override
-    public Integer convert(String value) {
-      return (int) Converters.number(value, 0, MAX_OBSERVERS);
     }
   }
 }

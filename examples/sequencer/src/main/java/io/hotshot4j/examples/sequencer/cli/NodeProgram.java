@@ -1,20 +1,18 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.StartMode;
-import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.examples.sequencer.node.EpochOptions;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryServer;
-import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.server.internal.cli.Passwords;
 import io.hotshot4j.server.internal.cli.Program;
 import io.hotshot4j.server.internal.cli.Programs;
 import io.hotshot4j.server.internal.cli.ServiceArguments;
-import io.hotshot4j.server.internal.cli.Version;
+import io.hotshot4j.server.internal.cli.SqliteLibrary;
 import io.hotshot4j.server.internal.file.Directories;
+import io.hotshot4j.server.internal.http.ApiSettings;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
@@ -23,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,15 +60,7 @@ public abstract class NodeProgram extends Program {
   /** Starts a node, waits until it has ended and returns the exit code. */
   protected static int runUntilEnd(Supplier<Sequencer> start) {
     Sequencer sequencer = Programs.expecting(start, QueryException.class, NodeException.class);
-    try {
-      Programs.closeAtExit(sequencer);
-      sequencer.ended().toCompletableFuture().join();
-      return 0;
-    } catch (CompletionException e) {
-      throw new ProgramException(Programs.message(e), e);
-    } finally {
-      Programs.closeInTime(sequencer);
-    }
+    return Programs.runUntil(sequencer.ended(), sequencer);
   }
 
   /** Unknown variables are ignored, so one that was meant to name the key would give a new key. */
@@ -100,44 +89,30 @@ public abstract class NodeProgram extends Program {
 
   /** Returns the settings that the options describe. */
   protected final SequencerSettings settings() {
+    ApiSettings api = arguments.api.at(Optional.ofNullable(arguments.host), arguments.port);
     return new SequencerSettings(
         arguments.chainId == null ? OptionalLong.empty() : OptionalLong.of(arguments.chainId),
-        Optional.ofNullable(arguments.host),
-        arguments.port,
-        arguments.trustedProxies,
-        arguments.pageOrigins,
-        arguments.access.get(),
+        api.host(),
+        api.port(),
+        api.trustedProxies(),
+        api.pageOrigins(),
+        api.access(),
         arguments.network.get(),
         Optional.ofNullable(arguments.key),
         Passwords.find(
             arguments.keyPasswordFile, SequencerArguments.PASSWORD_VARIABLE, environment),
         arguments.storageDirectory(),
         Optional.ofNullable(arguments.genesis),
-        startMode(),
-        arguments.forceRejoin,
+        arguments.start.mode(arguments.existingNetwork ? StartMode.EXISTING : StartMode.JOINING),
+        arguments.start.forcesRejoin(),
         arguments.retrieval,
         arguments.spinWait,
         arguments.voteBroadcastLimit,
         arguments.retention,
-        Version.current(),
+        api.version(),
         Optional.ofNullable(arguments.queryDb).map(this::queryServer),
-        new EpochOptions(
-            arguments.protocolVersion,
-            Optional.ofNullable(arguments.commitVotes),
-            arguments.changePatience,
-            Optional.ofNullable(arguments.checkpoint),
-            Optional.ofNullable(arguments.uncertifiedEnd),
-            Optional.ofNullable(arguments.recoverFrom),
-            absent()),
+        arguments.epochs.get(arguments.start),
         l1());
-  }
-
-  private List<PublicKey> absent() {
-    List<PublicKey> keys = arguments.network.keys("--recover-without", arguments.recoverWithout);
-    if (!keys.isEmpty() && arguments.recoverFrom == null) {
-      throw new ParameterException(program(), "--recover-without requires --recover-from");
-    }
-    return keys;
   }
 
   /** Returns the URLs from {@code --l1-provider}, which each program declares itself. */
@@ -185,20 +160,6 @@ public abstract class NodeProgram extends Program {
           program(), "Invalid value for option '--l1-inbox': " + e.getMessage());
     }
     return Optional.of(ethereum);
-  }
-
-  private StartMode startMode() {
-    boolean rejoins = arguments.rejoin || arguments.forceRejoin;
-    if (rejoins && arguments.firstStart) {
-      throw new ParameterException(
-          program(),
-          "--first-start is for a key that has never signed, and --rejoin or --force-rejoin for one"
-              + " that has; use only one of them");
-    }
-    if (rejoins || arguments.firstStart) {
-      return rejoins ? StartMode.REJOINING : StartMode.FOUNDING;
-    }
-    return arguments.existingNetwork ? StartMode.EXISTING : StartMode.JOINING;
   }
 
   private QueryServer queryServer(String url) {

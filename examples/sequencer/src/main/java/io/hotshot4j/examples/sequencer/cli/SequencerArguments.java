@@ -1,15 +1,15 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.query.Retention;
-import io.hotshot4j.server.internal.cli.AccessArguments;
 import io.hotshot4j.server.internal.cli.Converters;
 import io.hotshot4j.server.internal.cli.Programs;
 import io.hotshot4j.server.internal.cli.ServiceArguments;
 import io.hotshot4j.server.internal.cli.Storage;
-import io.hotshot4j.server.internal.http.PageOrigins;
-import io.hotshot4j.server.internal.http.TrustedProxies;
+import io.hotshot4j.server.internal.commands.MemberKey;
+import io.hotshot4j.server.internal.options.ApiArguments;
+import io.hotshot4j.server.internal.options.EpochArguments;
+import io.hotshot4j.server.internal.options.NodeConverters;
+import io.hotshot4j.server.internal.options.StartArguments;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code sequencer}. */
 final class SequencerArguments {
   /** The environment variable that holds the password of an encrypted key. */
-  static final String PASSWORD_VARIABLE = "ESPRESSO_SEQUENCER_KEY_PASSWORD";
+  static final String PASSWORD_VARIABLE = MemberKey.PASSWORD_VARIABLE;
 
   /** The environment variable that holds the password for {@code --query-db}. */
   static final String QUERY_DB_PASSWORD_VARIABLE = "ESPRESSO_SEQUENCER_QUERY_DB_PASSWORD";
@@ -71,27 +71,7 @@ final class SequencerArguments {
               + " interfaces. [default: all interfaces, with a warning]")
   @Nullable String host;
 
-  @Option(
-      names = "--trusted-proxies",
-      paramLabel = "ADDRESSES",
-      converter = Converters.Proxies.class,
-      description =
-          "Reverse proxies whose Forwarded and X-Forwarded-For headers are trusted, so that"
-              + " per-client limits apply to the real clients: addresses and ranges such as"
-              + " 127.0.0.1,10.0.0.0/8. [default: none]")
-  TrustedProxies trustedProxies = TrustedProxies.NONE;
-
-  @Option(
-      names = "--page-origins",
-      paramLabel = "ORIGINS",
-      converter = Converters.Origins.class,
-      description =
-          "Origins whose web pages may read the HTTP API from a browser (CORS), such as"
-              + " https://explorer.example,http://localhost:3000, or '*' for all. These pages"
-              + " cannot submit transactions. [default: only the node's own origin]")
-  PageOrigins pageOrigins = PageOrigins.OWN;
-
-  @Mixin AccessArguments access = new AccessArguments();
+  @Mixin ApiArguments api = new ApiArguments();
 
   @Mixin NetworkArguments network = new NetworkArguments();
 
@@ -142,63 +122,7 @@ final class SequencerArguments {
               + " lost disk cannot start a second chain.")
   boolean existingNetwork;
 
-  @Option(
-      names = "--first-start",
-      arity = "0..1",
-      fallbackValue = "true",
-      paramLabel = "BOOLEAN",
-      converter = Converters.YesNo.class,
-      description =
-          "Declare that this key has never signed in this network, so that it signs at once, even"
-              + " with --existing-network. Use it to bootstrap a network, or for a new member that"
-              + " arrives while the others have no quorum. Use it for one start only: after a loss"
-              + " of the disk it would make the member Byzantine.")
-  boolean firstStart;
-
-  @Option(
-      names = "--rejoin",
-      arity = "0..1",
-      fallbackValue = "true",
-      paramLabel = "BOOLEAN",
-      converter = Converters.YesNo.class,
-      description =
-          "Discard this member's safety record (what it has signed) and ask the other members for"
-              + " their progress before signing again. Use it if the state directory was restored"
-              + " from a copy, or if the record is missing or damaged. Use it for one start only,"
-              + " and on one member at a time, because rejoining relies on the other members'"
-              + " records.")
-  boolean rejoin;
-
-  @Option(
-      names = "--force-rejoin",
-      arity = "0..1",
-      fallbackValue = "true",
-      paramLabel = "BOOLEAN",
-      converter = Converters.YesNo.class,
-      description =
-          "Like --rejoin, for a network of one to three members, in which the other members are"
-              + " not a quorum. The chain continues from the highest block that the members still"
-              + " have. Use it for one start only.")
-  boolean forceRejoin;
-
-  @Option(
-      names = "--recover-from",
-      paramLabel = "HEIGHT:LEAF",
-      converter = NodeConverters.ToCheckpoint.class,
-      description =
-          "Take part in a joint recovery, after members with a third of the stake or more have lost"
-              + " their disks. Give every member the last decided block, as /readyz shows it on the"
-              + " members that wait to rejoin. It has no effect once a later block is decided."
-              + " [default: none]")
-  @Nullable Checkpoint recoverFrom;
-
-  @Option(
-      names = "--recover-without",
-      paramLabel = "KEY,...",
-      description =
-          "Public keys of the members that cannot take part in the joint recovery. Use the same"
-              + " keys on all other members. [default: none]")
-  String recoverWithout = "";
+  @Mixin StartArguments start = new StartArguments();
 
   @Option(
       names = "--retrieval",
@@ -237,7 +161,7 @@ final class SequencerArguments {
       names = "--retain",
       defaultValue = "all",
       paramLabel = "BLOCKS|TIME",
-      converter = NodeConverters.Kept.class,
+      converter = ToRetention.class,
       description =
           "Blocks to retain, with their transactions: 'all', a number of recent blocks such as"
               + " 1000000 (at least 1000), or a duration such as 30d or 90min (at least 1h). Older blocks"
@@ -255,58 +179,7 @@ final class SequencerArguments {
               + " database in the storage directory]")
   @Nullable String queryDb;
 
-  @Option(
-      names = "--protocol-version",
-      defaultValue = "1",
-      paramLabel = "N",
-      converter = NodeConverters.ProtocolVersion.class,
-      description =
-          "Highest protocol version to which this member lets the network move. The version rises"
-              + " once all members allow it, or a quorum does and --change-patience has passed. It"
-              + " never falls. [default: the version in force]")
-  int protocolVersion;
-
-  @Option(
-      names = "--commit-votes",
-      arity = "0..1",
-      fallbackValue = "true",
-      paramLabel = "BOOLEAN",
-      converter = Converters.YesNo.class,
-      description =
-          "Whether this member casts commit votes in protocol version 2: true or false. Once a"
-              + " quorum does, blocks are final one message delay sooner. Each vote costs a"
-              + " signature and a disk sync. [default: false]")
-  @Nullable Boolean commitVotes;
-
-  @Option(
-      names = "--change-patience",
-      defaultValue = "10m",
-      paramLabel = "DURATION",
-      converter = NodeConverters.Patience.class,
-      description =
-          "How long a change of members or protocol version waits for all of the next members to"
-              + " be ready, up to 365d. After that, a quorum of them is enough. Use the same value"
-              + " on all members. [default: 10m]")
-  Duration changePatience = Duration.ZERO;
-
-  @Option(
-      names = "--allow-uncertified-end",
-      paramLabel = "EPOCH",
-      converter = NodeConverters.ToEpoch.class,
-      description =
-          "Let this epoch end even if too few members can sign for L1. Contracts may then never"
-              + " follow the chain again, which locks a bridge's funds. [default: none]")
-  @Nullable Epoch uncertifiedEnd;
-
-  @Option(
-      names = "--checkpoint",
-      paramLabel = "HEIGHT:LEAF",
-      converter = NodeConverters.ToCheckpoint.class,
-      description =
-          "Block that the chain must contain, as 'sequencer members status' prints it on a node"
-              + " that you trust. It protects a new node from a chain that former members have"
-              + " forged. [default: none]")
-  @Nullable Checkpoint checkpoint;
+  @Mixin EpochArguments epochs = new EpochArguments();
 
   @Option(
       names = "--l1-inbox",

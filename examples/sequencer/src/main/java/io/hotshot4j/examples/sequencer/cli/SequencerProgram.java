@@ -8,6 +8,7 @@ import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.server.internal.cli.Converters;
 import io.hotshot4j.server.internal.cli.Programs;
 import io.hotshot4j.server.internal.cli.Sources;
+import io.hotshot4j.server.internal.options.OptionGroups;
 import io.hotshot4j.transport.cdn.CdnRefusedException;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,11 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.commands.BackupProgram;
+import io.hotshot4j.server.internal.commands.MembersProgram;
+import io.hotshot4j.server.internal.commands.RestoreProgram;
+import io.hotshot4j.server.internal.commands.StateProgram;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -46,9 +51,9 @@ final class StatePrograms {
     Optional<StateProgram> program =
         switch (name) {
           case "inspect" -> Optional.of(new InspectProgram());
-          case "check" -> Optional.of(new CheckProgram());
-          case "backup" -> Optional.of(new BackupProgram());
-          case "restore" -> Optional.of(new RestoreProgram());
+          case "check" -> Optional.of(new SequencerCheck());
+          case "backup" -> Optional.of(new BackupProgram(SequencerChain::tools));
+          case "restore" -> Optional.of(new RestoreProgram(SequencerChain::tools));
           case "export" -> Optional.of(new ExportProgram(out));
           case "import" -> Optional.of(new ImportProgram(in));
           default -> Optional.empty();

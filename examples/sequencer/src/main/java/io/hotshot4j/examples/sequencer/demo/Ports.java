@@ -1,9 +1,6 @@
 package io.hotshot4j.examples.sequencer.demo;
 
 import io.hotshot4j.server.internal.http.PortFault;
-import java.io.IOException;
-import java.net.ServerSocket;
-import java.util.Optional;
 
 /** Finds consecutive free ports below the ephemeral port range of Linux. */
 final class Ports {
@@ -17,7 +14,7 @@ final class Ports {
   /** The first of 20000, 20100, ... from which so many ports are free. */
   static int firstOfFree(int count) {
     for (int base = FIRST; base < LAST; base += STEP) {
-      if (fault(base, count).isEmpty()) {
+      if (PortFault.inRange(base, count).isEmpty()) {
         return base;
       }
     }
@@ -32,23 +29,11 @@ final class Ports {
       throw new DemoException(
           "--port " + base + " is too high: the demo needs " + count + " consecutive ports");
     }
-    fault(base, count)
+    PortFault.inRange(base, count)
         .ifPresent(
             fault -> {
               throw new DemoException(fault + ": choose another with --port, or omit the option");
             });
     return base;
-  }
-
-  /** What is wrong with one of them. */
-  private static Optional<String> fault(int base, int count) {
-    for (int port = base; port < base + count; port++) {
-      try (ServerSocket socket = new ServerSocket(port)) {
-        socket.setReuseAddress(true);
-      } catch (IOException e) {
-        return Optional.of(PortFault.describe(port, e));
-      }
-    }
-    return Optional.empty();
   }
 }

@@ -9,6 +9,7 @@ import io.hotshot4j.server.internal.http.PortFault;
 import io.hotshot4j.server.internal.http.Quota;
 import io.hotshot4j.server.internal.http.ReaderTimeout;
 import io.hotshot4j.server.internal.http.Throttle;
+import io.hotshot4j.server.internal.members.MemberRoutes;
 import io.javalin.Javalin;
 import io.javalin.http.HandlerType;
 import io.javalin.router.Endpoint;

@@ -9,6 +9,7 @@ import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Parameters;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Parameters;
 import io.hotshot4j.storage.GenesisFile;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;

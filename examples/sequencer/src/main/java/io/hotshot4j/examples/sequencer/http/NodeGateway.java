@@ -14,12 +14,10 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
-import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
-import io.hotshot4j.node.members.Change;
-import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.server.internal.members.MemberGateway;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.SettlementTree;
@@ -29,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The node as the API sees it, from before the network starts until after it has ended. */
-public interface NodeGateway {
+public interface NodeGateway extends MemberGateway {
   /**
    * Offers transactions without blocking; before the start they wait in a pool of their own. Those
    * that are accepted or duplicates would survive a kill, if the node has storage.
@@ -79,19 +77,6 @@ public interface NodeGateway {
 
   /** Whether this node fetches payloads that it does not keep anyway. */
   boolean retrieves();
-
-  /**
-   * Takes a change of members, or returns false if the node has not started.
-   *
-   * @throws io.hotshot4j.node.members.ChangeException if the change is refused
-   */
-  boolean submitChange(Change change);
-
-  /** Returns the members and the state of their change; empty if the node has not started. */
-  Optional<MembersStatus> membersStatus();
-
-  /** Returns the members of an epoch with their addresses, if this node knows them. */
-  Optional<Roster> roster(Epoch epoch);
 
   /** Returns the signatures for contracts that this node has on the end of an epoch. */
   Optional<EndSignatures> endSignatures(Epoch epoch);
@@ -155,9 +140,15 @@ public interface NodeGateway {
   Readiness readiness();
 
   /** Returns the error for a request that needs a started network. */
+  @Override
   default ApiError notStarted() {
     return ApiError.unavailable(
         "not_started", "the network has not started: " + readiness().detail());
+  }
+
+  @Override
+  default boolean hasStarted() {
+    return status().isPresent();
   }
 
   /**

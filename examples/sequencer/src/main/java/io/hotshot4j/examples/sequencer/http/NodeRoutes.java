@@ -8,6 +8,7 @@ import io.hotshot4j.query.SyncState;
 import io.hotshot4j.query.Totals;
 import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Parameters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;

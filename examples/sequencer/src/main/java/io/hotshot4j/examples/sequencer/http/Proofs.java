@@ -10,6 +10,7 @@ import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Parameters;
 import io.hotshot4j.server.internal.http.Throttle;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;

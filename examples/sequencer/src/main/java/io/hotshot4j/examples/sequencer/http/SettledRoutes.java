@@ -9,6 +9,7 @@ import io.hotshot4j.light.SettlementProof;
 import io.hotshot4j.query.NamespaceReader;
 import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Parameters;
 import io.hotshot4j.server.internal.http.Throttle;
 import io.hotshot4j.support.internal.ethereum.TreeCertificate;
 import io.javalin.config.RoutesConfig;

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Parameters;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;

@@ -7,6 +7,7 @@ import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.http.ForeignPages;
 import io.hotshot4j.server.internal.http.Json;
 import io.hotshot4j.server.internal.http.PageOrigins;
+import io.hotshot4j.server.internal.http.Parameters;
 import io.hotshot4j.server.internal.http.Quota;
 import io.hotshot4j.server.internal.http.StreamBounds;
 import io.hotshot4j.server.internal.http.TrustedProxies;

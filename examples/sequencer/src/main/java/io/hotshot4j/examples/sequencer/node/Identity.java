@@ -14,6 +14,7 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClientOptions;

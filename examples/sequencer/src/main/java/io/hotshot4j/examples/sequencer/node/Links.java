@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.server.internal.options.MeshSettings;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
@@ -154,20 +155,14 @@ final class Links implements CdnStartup {
     return fallback.isPresent() ? fallback.get() : mesh.get();
   }
 
-  private Optional<MeshTransport> listen(NetworkSettings.Mesh given) {
-    MeshOptions options =
-        MeshOptions.of(run)
-            .withPeers(given.peers())
-            .withPort(given.port())
-            .withObservers(given.observers());
-    options = given.advertised().isEmpty() ? options : options.withAdvertised(given.advertised());
-    options = given.host().map(options::withHost).orElse(options);
+  private Optional<MeshTransport> listen(MeshSettings given) {
+    MeshOptions options = given.options(run);
     options = relayHost().map(options::withRouteTo).orElse(options);
     MeshTransport opened;
     try {
       opened = run.own(MeshTransport.open(options));
     } catch (TransportException e) {
-      if (settings.cdn().isPresent() && given.equals(NetworkSettings.Mesh.DEFAULTS)) {
+      if (settings.cdn().isPresent() && given.equals(MeshSettings.DEFAULTS)) {
         // Nobody has asked for the mesh, and an upgrade must not stop a node that ran before.
         LOG.warn(
             "cannot open the mesh, so this node depends on the CDN server: {}", e.getMessage());

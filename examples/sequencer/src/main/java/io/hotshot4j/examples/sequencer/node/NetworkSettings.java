@@ -2,8 +2,8 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.server.internal.options.MeshSettings;
 import io.hotshot4j.transport.cdn.CdnAddress;
-import io.hotshot4j.transport.tcp.PeerAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record NetworkSettings(
     Optional<CdnAddress> cdn,
-    Optional<Mesh> mesh,
+    Optional<MeshSettings> mesh,
     Optional<Nats> nats,
     Timing timing,
     List<PublicKey> denied) {
@@ -30,27 +30,8 @@ public record NetworkSettings(
 
   /** The settings of a node that denies no key. */
   public NetworkSettings(
-      Optional<CdnAddress> cdn, Optional<Mesh> mesh, Optional<Nats> nats, Timing timing) {
+      Optional<CdnAddress> cdn, Optional<MeshSettings> mesh, Optional<Nats> nats, Timing timing) {
     this(cdn, mesh, nats, timing, List.of());
-  }
-
-  /**
-   * The settings of the mesh.
-   *
-   * @param peers addresses of other nodes; the rest are learnt from them
-   * @param host the address to listen on; empty for the one that reaches the CDN server or a peer
-   * @param port the port to listen on; 0 for the previous one, or else a free one
-   * @param advertised how others reach this node; empty for the address that it listens on
-   * @param observers how many non-members may attach
-   */
-  public record Mesh(
-      List<PeerAddress> peers,
-      Optional<String> host,
-      int port,
-      List<PeerAddress> advertised,
-      int observers) {
-    /** The settings if no option is given. */
-    public static final Mesh DEFAULTS = new Mesh(List.of(), Optional.empty(), 0, List.of(), 0);
   }
 
   /**

@@ -24,6 +24,7 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.ForgettingSequencer;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.query.store.SequencerApplication;
+import io.hotshot4j.server.internal.options.SpacedTiming;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.Transport;

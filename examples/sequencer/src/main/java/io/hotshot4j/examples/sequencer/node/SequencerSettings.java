@@ -7,6 +7,7 @@ import io.hotshot4j.server.internal.http.Access;
 import io.hotshot4j.server.internal.http.ApiSettings;
 import io.hotshot4j.server.internal.http.PageOrigins;
 import io.hotshot4j.server.internal.http.TrustedProxies;
+import io.hotshot4j.server.internal.options.EpochOptions;
 import io.hotshot4j.settlement.Ethereum;
 import java.nio.file.Path;
 import java.time.Duration;

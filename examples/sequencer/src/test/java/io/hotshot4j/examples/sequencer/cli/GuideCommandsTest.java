@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.sequencer.Guides;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.harness.GuideCommands;
+import io.hotshot4j.server.internal.commands.KeyProgram;
+import io.hotshot4j.server.internal.commands.MembersProgram;
+import io.hotshot4j.server.internal.commands.StakesProgram;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -67,7 +70,7 @@ class GuideCommandsTest {
   void theOtherProgramsTakeTheirOptions() throws Exception {
     GuideCommands.of("cdn-server")
         .forEach(call -> parse(CdnServerProgram.commandLine(Map.of()), call));
-    GuideCommands.of("keygen").forEach(call -> parse(KeygenProgram.commandLine(Map.of()), call));
+    GuideCommands.of("keygen").forEach(call -> parse(KeyProgram.commandLine(Map.of()), call));
     GuideCommands.of("verify")
         .forEach(
             call ->
@@ -89,7 +92,7 @@ class GuideCommandsTest {
             "0x" + "1".repeat(40));
     for (List<String> call : GuideCommands.of("stake")) {
       parse(
-          StakeProgram.commandLine(call.get(0), environment).orElseThrow(),
+          StakesProgram.commandLine(call.get(0), environment).orElseThrow(),
           call.subList(1, call.size()));
     }
   }

@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.server.internal.commands.KeyProgram;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class KeygenProgramTest {
   @Test
   void writesAKeyAndPrintsItsPublicHalf() throws Exception {
     Path file = directory.resolve("new/key.pem");
-    Run run = Run.of(KeygenProgram.commandLine(Map.of()), file.toString());
+    Run run = Run.of(KeyProgram.commandLine(Map.of()), file.toString());
     assertEquals(0, run.exitCode(), run.err());
     assertEquals(
         KeyFiles.read(file, Optional.empty()).publicKey() + System.lineSeparator(), run.out());
@@ -34,9 +35,9 @@ class KeygenProgramTest {
   @Test
   void printsTheEntryOfAMember() throws Exception {
     Path file = directory.resolve("key.pem");
-    String made = Run.of(KeygenProgram.commandLine(Map.of()), "--member", "" + file).out();
+    String made = Run.of(KeyProgram.commandLine(Map.of()), "--member", "" + file).out();
     byte[] before = Files.readAllBytes(file);
-    String read = Run.of(KeygenProgram.commandLine(Map.of()), "--member", "" + file).out();
+    String read = Run.of(KeyProgram.commandLine(Map.of()), "--member", "" + file).out();
     assertEquals(made, read);
     assertArrayEquals(before, Files.readAllBytes(file));
     Path genesis = Files.writeString(directory.resolve("g.json"), "{\"members\": [" + made + "]}");
@@ -47,8 +48,8 @@ class KeygenProgramTest {
   @Tag("slow")
   void encryptsWithAPassword() throws Exception {
     Path file = directory.resolve("key.pem");
-    Map<String, String> environment = Map.of(KeygenProgram.PASSWORD_VARIABLE, "secret");
-    Run run = Run.of(KeygenProgram.commandLine(environment), file.toString());
+    Map<String, String> environment = Map.of(KeyProgram.PASSWORD_VARIABLE, "secret");
+    Run run = Run.of(KeyProgram.commandLine(environment), file.toString());
     assertEquals(0, run.exitCode(), run.err());
     assertThrows(KeyFileException.class, () -> KeyFiles.read(file, Optional.empty()));
     assertEquals(
@@ -62,7 +63,7 @@ class KeygenProgramTest {
   void spaceAtTheEndOfAPasswordIsTold() throws Exception {
     Path file = directory.resolve("key.pem");
     Path password = Files.writeString(directory.resolve("password"), "secret \r\n");
-    Run run = Run.of(KeygenProgram.commandLine(Map.of()), "--password-file=" + password, "" + file);
+    Run run = Run.of(KeyProgram.commandLine(Map.of()), "--password-file=" + password, "" + file);
     assertEquals(0, run.exitCode(), run.err());
     assertOneLine(run, "white space");
     KeyFiles.read(file, Optional.of("secret ".toCharArray()));
@@ -71,9 +72,9 @@ class KeygenProgramTest {
   @Test
   void neverOverwrites() throws Exception {
     Path file = directory.resolve("key.pem");
-    Run.of(KeygenProgram.commandLine(Map.of()), file.toString());
+    Run.of(KeyProgram.commandLine(Map.of()), file.toString());
     byte[] before = Files.readAllBytes(file);
-    Run again = Run.of(KeygenProgram.commandLine(Map.of()), file.toString());
+    Run again = Run.of(KeyProgram.commandLine(Map.of()), file.toString());
     assertEquals(1, again.exitCode());
     assertOneLine(again, file.toString(), "exists");
     assertArrayEquals(before, Files.readAllBytes(file));
@@ -81,7 +82,7 @@ class KeygenProgramTest {
 
   @Test
   void aMissingArgumentIsNamed() {
-    Run run = Run.of(KeygenProgram.commandLine(Map.of()));
+    Run run = Run.of(KeyProgram.commandLine(Map.of()));
     assertEquals(2, run.exitCode());
     assertOneLine(run, "FILE");
   }

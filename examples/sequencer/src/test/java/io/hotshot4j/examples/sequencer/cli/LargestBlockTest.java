@@ -10,11 +10,12 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.server.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.commands.KeyProgram;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnServer;
@@ -68,7 +69,7 @@ class LargestBlockTest {
   void writeGenesis() throws IOException {
     List<String> entries = new ArrayList<>();
     for (int node = 0; node < 3; node++) {
-      entries.add(Run.of(KeygenProgram.commandLine(Map.of()), "--member", key(node)).out());
+      entries.add(Run.of(KeyProgram.commandLine(Map.of()), "--member", key(node)).out());
     }
     Files.writeString(
         directory.resolve("genesis.json"),

@@ -12,13 +12,15 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.sequencer.members.SampleMembers;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SampleSettings;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.server.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.commands.KeyProgram;
+import io.hotshot4j.server.internal.commands.MembersProgram;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnServer;
@@ -73,7 +75,7 @@ class MembersProgramTest {
       KeyFiles.write(directory.resolve(seed + ".pem"), key(seed), Optional.empty());
       write(
           seed + ".json",
-          Run.of(KeygenProgram.commandLine(Map.of()), "--member", file(seed + ".pem")).out());
+          Run.of(KeyProgram.commandLine(Map.of()), "--member", file(seed + ".pem")).out());
     }
     CdnServer server =
         CdnServer.start(

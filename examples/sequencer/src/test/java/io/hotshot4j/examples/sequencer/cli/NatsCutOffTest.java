@@ -5,6 +5,7 @@ import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.server.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.commands.KeyProgram;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ class NatsCutOffTest {
   private void startMembers() throws IOException {
     List<String> entries = new ArrayList<>();
     for (int member = 0; member < SERVER_OF_MEMBER.length; member++) {
-      entries.add(Run.of(KeygenProgram.commandLine(Map.of()), "--member", key(member)).out());
+      entries.add(Run.of(KeyProgram.commandLine(Map.of()), "--member", key(member)).out());
     }
     Path genesis = directory.resolve("genesis.json");
     Files.writeString(genesis, "{\"members\": [" + String.join(",", entries) + "]}");

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.NetworkSettings;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.server.internal.members.GenesisFile;
+import io.hotshot4j.server.internal.options.MeshSettings;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.tcp.PeerAddress;
 import java.io.IOException;
@@ -49,7 +50,7 @@ class NetworkArgumentsTest {
   @Test
   void theMeshAdmitsNoObserversByDefault() {
     assertEquals(
-        Optional.of(new NetworkSettings.Mesh(List.of(), Optional.empty(), 0, List.of(), 0)),
+        Optional.of(new MeshSettings(List.of(), Optional.empty(), 0, List.of(), 0)),
         network("-c tcp://localhost:1").mesh());
   }
 
@@ -57,7 +58,7 @@ class NetworkArgumentsTest {
   void everyOptionOfTheMeshIsRead() {
     assertEquals(
         Optional.of(
-            new NetworkSettings.Mesh(
+            new MeshSettings(
                 List.of(new PeerAddress("a.example", 1), new PeerAddress("::1", 2)),
                 Optional.of("0.0.0.0"),
                 3,

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.TypeConversionException;
 
 class NodeConvertersTest {
-  private final NodeConverters.Kept retain = new NodeConverters.Kept();
+  private final ToRetention retain = new ToRetention();
 
   @ParameterizedTest
   @ValueSource(

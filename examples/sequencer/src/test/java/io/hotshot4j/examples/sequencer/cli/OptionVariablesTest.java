@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.server.internal.cli.ServiceArguments;
+import io.hotshot4j.server.internal.commands.KeyProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -153,7 +154,7 @@ class OptionVariablesTest {
   static Stream<Case> options() {
     return Stream.<Function<Map<String, String>, CommandLine>>of(
             CdnServerProgram::commandLine,
-            KeygenProgram::commandLine,
+            KeyProgram::commandLine,
             SequencerProgram::commandLine,
             environment -> VerifyProgram.commandLine(environment, InputStream.nullInputStream()))
         .flatMap(OptionVariablesTest::optionsOf);

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.harness.FakeL1Provider;
+import io.hotshot4j.server.internal.commands.StakesProgram;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -74,9 +75,9 @@ class StakeProgramTest {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);
     int code =
-        StakeProgram.run(
+        StakesProgram.run(
             List.of(command.split(" ")),
-            Map.of(StakeCommand.PAYER_VARIABLE, SECRET),
+            Map.of("ESPRESSO_STAKE_PAYER", SECRET),
             it -> it.setOut(writer).setErr(writer));
     String said = output.toString();
     assertEquals(status, code, said);

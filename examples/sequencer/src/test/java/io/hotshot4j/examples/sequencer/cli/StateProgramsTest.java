@@ -26,6 +26,7 @@ import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.server.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.commands.ProgressLines;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.ByteArrayInputStream;

@@ -12,11 +12,13 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.server.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.commands.KeyProgram;
+import io.hotshot4j.server.internal.commands.MembersProgram;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClient;
@@ -61,7 +63,7 @@ class TransportsTest {
   void writeGenesis() throws IOException {
     List<String> entries = new ArrayList<>();
     for (int node = 0; node < 3; node++) {
-      entries.add(Run.of(KeygenProgram.commandLine(Map.of()), "--member", key(node)).out());
+      entries.add(Run.of(KeyProgram.commandLine(Map.of()), "--member", key(node)).out());
     }
     Files.writeString(directory.resolve("entry.json"), entries.remove(2));
     Files.writeString(
@@ -181,7 +183,7 @@ class TransportsTest {
 
     first.close();
     Sequencer reopened = node(0, "--transport=mesh", quick, open);
-    Run.of(KeygenProgram.commandLine(Map.of()), key(3));
+    Run.of(KeyProgram.commandLine(Map.of()), key(3));
     Sequencer observer = node(3, "--peers=127.0.0.1:" + ports[0], quick);
     awaitPaths(reopened, "direct", "[1,2]");
     decide(second, observer);

@@ -14,6 +14,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.support.internal.text.UserText;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -95,7 +97,7 @@ class GenesisFileTest {
   void whatIsWrongIsNamedWithTheFile(String text, String named) throws Exception {
     // S-30.
     Path file = Files.writeString(directory.resolve("genesis.json"), written(text));
-    SequencerException e = assertThrows(SequencerException.class, () -> GenesisFile.read(file));
+    ProgramException e = assertThrows(ProgramException.class, () -> GenesisFile.read(file));
     assertTrue(e.toString().contains(named), e.toString());
     assertTrue(e.toString().contains(file.toString()), e.toString());
   }
@@ -140,7 +142,7 @@ class GenesisFileTest {
   @Test
   void aMissingFileIsNamed() {
     Path file = directory.resolve("none.json");
-    SequencerException e = assertThrows(SequencerException.class, () -> GenesisFile.read(file));
+    ProgramException e = assertThrows(ProgramException.class, () -> GenesisFile.read(file));
     assertTrue(e.toString().contains(file.toString()), e.toString());
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.server.internal.options.MeshSettings;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ class ObstaclesTest {
         new Obstacles(
             new NetworkSettings(
                 Optional.of(new CdnAddress("cdn.invalid", 1)).filter(any -> relay.equals("cdn")),
-                Optional.of(NetworkSettings.Mesh.DEFAULTS),
+                Optional.of(MeshSettings.DEFAULTS),
                 Optional.of(nats).filter(any -> relay.equals("nats")),
                 Timing.defaults()));
     state.explainBy(obstacles);

@@ -8,6 +8,8 @@ import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.server.internal.http.Access;
 import io.hotshot4j.server.internal.http.PageOrigins;
 import io.hotshot4j.server.internal.http.TrustedProxies;
+import io.hotshot4j.server.internal.options.EpochOptions;
+import io.hotshot4j.server.internal.options.MeshSettings;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
@@ -79,7 +81,7 @@ public final class SampleSettings {
         Access.OPEN,
         new NetworkSettings(
             Optional.of(cdn),
-            Optional.of(NetworkSettings.Mesh.DEFAULTS),
+            Optional.of(MeshSettings.DEFAULTS),
             Optional.empty(),
             Timing.defaults()),
         key,

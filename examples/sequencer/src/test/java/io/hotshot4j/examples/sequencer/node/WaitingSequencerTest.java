@@ -12,6 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.query.Retention;
+import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.hotshot4j.server.internal.cli;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -13,6 +14,16 @@ import picocli.CommandLine.Spec;
 @Command(mixinStandardHelpOptions = true, versionProvider = Version.class)
 public abstract class Program implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
+  private UnaryOperator<String> wording = UnaryOperator.identity();
+
+  /** Rewrites the command's messages, for a program that offers it under another name. */
+  public final void reword(UnaryOperator<String> rule) {
+    wording = rule;
+  }
+
+  final String worded(String message) {
+    return wording.apply(message);
+  }
 
   /** Returns the command line that runs this program. */
   protected final CommandLine program() {
@@ -29,8 +40,8 @@ public abstract class Program implements Callable<Integer> {
     print(program().getErr(), line);
   }
 
-  private static void print(PrintWriter writer, String line) {
-    writer.println(line);
+  private void print(PrintWriter writer, String line) {
+    writer.println(worded(line));
     writer.flush();
   }
 }

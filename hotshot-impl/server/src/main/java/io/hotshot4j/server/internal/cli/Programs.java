@@ -12,6 +12,8 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -99,6 +101,19 @@ public final class Programs {
     return storage == null ? Optional.of(stateRoot().resolve(name)) : storage.directory();
   }
 
+  /** Waits until a node has ended, closes it, also at a signal, and returns the exit code. */
+  public static int runUntil(CompletionStage<?> ended, AutoCloseable node) {
+    try {
+      closeAtExit(node);
+      ended.toCompletableFuture().join();
+      return 0;
+    } catch (CompletionException e) {
+      throw new ProgramException(message(e), e);
+    } finally {
+      closeInTime(node);
+    }
+  }
+
   /** Closes a resource when the JVM shuts down. */
   public static void closeAtExit(AutoCloseable part) {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> closeInTime(part), "shutdown"));
@@ -179,7 +194,9 @@ public final class Programs {
 
   private static void say(CommandLine commandLine, String message) {
     PrintWriter err = commandLine.getErr();
-    err.println(commandLine.getCommandName() + ": " + Urls.redact(message));
+    Object command = commandLine.getCommand();
+    String text = command instanceof Program program ? program.worded(message) : message;
+    err.println(commandLine.getCommandName() + ": " + Urls.redact(text));
     err.flush();
   }
 }

@@ -2,9 +2,11 @@ package io.hotshot4j.server.internal.http;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says why a port cannot be listened on, as far as the machine tells who has it. */
@@ -17,6 +19,18 @@ public final class PortFault {
   private static final String LISTENS = "0A";
 
   private PortFault() {}
+
+  /** Returns why one of so many consecutive ports is not free. */
+  public static Optional<String> inRange(int base, int count) {
+    for (int port = base; port < base + count; port++) {
+      try (ServerSocket socket = new ServerSocket(port)) {
+        socket.setReuseAddress(true);
+      } catch (IOException e) {
+        return Optional.of(describe(port, e));
+      }
+    }
+    return Optional.empty();
+  }
 
   /**
    * What is wrong, for the operator.

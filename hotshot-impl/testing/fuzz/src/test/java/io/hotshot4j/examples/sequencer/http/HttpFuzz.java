@@ -16,6 +16,7 @@ import io.hotshot4j.fuzz.Samples;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Parameters;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

@@ -1,0 +1,66 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.examples.sequencer.node.AcceptedDamage;
+import io.hotshot4j.examples.sequencer.node.AcceptedLog;
+import io.hotshot4j.examples.sequencer.state.SequencerChain;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.commands.CheckProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** Verifies a sequencer's chain, query database and accepted transactions. */
+@Command(
+    name = "sequencer check",
+    description =
+        "Verifies the whole chain in a state directory against its genesis: checksums, changes of members,"
+            + " certificates, parent links, payloads and block Merkle roots. Also reads the query database and its indexes."
+            + " The sequencer may be"
+            + " running. Exits with 0 if all is valid; otherwise prints the first error and"
+            + " exits with 1.")
+final class SequencerCheck extends CheckProgram {
+  SequencerCheck() {
+    super(SequencerChain::tools);
+  }
+
+  @Override
+  protected void checkOtherFiles(NodeHome home, String chain) {
+    List<String> damaged = damagedQueryFiles(home);
+    if (!damaged.isEmpty()) {
+      throw new ProgramException(
+          "the chain is valid (%s), but the query database is not: %s. The sequencer rebuilds it by itself, now or when it is started; or delete query/ while it is stopped"
+              .formatted(chain, String.join("; ", damaged)));
+    }
+    checkAcceptedLog(home, chain);
+  }
+
+  /** The chain can be checked where SQLite cannot run, as with a noexec temporary directory. */
+  private List<String> damagedQueryFiles(NodeHome home) {
+    try {
+      return QueryStore.check(home.path().resolve("query"));
+    } catch (QueryException e) {
+      say(String.valueOf(e.getMessage()));
+      return List.of();
+    }
+  }
+
+  /** A running node checks the file itself, and its writes in progress would look like damage. */
+  private static void checkAcceptedLog(NodeHome home, String chain) {
+    Path file = home.path().resolve("accepted.log");
+    try {
+      AcceptedDamage damage = AcceptedLog.read(file, PoolLimits.defaults(), transaction -> {});
+      if (damage.isFound() && !home.isInUse()) {
+        throw new ProgramException(
+            "the chain is valid (%s), but %s is damaged: %s. The next start repairs the file"
+                .formatted(chain, file, damage.describe()));
+      }
+    } catch (IOException e) {
+      throw new ProgramException("cannot read " + file + ": " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.hotshot4j.server.internal.commands;
+
+import io.hotshot4j.server.internal.cli.Program;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.support.internal.l1.L1Client;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Dispatches the commands for a stake table, which serve every kind of node. */
+@Command(
+    name = "stake",
+    customSynopsis = "stake COMMAND [OPTIONS]",
+    description =
+        "Manages the stake table on L1 from which a network takes its members. Amounts are in"
+            + " ether.",
+    footer = {
+      "",
+      "Commands, each with its own --help:",
+      "  deploy     create a table, and print its address",
+      "  admit      set how much an account may stake, as the admitter",
+      "  register   take a seat for a key, raise its stake or change its URL",
+      "  leave      give up a seat",
+      "  seal       store the list of seats for the members, once per period",
+      "  claim      take back the stake of a seat that has left or was outbid",
+      "  list       verify a table, and show its terms and seats"
+    })
+public final class StakesProgram extends Program {
+  @Parameters(hidden = true)
+  private List<String> words = new ArrayList<>();
+
+  private StakesProgram() {}
+
+  /** Runs the command that the first argument names, and returns its exit code. */
+  public static int run(
+      List<String> arguments, Map<String, String> environment, UnaryOperator<CommandLine> streams) {
+    Optional<CommandLine> named =
+        arguments.stream().findFirst().flatMap(name -> commandLine(name, environment));
+    CommandLine program =
+        named.orElseGet(
+            () ->
+                Programs.commandLine(new StakesProgram(), Map.of(), environment)
+                    .setUnmatchedOptionsArePositionalParams(true));
+    return streams
+        .apply(program)
+        .execute(arguments.stream().skip(named.isPresent() ? 1 : 0).toArray(String[]::new));
+  }
+
+  public static Optional<CommandLine> commandLine(String name, Map<String, String> environment) {
+    return commandLine(name, environment, L1Client::open);
+  }
+
+  /** Returns the command with a name, which gets its client of L1 from a function. */
+  public static Optional<CommandLine> commandLine(
+      String name, Map<String, String> environment, Function<List<URI>, L1Client> connector) {
+    return Optional.<StakeCommand>ofNullable(
+            switch (name) {
+              case "deploy" -> new StakeDeployProgram();
+              case "admit" -> new StakeCommands.Admit();
+              case "register" -> new StakeCommands.Register();
+              case "leave" -> new StakeCommands.Leave();
+              case "seal" -> new StakeCommands.Seal();
+              case "claim" -> new StakeCommands.Claim();
+              case "list" -> new StakeCommands.Show();
+              default -> null;
+            })
+        .map(command -> command.commandLine(environment, connector));
+  }
+
+  @Override
+  public Integer call() {
+    // Anything but a word may be an option with a secret, and is not repeated.
+    throw new ParameterException(
+        program(),
+        (words.isEmpty() || !words.get(0).matches("[a-zA-Z-]{1,20}")
+                ? "missing command"
+                : "unknown command '" + words.get(0) + "'")
+            + ": expected deploy, admit, register, leave, seal, claim or list");
+  }
+}
