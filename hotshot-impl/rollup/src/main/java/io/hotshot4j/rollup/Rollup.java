@@ -43,6 +43,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -269,6 +270,11 @@ public final class Rollup<R> implements AutoCloseable {
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
+  }
+
+  /** Returns the chain id of L1, or empty until a provider has shown the bridge. Does not block. */
+  public OptionalLong l1ChainId() {
+    return kind.contract().chainId();
   }
 
   /** Returns the light client's height in a finalized L1 block; 0 if unknown. */

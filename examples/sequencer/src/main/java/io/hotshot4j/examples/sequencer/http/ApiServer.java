@@ -4,27 +4,18 @@ import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.server.internal.http.ApiSettings;
 import io.hotshot4j.server.internal.http.Guards;
-import io.hotshot4j.server.internal.http.HttpBounds;
-import io.hotshot4j.server.internal.http.PortFault;
 import io.hotshot4j.server.internal.http.Quota;
 import io.hotshot4j.server.internal.http.ReaderTimeout;
 import io.hotshot4j.server.internal.http.Throttle;
+import io.hotshot4j.server.internal.http.WebServer;
 import io.hotshot4j.server.internal.members.MemberRoutes;
-import io.javalin.Javalin;
-import io.javalin.http.HandlerType;
-import io.javalin.router.Endpoint;
-import io.javalin.router.InternalRouter;
-import io.javalin.router.ParsedEndpoint;
-import io.javalin.util.JavalinBindException;
-import io.micrometer.core.instrument.Gauge;
+import io.javalin.config.JavalinConfig;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.eclipse.jetty.server.Server;
 
 /** The HTTP server of a sequencer. Serves from its construction until it is closed. */
@@ -41,14 +32,14 @@ public final class ApiServer implements AutoCloseable {
           new Quota(LivePage.MAX_WATCHERS, LivePage.MAX_WATCHERS),
           new Quota(Waiters.MOST, Waiters.MOST / 2));
 
-  private final Javalin server;
+  private final WebServer server;
   private final Streams streams;
   private final AtomicBoolean closing;
   private final LivePage page;
   private final Guards guards;
 
   private ApiServer(
-      Javalin server, AtomicBoolean closing, LivePage page, Streams streams, Guards guards) {
+      WebServer server, AtomicBoolean closing, LivePage page, Streams streams, Guards guards) {
     this.guards = guards;
     this.server = server;
     this.streams = streams;
@@ -84,57 +75,42 @@ public final class ApiServer implements AutoCloseable {
             guards,
             settings.trustedProxies(),
             execution.map(ExecutionApi::submitRefusal));
-    Javalin server =
-        Javalin.create(
-            config -> {
-              HttpBounds.configure(config, settings.trustedProxies(), HttpBounds.POSTS, LASTING);
-              config.jetty.modifyServer(ApiServer::addAliases);
-              settings.host().ifPresent(name -> config.jetty.host = name);
-              config.jetty.port = settings.port();
-              guards
-                  .tls()
-                  .ifPresent(
-                      tls ->
-                          config.jetty.addConnector(
-                              (jetty, http) -> tls.listen(jetty, http, settings)));
-              // Answers are compressed for who takes that.
-              config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
-              config.routes.before(settings.pageOrigins()::answer);
-              submission.register(config);
-              Throttle large = new Throttle(LARGE_ANSWERS);
-              Lasting lasting = new Lasting(node);
-              new Availability(decided, answers, lasting, large).register(config.routes, BASE);
-              streams.register(config.routes, BASE);
-              new Proofs(decided, answers, lasting, large, execution.isEmpty())
-                  .register(config.routes, BASE);
-              NamespaceRange ranges = new NamespaceRange(decided, large);
-              ranges.register(config.routes, BASE);
-              Verdicts verdicts = new Verdicts(decided, node);
-              new SettledRoutes(decided, verdicts, ranges, large).register(config.routes, BASE);
-              new HeaderWindow(decided, answers).register(config.routes, BASE);
-              new Explorer(decided, large).register(config.routes, BASE);
-              new Dispersals(decided, node, large).register(config.routes, BASE);
-              new StateSignatures(decided, verdicts, node).register(config.routes, BASE);
-              new MemberRoutes(node, large).register(config.routes, BASE);
-              new Following(chain, node).register(config.routes, BASE);
-              new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);
-              new EpochRoutes(decided, node, large).register(config.routes, BASE);
-              new EspressoRoutes(decided, answers, node, large).register(config.routes, streams);
-              new Operations(node, settings.version()).register(config.routes, BASE);
-              execution.ifPresent(it -> it.register(config.routes, BASE, chain, node));
-              page.register(config.routes);
-              QueryErrors.register(config.routes, closing::get);
-            });
-    answerHead(server.unsafe.internalRouter);
+    Consumer<JavalinConfig> routes =
+        config -> {
+          config.jetty.modifyServer(ApiServer::addAliases);
+          submission.register(config);
+          Throttle large = new Throttle(LARGE_ANSWERS);
+          Lasting lasting = new Lasting(node);
+          new Availability(decided, answers, lasting, large).register(config.routes, BASE);
+          streams.register(config.routes, BASE);
+          new Proofs(decided, answers, lasting, large, execution.isEmpty())
+              .register(config.routes, BASE);
+          NamespaceRange ranges = new NamespaceRange(decided, large);
+          ranges.register(config.routes, BASE);
+          Verdicts verdicts = new Verdicts(decided, node);
+          new SettledRoutes(decided, verdicts, ranges, large).register(config.routes, BASE);
+          new HeaderWindow(decided, answers).register(config.routes, BASE);
+          new Explorer(decided, large).register(config.routes, BASE);
+          new Dispersals(decided, node, large).register(config.routes, BASE);
+          new StateSignatures(decided, verdicts, node).register(config.routes, BASE);
+          new MemberRoutes(node, large).register(config.routes, BASE);
+          new Following(chain, node).register(config.routes, BASE);
+          new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);
+          new EpochRoutes(decided, node, large).register(config.routes, BASE);
+          new EspressoRoutes(decided, answers, node, large).register(config.routes, streams);
+          new Operations(node, settings.version()).register(config.routes, BASE);
+          execution.ifPresent(it -> it.register(config.routes, BASE, chain, node));
+          page.register(config.routes);
+          QueryErrors.register(config.routes, closing::get);
+        };
     try {
-      server.start();
-    } catch (JavalinBindException e) {
+      return new ApiServer(
+          WebServer.start(settings, guards, LASTING, routes), closing, page, streams, guards);
+    } catch (ProgramException e) {
       page.close();
       streams.close();
-      guards.close();
-      throw new ProgramException(objection(settings, e), e);
+      throw e;
     }
-    return new ApiServer(server, closing, page, streams, guards);
   }
 
   /** Behind the bounds, before anybody looks for a route. */
@@ -142,30 +118,9 @@ public final class ApiServer implements AutoCloseable {
     server.getDescendant(ReaderTimeout.class).setHandler(new Aliases());
   }
 
-  /** What is wrong with an address that cannot be listened on. */
-  private static String objection(ApiSettings settings, Throwable cause) {
-    String host = settings.host().orElse("0.0.0.0");
-    try {
-      InetAddress address = InetAddress.getByName(host);
-      if (!address.isAnyLocalAddress() && NetworkInterface.getByInetAddress(address) == null) {
-        return "this machine has no address " + host + ": choose another with --host";
-      }
-    } catch (IOException e) {
-      return "the address '" + host + "' cannot be resolved: choose another with --host";
-    }
-    return PortFault.describe(settings.port(), cause) + ": choose another with --port";
-  }
-
   /** Registers the expiry of the TLS certificate, if there is one. */
   public void bindTo(MeterRegistry registry) {
-    guards
-        .tls()
-        .ifPresent(
-            tls ->
-                Gauge.builder("hotshot.tls.certificate.expiry", () -> tls.expiry().getEpochSecond())
-                    .description("Unix time at which the certificate of the HTTP API expires.")
-                    .baseUnit("seconds")
-                    .register(registry));
+    server.bindTo(registry);
   }
 
   /** Certificate and tokens. */
@@ -183,12 +138,9 @@ public final class ApiServer implements AutoCloseable {
    * the page for people and Espresso's routes.
    */
   List<String> routes() {
-    return server.unsafe.internalRouter.allHttpHandlers().stream()
-        .map(handler -> handler.endpoint)
-        .filter(route -> route.method.isHttpMethod() && !route.method.equals(HandlerType.HEAD))
-        .filter(route -> !route.path.equals("/") && !route.path.startsWith("/live/"))
-        .filter(route -> !route.path.startsWith(EspressoRoutes.PREFIX + "/"))
-        .map(route -> route.method + " " + route.path)
+    return server.routes().stream()
+        .filter(route -> !route.endsWith(" /") && !route.contains(" /live/"))
+        .filter(route -> !route.contains(" " + EspressoRoutes.PREFIX + "/"))
         .toList();
   }
 
@@ -197,17 +149,6 @@ public final class ApiServer implements AutoCloseable {
     closing.set(true);
     page.close();
     streams.close();
-    guards.close();
-    server.stop();
-  }
-
-  /** Like GET, whose body the server then leaves out; by itself the router says 200 to all. */
-  private static void answerHead(InternalRouter router) {
-    for (ParsedEndpoint handler : List.copyOf(router.allHttpHandlers())) {
-      Endpoint get = handler.endpoint;
-      if (get.method.equals(HandlerType.GET)) {
-        router.addHttpEndpoint(new Endpoint(HandlerType.HEAD, get.path, get.handler));
-      }
-    }
+    server.close();
   }
 }

@@ -12,6 +12,7 @@ import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.live.RecentBlock;
 import io.hotshot4j.examples.sequencer.live.Second;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.WebServer;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.javalin.config.RoutesConfig;
 import io.javalin.websocket.WsContext;
@@ -70,7 +71,7 @@ final class LivePage implements AutoCloseable {
   }
 
   private static void file(RoutesConfig routes, String path, String name, String type) {
-    byte[] content = Operations.resource("/web/" + name);
+    byte[] content = WebServer.resource(LivePage.class, "/web/" + name);
     routes.get(
         path,
         context ->

@@ -3,17 +3,14 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.WebServer;
 import io.hotshot4j.server.internal.metrics.Meters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.NotFoundResponse;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** What operators and orchestrators ask for. */
@@ -41,7 +38,7 @@ record Operations(NodeGateway node, String version) {
       routes.get(path, c -> c.contentType(Meters.TYPE).result(node.meters()));
     }
     routes.get(base + "/status/l1", c -> Json.write(c, L1Report.of(node)));
-    byte[] description = resource("/openapi.json");
+    byte[] description = WebServer.resource(Operations.class, "/openapi.json");
     routes.get("/openapi.json", c -> c.contentType("application/json").result(description));
     routes.get("/version", c -> Json.write(c, new Version("hotshot4j-sequencer", version)));
   }
@@ -68,15 +65,6 @@ record Operations(NodeGateway node, String version) {
     return node.status().isEmpty() || used.isEmpty()
         ? ""
         : "; paths to members: " + String.join(", ", used);
-  }
-
-  /** Returns a file from the jar. */
-  static byte[] resource(String name) {
-    try (InputStream in = Operations.class.getResourceAsStream(name)) {
-      return Objects.requireNonNull(in, name + " is missing").readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   record Ready(String status, String detail, Map<String, List<Integer>> paths) {}

@@ -24,7 +24,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -279,12 +278,12 @@ final class Submission {
     if (refusal.isPresent()) {
       throw refusal.get();
     }
-    Optional<String> submitter = tokens.map(known -> submitter(exchange, known));
+    Optional<String> submitter = tokens.map(known -> known.require(exchange));
     @Nullable String encoding = exchange.header("Content-Encoding");
     if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
       throw unsupported("Content-Encoding " + ApiError.echo(encoding));
     }
-    String type = mediaType(exchange.header("Content-Type"));
+    String type = exchange.mediaType();
     ForeignPages.refuse(exchange, type);
     boolean binary = type.equals(BINARY);
     if (!binary && !JSON_TYPES.contains(type)) {
@@ -296,33 +295,8 @@ final class Submission {
     return new Admitted(exchange, submitter, binary);
   }
 
-  private static String submitter(Exchange exchange, SubmitTokens known) {
-    @Nullable String said = exchange.header("Authorization");
-    return known
-        .submitter(said)
-        .orElseThrow(
-            () -> {
-              String fault = said == null ? "" : ", error=\"invalid_token\"";
-              exchange.setHeader("WWW-Authenticate", "Bearer realm=\"submit\"" + fault);
-              return ApiError.of(
-                  401,
-                  "unauthorized",
-                  said == null
-                      ? "this node requires a token; send the header 'Authorization: Bearer TOKEN'"
-                      : "the Authorization header has no valid token; expected 'Bearer TOKEN'");
-            });
-  }
-
   private static boolean wantsBinary(Exchange exchange) {
     return new Preferences(exchange.headers("Accept")).prefersBinary();
-  }
-
-  private static String mediaType(@Nullable String contentType) {
-    if (contentType == null) {
-      return "";
-    }
-    int end = contentType.indexOf(';');
-    return (end < 0 ? contentType : contentType.substring(0, end)).trim().toLowerCase(Locale.ROOT);
   }
 
   private static ApiError unsupported(String what) {

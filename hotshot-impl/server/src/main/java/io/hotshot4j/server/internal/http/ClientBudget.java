@@ -16,7 +16,8 @@ public final class ClientBudget {
     this.perClient = total / 2;
   }
 
-  ClientBudget(Quota quota) {
+  /** Creates a budget with these limits. */
+  public ClientBudget(Quota quota) {
     this.total = quota.total();
     this.perClient = quota.perClient();
   }

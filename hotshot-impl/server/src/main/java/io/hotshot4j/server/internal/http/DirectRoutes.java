@@ -9,9 +9,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Serves {@code POST} routes that never block, in front of the servlet layer. A small request is
- * read on the thread that selected its socket. Large ones, and all requests for other routes, go to
- * the thread pool. Only {@link RequestBounds} may be in front of it.
+ * Serves routes that never block, in front of the servlet layer. A small request is read on the
+ * thread that selected its socket. Large ones, and all requests for other routes, go to the thread
+ * pool. Only {@link RequestBounds} may be in front of it.
  */
 public final class DirectRoutes extends Handler.Wrapper {
   /** A client that always has its next request ready must not keep the selector to itself. */
@@ -22,7 +22,8 @@ public final class DirectRoutes extends Handler.Wrapper {
 
   private record Route(Consumer<Exchange> handler, boolean isQuick) {}
 
-  private final Map<String, Route> routes = new ConcurrentHashMap<>();
+  private final Map<String, Route> posts = new ConcurrentHashMap<>();
+  private final Map<String, Route> gets = new ConcurrentHashMap<>();
   private final ClientBudget memory = new ClientBudget(MEMORY_BYTES);
   private final TrustedProxies proxies;
   private final boolean onSelector;
@@ -43,7 +44,15 @@ public final class DirectRoutes extends Handler.Wrapper {
    * @param isQuick whether a small request is so little work that the selector may do it
    */
   public void post(String path, boolean isQuick, Consumer<Exchange> handler) {
-    Route route = new Route(handler, isQuick);
+    add(posts, path, new Route(handler, isQuick));
+  }
+
+  /** Like {@link #post}, for {@code GET} and {@code HEAD}. The route runs on the thread pool. */
+  public void get(String path, Consumer<Exchange> handler) {
+    add(gets, path, new Route(handler, false));
+  }
+
+  private static void add(Map<String, Route> routes, String path, Route route) {
     routes.put(path, route);
     routes.put(path + "/", route);
   }
@@ -55,10 +64,13 @@ public final class DirectRoutes extends Handler.Wrapper {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    String path = String.valueOf(request.getHttpURI().getPath());
     Route route =
-        request.getMethod().equals("POST")
-            ? routes.get(String.valueOf(request.getHttpURI().getPath()))
-            : null;
+        switch (request.getMethod()) {
+          case "POST" -> posts.get(path);
+          case "GET", "HEAD" -> gets.get(path);
+          default -> null;
+        };
     if (route == null) {
       if (!onSelector) {
         return super.handle(request, response, callback);

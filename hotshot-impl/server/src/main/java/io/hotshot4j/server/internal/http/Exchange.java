@@ -4,13 +4,15 @@ import io.hotshot4j.support.internal.thread.Futures;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpField;
-import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.PreEncodedHttpField;
+import org.eclipse.jetty.io.AbstractEndPoint;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange {
   /** The memory that a request may use without asking; the limit on requests bounds the sum. */
   static final int SMALL_BYTES = 16 * 1024;
+
+  /** The JDK keeps a native buffer per thread that is as large as its largest write. */
+  private static final int WRITE_BYTES = 64 * 1024;
 
   private static final HttpField NO_STORE =
       new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
@@ -42,6 +47,7 @@ public final class Exchange {
   private final boolean onSelector;
   private @Nullable AddressRange client;
   private long reserved;
+  private volatile boolean isPatient;
 
   Exchange(
       Request request,
@@ -77,6 +83,21 @@ public final class Exchange {
     return request.getHeaders().getValuesList(name);
   }
 
+  /** Returns the type of the body in lower case and without parameters, or the empty string. */
+  public String mediaType() {
+    @Nullable String contentType = header("Content-Type");
+    if (contentType == null) {
+      return "";
+    }
+    int end = contentType.indexOf(';');
+    return (end < 0 ? contentType : contentType.substring(0, end)).trim().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns whether the client wants the response without its body. */
+  public boolean isHead() {
+    return request.getMethod().equals("HEAD");
+  }
+
   /** Returns the part of the URI after the question mark, without decoding it. */
   public @Nullable String query() {
     return request.getHttpURI().getQuery();
@@ -105,12 +126,20 @@ public final class Exchange {
    *
    * @throws ApiError with the status 429 if there is not enough
    */
-  public synchronized void reserve(long bytes) {
-    long more = charge(reserved + bytes) - charge(reserved);
-    if (more > 0 && !memory.take(client(), more)) {
+  public void reserve(long bytes) {
+    if (!tryReserve(bytes)) {
       throw NO_MEMORY;
     }
+  }
+
+  /** Like {@link #reserve}, but returns whether there is enough. */
+  public synchronized boolean tryReserve(long bytes) {
+    long more = charge(reserved + bytes) - charge(reserved);
+    if (more > 0 && !memory.take(client(), more)) {
+      return false;
+    }
     reserved += bytes;
+    return true;
   }
 
   private static long charge(long bytes) {
@@ -130,14 +159,37 @@ public final class Exchange {
    * counting as one in progress, so the route must count it against a quota that the server knows.
    */
   public void expectSilence(Duration time) {
+    leaveQuota();
+    socket().setIdleTimeout(time.toMillis() + HttpBounds.STALL_MILLIS);
+  }
+
+  /** Stops counting the request as one in progress, because the route counts it until its end. */
+  public void leaveQuota() {
     if (request instanceof RequestBounds.Admitted admitted) {
       admitted.leaveQuota();
     }
-    request
-        .getConnectionMetaData()
-        .getConnection()
-        .getEndPoint()
-        .setIdleTimeout(time.toMillis() + HttpBounds.STALL_MILLIS);
+  }
+
+  /** Runs an action once the response has ended or failed. */
+  public void onEnd(Runnable action) {
+    Request.addCompletionListener(request, failure -> action.run());
+  }
+
+  /** Suspends the connection's time limit except during writes. The route must limit its wait. */
+  public void awaitNode() {
+    isPatient = true;
+    socket().setIdleTimeout(0);
+  }
+
+  private void awaitClient() {
+    if (isPatient && socket() instanceof AbstractEndPoint socket) {
+      socket.notIdle();
+      socket.setIdleTimeout(HttpBounds.STALL_MILLIS);
+    }
+  }
+
+  private EndPoint socket() {
+    return request.getConnectionMetaData().getConnection().getEndPoint();
   }
 
   /** Runs a step of the route, and refuses the request if it throws. */
@@ -191,10 +243,49 @@ public final class Exchange {
 
   /** Sends a response with the status 200, once the body has been read. */
   public void answer(String contentType, ByteBuffer body) {
-    HttpFields.Mutable headers = response.getHeaders();
-    headers.add(NO_STORE);
-    headers.put(HttpHeader.CONTENT_TYPE, contentType);
-    response.write(true, body, isCharged() ? Callback.from(this::release, callback) : callback);
+    if (!response.isCommitted()) {
+      describe(contentType);
+      response.getHeaders().put(HttpHeader.CONTENT_LENGTH, body.remaining());
+    }
+    write(true, body, isCharged() ? Callback.from(this::release, callback) : callback);
+  }
+
+  /**
+   * Sends a part of a response, and then returns the reserved memory. {@link #answer} sends the
+   * last part.
+   *
+   * @param next runs when the next part may be sent. If the client has gone or stalls, the response
+   *     ends instead
+   */
+  public void stream(String contentType, ByteBuffer part, Runnable next) {
+    if (!response.isCommitted()) {
+      describe(contentType);
+    }
+    Callback sent =
+        Callback.from(
+            () -> {
+              awaitNode();
+              next.run();
+            },
+            callback::failed);
+    write(false, part, Callback.from(this::release, sent));
+  }
+
+  private void describe(String contentType) {
+    response.getHeaders().add(NO_STORE).put(HttpHeader.CONTENT_TYPE, contentType);
+  }
+
+  private void write(boolean last, ByteBuffer bytes, Callback done) {
+    awaitClient();
+    if (bytes.remaining() <= WRITE_BYTES) {
+      response.write(last, bytes, done);
+      return;
+    }
+    ByteBuffer rest = bytes.slice().position(WRITE_BYTES);
+    response.write(
+        false,
+        bytes.slice().limit(WRITE_BYTES),
+        Callback.from(() -> write(last, rest, done), done::failed));
   }
 
   private synchronized boolean isCharged() {
@@ -203,6 +294,7 @@ public final class Exchange {
 
   /** Sends an {@link ApiError}. Any other failure is logged, and the client gets the status 500. */
   public void refuse(Throwable failure) {
+    awaitClient();
     Throwable cause = Futures.cause(failure);
     if (cause instanceof ApiError error) {
       upload.discard(error);
@@ -213,13 +305,17 @@ public final class Exchange {
   }
 
   void send(ApiError error) {
-    int status = error.body().status();
+    send(error.body().status(), Json.bytes(error.body()));
+  }
+
+  /** Sends JSON with any status, once the body has been read. */
+  public void send(int status, byte[] json) {
     response.setStatus(status);
     if (Errors.isTemporary(status)) {
       setHeader("Retry-After", "1");
     } else if (Errors.endsConnection(status)) {
       setHeader("Connection", "close");
     }
-    answer("application/json", ByteBuffer.wrap(Json.bytes(error.body())));
+    answer("application/json", ByteBuffer.wrap(json));
   }
 }

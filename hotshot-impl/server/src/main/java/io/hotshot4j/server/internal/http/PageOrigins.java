@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The origins whose web pages may read the API in a visitor's browser. None of them may submit.
+ * The origins whose web pages may read the API in a visitor's browser. This does not let them
+ * submit.
  *
  * @param allowed such as {@code https://explorer.example}, in lower case; or an asterisk for all
  */
@@ -48,21 +50,24 @@ public record PageOrigins(Set<String> allowed) {
 
   /** Tells the browser that the page may have what is read. */
   public void answer(Context context) {
+    answer(context.method().name().matches("GET|HEAD"), context.header("Origin"), context::header);
+  }
+
+  /** Sets the headers of a response to a request from an origin. */
+  public void answer(boolean reads, @Nullable String origin, BiConsumer<String, String> headers) {
     if (allowed.isEmpty()) {
       return;
     }
-    boolean reads = context.method().name().matches("GET|HEAD");
     if (allowed.contains(ANY)) {
       // Even without an Origin header: a cache may give this response to a page later.
       if (reads) {
-        context.header("Access-Control-Allow-Origin", ANY);
+        headers.accept("Access-Control-Allow-Origin", ANY);
       }
       return;
     }
-    context.header("Vary", "Accept-Encoding, Origin");
-    @Nullable String origin = context.header("Origin");
+    headers.accept("Vary", "Accept-Encoding, Origin");
     if (origin != null && reads && allow(origin)) {
-      context.header("Access-Control-Allow-Origin", origin);
+      headers.accept("Access-Control-Allow-Origin", origin);
     }
   }
 }

@@ -56,6 +56,11 @@ public final class StreamBounds {
     byClient.put(client, ofClient + 1);
   }
 
+  /** Returns the number of open streams. */
+  public synchronized int count() {
+    return open;
+  }
+
   /** Releases what {@link #enter} counted. */
   public synchronized void leave(AddressRange client) {
     open--;

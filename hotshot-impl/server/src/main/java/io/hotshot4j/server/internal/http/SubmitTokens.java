@@ -135,6 +135,23 @@ public final class SubmitTokens implements AutoCloseable {
     return found;
   }
 
+  /** Returns the name that a request may submit under, or refuses it with the status 401. */
+  public String require(Exchange exchange) {
+    @Nullable String said = exchange.header("Authorization");
+    return submitter(said)
+        .orElseThrow(
+            () -> {
+              String fault = said == null ? "" : ", error=\"invalid_token\"";
+              exchange.setHeader("WWW-Authenticate", "Bearer realm=\"submit\"" + fault);
+              return ApiError.of(
+                  401,
+                  "unauthorized",
+                  said == null
+                      ? "this node requires a token; send the header 'Authorization: Bearer TOKEN'"
+                      : "the Authorization header has no valid token; expected 'Bearer TOKEN'");
+            });
+  }
+
   private static byte[] hash(String token) {
     return Hashing.sha256().hashString(token, StandardCharsets.UTF_8).asBytes();
   }

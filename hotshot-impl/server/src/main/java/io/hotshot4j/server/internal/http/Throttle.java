@@ -28,7 +28,7 @@ public final class Throttle {
   private void acquire() throws InterruptedException {
     if (!permits.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
       throw ApiError.unavailable(
-          "busy", "too many block requests are in progress; try again later");
+          "busy", "too many large requests are in progress; try again later");
     }
   }
 

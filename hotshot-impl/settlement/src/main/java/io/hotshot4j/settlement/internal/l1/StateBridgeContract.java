@@ -15,6 +15,7 @@ import io.hotshot4j.support.internal.l1.L1Fault;
 import io.hotshot4j.support.internal.l1.MessageQueue;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@code StateBridge} in the latest L1 block, and builds its calls. Thread-safe. */
@@ -76,6 +77,12 @@ public final class StateBridgeContract extends MessageQueue {
       verified = known;
     }
     return known;
+  }
+
+  /** Returns the chain id of L1, if the constants have been read. Does not block. */
+  public OptionalLong chainId() {
+    Terms known = verified;
+    return known == null ? OptionalLong.empty() : known.code().chainId();
   }
 
   private Terms readConstants() throws IOException {
