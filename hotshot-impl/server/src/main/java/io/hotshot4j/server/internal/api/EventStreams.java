@@ -1,0 +1,192 @@
+package io.hotshot4j.server.internal.api;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.server.internal.http.AddressRange;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.server.internal.http.Exchange;
+import io.hotshot4j.server.internal.http.Quota;
+import io.hotshot4j.server.internal.http.StreamBounds;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Streams events to all readers with one subscription at a time. A reader is only a height: nothing
+ * is queued for it, and those at the same height share a page. One thread reads pages and another
+ * sends heartbeats, which also detect readers that have gone.
+ */
+final class EventStreams implements AutoCloseable {
+  static final Quota QUOTA = new Quota(2_048, 256);
+
+  private static final String TYPE = "text/event-stream";
+  private static final long POLL_MILLIS = 50;
+
+  /**
+   * A stream and its next height. It belongs to the thread that has taken it from the idle ones.
+   */
+  private record Reader(Exchange exchange, long next, boolean hasBegun, long sentNanos) {}
+
+  private final ReplicatedState<?> node;
+  private final Duration heartbeat;
+  private final CompletableFuture<Void> ended;
+  private final StreamBounds bounds = new StreamBounds(QUOTA);
+  private final ScheduledExecutorService threads =
+      Executors.newScheduledThreadPool(2, DaemonThreads.named("event-streams"));
+
+  /** The readers without a write in progress, in the order of their turns. Guarded by this. */
+  private final List<Reader> idle = new ArrayList<>();
+
+  /** The next height of the readers that keep up with the chain. Only {@link #serve} uses it. */
+  private long live;
+
+  EventStreams(ReplicatedState<?> node, Duration heartbeat) {
+    this.node = node;
+    this.heartbeat = heartbeat;
+    this.ended = node.ended().toCompletableFuture();
+  }
+
+  void start() {
+    threads.scheduleWithFixedDelay(this::serve, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    threads.scheduleWithFixedDelay(this::beat, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  void open(Exchange exchange) {
+    long applied = applied();
+    long from = new Query(exchange.query(), "from").number("from", 0, View.MAX_VALUE, applied + 1);
+    String last = exchange.header("Last-Event-ID");
+    long next =
+        last == null
+            ? Math.max(1, from)
+            : Query.parse("Last-Event-ID", last, 0, View.MAX_VALUE - 1) + 1;
+    if (exchange.isHead()) {
+      exchange.answer(TYPE, ByteBuffer.allocate(0));
+      return;
+    }
+    AddressRange client = exchange.client();
+    bounds.enter(client);
+    exchange.onEnd(() -> bounds.leave(client));
+    exchange.leaveQuota();
+    exchange.awaitNode();
+    exchange.setHeader("X-Accel-Buffering", "no"); // Otherwise nginx holds messages back.
+    if (next > applied) {
+      send(exchange, Bytes.EMPTY, next);
+    } else {
+      add(
+          new Reader(
+              exchange, next, false, System.nanoTime())); // Its first page decides the status.
+    }
+  }
+
+  /** Returns the number of open streams. */
+  int count() {
+    return bounds.count();
+  }
+
+  private long applied() {
+    return node.summary().height().value();
+  }
+
+  /**
+   * Alternates between the live readers and one other height, so that history cannot starve them.
+   */
+  private void serve() {
+    for (boolean progress = true; progress && !threads.isShutdown(); ) {
+      long last = applied();
+      if (live <= last) {
+        live = sendPage(live, last).orElse(last + 1);
+      }
+      OptionalLong behind = longestWaiting(last);
+      progress = behind.isPresent() && sendPage(behind.getAsLong(), last).isPresent();
+    }
+  }
+
+  /** Returns the height after the page, if a reader has got it. */
+  private OptionalLong sendPage(long from, long last) {
+    List<Reader> readers = take(reader -> reader.next() == from);
+    if (readers.isEmpty()) {
+      return OptionalLong.empty();
+    }
+    EventPage.Text page;
+    try {
+      page = EventPage.read(node, from, last);
+    } catch (InterruptedException | RuntimeException | Error e) {
+      // Failure policy: only these streams end, and their clients resume.
+      readers.forEach(
+          reader -> fail(reader, e instanceof ApiError why ? why : EventPage.unavailable()));
+      return OptionalLong.empty();
+    }
+    OptionalLong next = OptionalLong.empty();
+    for (Reader reader : readers) {
+      if (!reader.exchange().tryReserve(page.bytes().length())) {
+        add(reader);
+        continue;
+      }
+      next = OptionalLong.of(page.next());
+      if (page.bytes().isEmpty() && reader.hasBegun()) {
+        add(new Reader(reader.exchange(), page.next(), true, reader.sentNanos()));
+      } else {
+        send(reader.exchange(), page.bytes(), page.next());
+      }
+    }
+    return next;
+  }
+
+  private void beat() {
+    long due = System.nanoTime() - heartbeat.toNanos();
+    for (Reader reader : take(it -> it.sentNanos() - due <= 0)) {
+      if (ended.isDone()) {
+        fail(reader, EventPage.unavailable());
+      } else {
+        send(reader.exchange(), Bytes.EMPTY, reader.next());
+      }
+    }
+  }
+
+  /** Sends messages, or a heartbeat if there are none. */
+  private void send(Exchange exchange, Bytes messages, long next) {
+    Bytes text = messages.isEmpty() ? Bytes.ofUtf8("id: " + (next - 1) + "\n\n") : messages;
+    exchange.stream(
+        TYPE,
+        text.asReadOnlyBuffer(),
+        () -> add(new Reader(exchange, next, true, System.nanoTime())));
+  }
+
+  private static void fail(Reader reader, ApiError why) {
+    if (reader.hasBegun()) {
+      reader
+          .exchange()
+          .answer(TYPE, EventPage.message("event: failure", why.body()).asReadOnlyBuffer());
+    } else {
+      reader.exchange().refuse(why);
+    }
+  }
+
+  private synchronized void add(Reader reader) {
+    idle.add(reader);
+  }
+
+  private synchronized List<Reader> take(Predicate<Reader> wanted) {
+    List<Reader> taken = idle.stream().filter(wanted).toList();
+    idle.removeIf(wanted);
+    return taken;
+  }
+
+  private synchronized OptionalLong longestWaiting(long last) {
+    return idle.stream().mapToLong(Reader::next).filter(next -> next <= last).findFirst();
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

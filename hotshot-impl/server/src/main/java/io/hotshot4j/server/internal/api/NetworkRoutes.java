@@ -1,0 +1,124 @@
+package io.hotshot4j.server.internal.api;
+
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.Withdrawal;
+import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateSummary;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.Table;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the network and the node, and lists the bridge's claims. These routes may block. */
+record NetworkRoutes(
+    ReplicatedState<?> node,
+    Optional<Bridge> bridge,
+    Optional<Codec<?>> calls,
+    List<Table<?, ?>> tables) {
+  private static final int ADDRESS_BYTES = 20;
+
+  record Bridge(Rollup<?> rollup, String address) {}
+
+  record Schema(RawValue key, RawValue value) {}
+
+  record Info(
+      String genesis,
+      String genesisHash,
+      String height,
+      String epoch,
+      int rules,
+      int machineVersion,
+      @Nullable String bridge,
+      @Nullable String l1ChainId,
+      String l1Messages,
+      @Nullable RawValue calls,
+      Map<String, Schema> tables) {}
+
+  record Claimable(
+      String index,
+      String to,
+      String gwei,
+      @Nullable String refundOf,
+      String count,
+      List<String> path,
+      String encoded) {
+    static Claimable of(Claim claim) {
+      Withdrawal owed = claim.withdrawal();
+      return new Claimable(
+          Long.toString(owed.index()),
+          Responses.hex(owed.to()),
+          Long.toString(owed.gwei()),
+          Responses.decimal(owed.refundOf()),
+          Long.toString(claim.count()),
+          claim.path().stream().map(Hash::toString).toList(),
+          Responses.hex(claim.encoded()));
+    }
+  }
+
+  void info(Context context) throws IOException {
+    Membership members = node.engine().epochs().latest();
+    // Before the height, so that the state at that height has these messages.
+    long delivered = node.l1Status().position().map(L1Position::next).orElse(0L);
+    StateSummary state = node.summary();
+    Map<String, Schema> schemas = new TreeMap<>();
+    tables.forEach(
+        table ->
+            schemas.put(table.name(), new Schema(schema(table.keys()), schema(table.values()))));
+    Json.write(
+        context,
+        new Info(
+            Responses.hex(members.genesis().encoded()),
+            members.genesis().hash().toString(),
+            state.height().toString(),
+            members.epoch().toString(),
+            state.rules(),
+            state.machineVersion(),
+            bridge.map(Bridge::address).orElse(null),
+            bridge.map(it -> Responses.decimal(it.rollup().l1ChainId())).orElse(null),
+            Long.toString(delivered),
+            calls.map(NetworkRoutes::schema).orElse(null),
+            schemas));
+  }
+
+  private static RawValue schema(Codec<?> codec) {
+    return new RawValue(codec.schema());
+  }
+
+  void claims(Context context) throws IOException {
+    Query query = new Query(context.queryString(), "to", "from");
+    String to = Responses.hex(query.bytes("to", ADDRESS_BYTES, ADDRESS_BYTES));
+    long from = query.number("from", 0, Long.MAX_VALUE, 0);
+    Rollup<?> rollup =
+        bridge
+            .orElseThrow(() -> ApiError.notFound("no_bridge", "this node has no bridge"))
+            .rollup();
+    try {
+      Json.write(
+          context, Map.of("claims", rollup.claims(to, from).stream().map(Claimable::of).toList()));
+    } catch (RequestException e) {
+      throw Responses.Failure.of(e).ofRead();
+    }
+  }
+
+  void ready(Context context) throws IOException {
+    NodeReadiness readiness = node.readiness();
+    if (!readiness.isReady()) {
+      throw ApiError.unavailable("not_ready", readiness.detail());
+    }
+    Json.write(context, Map.of("status", "ready", "detail", readiness.detail()));
+  }
+}

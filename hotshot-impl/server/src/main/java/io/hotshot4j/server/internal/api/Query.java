@@ -1,0 +1,117 @@
+package io.hotshot4j.server.internal.api;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.state.Consistency;
+import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.Table;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of a URL. Each fault is an {@link ApiError} that says what is allowed. */
+public final class Query {
+  private final Map<String, String> values = new HashMap<>();
+
+  /** Decodes a query. Other names are refused, or a misspelled consistency would read old state. */
+  public Query(@Nullable String text, String... names) {
+    for (String pair : text == null || text.isEmpty() ? new String[0] : text.split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      if (parts.length < 2 || !List.of(names).contains(parts[0]) || values.containsKey(parts[0])) {
+        throw invalid("parameter", pair, "NAME=VALUE at most once for each of " + List.of(names));
+      }
+      try {
+        values.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+      } catch (IllegalArgumentException e) {
+        throw invalid(parts[0], parts[1], "2 hexadecimal digits after each %");
+      }
+    }
+  }
+
+  boolean has(String name) {
+    return values.containsKey(name);
+  }
+
+  private String text(String name) {
+    String text = values.get(name);
+    if (text == null) {
+      throw ApiError.badRequest("invalid_parameter", "the parameter " + name + " is required");
+    }
+    return text;
+  }
+
+  /** Returns a number within limits, or the default. */
+  public long number(String name, long least, long most, long absent) {
+    return has(name) ? parse(name, text(name), least, most) : absent;
+  }
+
+  static long parse(String name, String text, long least, long most) {
+    // 19 digits fit in 64 bits, and are negative if they exceed a long.
+    long value = text.matches("[0-9]{1,19}") ? Long.parseUnsignedLong(text) : -1;
+    if (value < least || value > most) {
+      throw invalid(name, text, "an integer from " + least + " to " + most);
+    }
+    return value;
+  }
+
+  /** Returns required bytes with a length within limits. */
+  public Bytes bytes(String name, int least, int most) {
+    String text = text(name);
+    if (text.length() % 2 != 0
+        || !text.matches("0x\\p{XDigit}{" + 2 * least + "," + 2 * most + "}")) {
+      throw invalid(
+          name,
+          text,
+          "0x and " + (least == most ? "" : least + " to ") + most + " bytes in hexadecimal");
+    }
+    return Bytes.ofHex(text);
+  }
+
+  /** Returns the store's key for a table's key, which is JSON or the content of a JSON string. */
+  public <K> Bytes key(Table<K, ?> table) {
+    String text = text("key");
+    boolean isJson = text.startsWith("\"") || text.startsWith("{") || text.matches("true|false");
+    try {
+      Bytes key =
+          table.storeKey(
+              table
+                  .keys()
+                  .decode(isJson ? Bytes.ofUtf8(text) : Codec.of(String.class).encode(text)));
+      if (key.length() > Store.MAX_KEY_BYTES) {
+        throw invalid("key", text, "at most " + Store.MAX_KEY_BYTES + " bytes in the store");
+      }
+      return key;
+    } catch (IllegalArgumentException e) {
+      throw invalid("key", text, "a key of " + table.name() + ": " + e.getMessage());
+    }
+  }
+
+  /** Returns the consistency, which is local by default. */
+  public Consistency consistency() {
+    String text = values.getOrDefault("consistency", "local");
+    int end = text.indexOf(':') + 1;
+    Supplier<BlockHeight> height =
+        () -> new BlockHeight(parse("height", text.substring(end), 0, View.MAX_VALUE));
+    return switch (end == 0 ? text : text.substring(0, end)) {
+      case "local" -> Consistency.LOCAL;
+      case "linearizable" -> Consistency.LINEARIZABLE;
+      case "at_least:" -> Consistency.atLeast(height.get());
+      case "at:" -> Consistency.at(height.get());
+      default ->
+          throw invalid("consistency", text, "local, linearizable, at_least:HEIGHT or at:HEIGHT");
+    };
+  }
+
+  private static ApiError invalid(String name, String text, String expected) {
+    return ApiError.badRequest(
+        "invalid_parameter",
+        "invalid %s '%s'; expected %s".formatted(name, ApiError.echo(text), expected));
+  }
+}

@@ -1,0 +1,161 @@
+package io.hotshot4j.server.internal.api;
+
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.server.internal.http.AddressRange;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.server.internal.http.ClientBudget;
+import io.hotshot4j.server.internal.http.Exchange;
+import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Quota;
+import io.hotshot4j.state.Consistency;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.Table;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and proves the state. No thread waits for the node or for a client. */
+final class ReadRoutes {
+  /** Reads that may wait for a block. They have their own quota, so that local reads go on. */
+  static final Quota WAITING = new Quota(512, 128);
+
+  private static final int DEFAULT_ROWS = 100;
+  private static final int MAX_ROWS = 1_000;
+  private static final int PAGE_BYTES = 64 * 1024;
+
+  /** The memory for each byte that is read: itself, its digits and their copy in the response. */
+  private static final long EXPANSION = 5;
+
+  record Value(String height, @Nullable Object value) {}
+
+  record Row(RawValue key, RawValue value) {}
+
+  record Page(String height, List<Row> rows, @Nullable String next) {}
+
+  record Proof(String height, String proof) {}
+
+  /** Bytes that were read, and their response, which is built once there is memory for it. */
+  private record Found(long bytes, Supplier<Object> response) {}
+
+  private final ReplicatedState<?> node;
+  private final ClientBudget waiting = new ClientBudget(WAITING);
+
+  ReadRoutes(ReplicatedState<?> node) {
+    this.node = node;
+  }
+
+  void state(Exchange exchange) {
+    Query query = new Query(exchange.query(), "key", "consistency");
+    Bytes key = query.bytes("key", 0, Store.MAX_KEY_BYTES);
+    read(exchange, query, state -> value(state, key, Responses::hex));
+  }
+
+  <K, V> void table(Exchange exchange, Table<K, V> table) {
+    Query query = new Query(exchange.query(), "key", "from", "limit", "consistency");
+    if (query.has("key")) {
+      Bytes key = query.key(table);
+      Codec<V> codec = table.values();
+      read(
+          exchange,
+          query,
+          state -> value(state, key, stored -> Responses.json(codec, codec.decode(stored))));
+    } else {
+      Bytes prefix = Bytes.ofUtf8(table.name() + "/");
+      Bytes from = query.has("from") ? query.bytes("from", 0, Store.MAX_KEY_BYTES) : prefix;
+      long limit = query.number("limit", 1, MAX_ROWS, DEFAULT_ROWS);
+      read(
+          exchange,
+          query,
+          state -> page(table, state.height(), state.scan(prefix, from).iterator(), limit));
+    }
+  }
+
+  void proof(Exchange exchange) {
+    Query query = new Query(exchange.query(), "key", "epoch", "consistency");
+    Bytes key = query.bytes("key", 0, Store.MAX_KEY_BYTES);
+    Epoch known = new Epoch(query.number("epoch", 1, View.MAX_VALUE, 1));
+    answer(
+        exchange,
+        node.prove(admit(exchange, query), key, known)
+            .thenApply(
+                proof -> {
+                  Bytes encoded = proof.encoded();
+                  String height = proof.block().height().toString();
+                  return new Found(
+                      encoded.length(), () -> new Proof(height, Responses.hex(encoded)));
+                }));
+  }
+
+  private static Found value(StateView state, Bytes key, Function<Bytes, Object> form) {
+    Optional<Bytes> value = state.get(key);
+    String height = state.height().toString();
+    return new Found(
+        value.map(Bytes::length).orElse(0), () -> new Value(height, value.map(form).orElse(null)));
+  }
+
+  private static <K, V> Found page(
+      Table<K, V> table, BlockHeight height, Iterator<Map.Entry<Bytes, Bytes>> scan, long limit) {
+    List<Map.Entry<Bytes, Bytes>> stored = new ArrayList<>();
+    long bytes = 0;
+    while (stored.size() < limit && bytes < PAGE_BYTES && scan.hasNext()) {
+      Map.Entry<Bytes, Bytes> entry = scan.next();
+      stored.add(entry);
+      bytes += entry.getKey().length() + entry.getValue().length();
+    }
+    String next = scan.hasNext() ? Responses.hex(scan.next().getKey()) : null;
+    Function<Map.Entry<K, V>, Row> row =
+        it ->
+            new Row(
+                Responses.json(table.keys(), it.getKey()),
+                Responses.json(table.values(), it.getValue()));
+    return new Found(
+        bytes,
+        () ->
+            new Page(height.toString(), stored.stream().map(table::entry).map(row).toList(), next));
+  }
+
+  private void read(Exchange exchange, Query query, Function<StateView, Found> read) {
+    answer(exchange, node.read(admit(exchange, query), read));
+  }
+
+  private Consistency admit(Exchange exchange, Query query) {
+    Consistency consistency = query.consistency();
+    if (!consistency.equals(Consistency.LOCAL)) {
+      AddressRange client = exchange.client();
+      if (!waiting.take(client, 1)) {
+        throw ApiError.of(
+            429, "too_many_requests", "too many reads wait for a block; try again later");
+      }
+      exchange.onEnd(() -> waiting.release(client, 1));
+      exchange.leaveQuota();
+    }
+    exchange.awaitNode();
+    return consistency;
+  }
+
+  private static void answer(Exchange exchange, CompletableFuture<Found> read) {
+    exchange.after(
+        read.handle(
+            (found, failure) -> {
+              if (failure != null) {
+                throw Responses.Failure.of(failure).ofRead();
+              }
+              exchange.reserve(EXPANSION * found.bytes());
+              return found.response();
+            }),
+        response -> exchange.send(200, Json.bytes(response.get())));
+  }
+}

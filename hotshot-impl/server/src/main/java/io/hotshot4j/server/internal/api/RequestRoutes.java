@@ -1,0 +1,121 @@
+package io.hotshot4j.server.internal.api;
+
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.server.internal.http.Exchange;
+import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.SubmitTokens;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.Request;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Executes signed requests. Nothing blocks, and no thread waits for a block. */
+record RequestRoutes(ReplicatedState<?> node, Optional<SubmitTokens> tokens) {
+  private static final String BINARY = "application/octet-stream";
+  private static final String TEXT = "text/plain";
+  private static final int MAX_BYTES = PoolLimits.MAX_TRANSACTION_BYTES;
+
+  /** The memory for one pending request of a batch, and its shortest response. */
+  private static final int PENDING_BYTES = 1024;
+
+  record Done(String height, @Nullable Object result, List<Responses.Emitted> events) {}
+
+  private record Reply(int status, Bytes json) {
+    static Reply of(int status, Object body) {
+      return new Reply(status, Bytes.wrap(Json.bytes(body)));
+    }
+  }
+
+  void single(Exchange exchange) {
+    boolean isHex = admit(exchange, List.of(BINARY, TEXT)).equals(TEXT);
+    exchange.read(
+        isHex ? 2 * MAX_BYTES + "0x\r\n".length() : MAX_BYTES,
+        body -> {
+          Request request =
+              isHex ? RequestBodies.hex(Bytes.wrap(body)) : RequestBodies.binary(Bytes.wrap(body));
+          exchange.awaitNode();
+          exchange.after(
+              execute(exchange, request),
+              reply -> exchange.send(reply.status(), reply.json().toByteArray()));
+        });
+  }
+
+  void batch(Exchange exchange) {
+    admit(exchange, List.of(BINARY));
+    exchange.read(
+        MAX_BYTES,
+        body -> {
+          List<Request> requests = RequestBodies.batch(Bytes.wrap(body));
+          exchange.reserve((long) PENDING_BYTES * requests.size());
+          exchange.awaitNode();
+          var replies = requests.stream().map(request -> execute(exchange, request)).toList();
+          exchange.after(
+              CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new)),
+              all ->
+                  exchange.send(
+                      200,
+                      Json.bytes(
+                          replies.stream()
+                              .map(reply -> new RawValue(reply.join().json().utf8()))
+                              .toList())));
+        });
+  }
+
+  /** Returns the type of the body. Any page may submit, because it cannot forge a signature. */
+  private String admit(Exchange exchange, List<String> types) {
+    exchange.setHeader("Access-Control-Allow-Origin", "*");
+    tokens.ifPresent(known -> known.require(exchange));
+    String type = exchange.mediaType();
+    if (!types.contains(type)) {
+      throw ApiError.of(
+          415, "unsupported_media_type", "the Content-Type must be " + String.join(" or ", types));
+    }
+    return type;
+  }
+
+  private CompletableFuture<Reply> execute(Exchange exchange, Request request) {
+    return node.execute(request)
+        .handle(
+            (applied, failure) ->
+                failure == null
+                    ? done(exchange, applied)
+                    : failed(exchange, Responses.Failure.of(failure)));
+  }
+
+  /** Without memory for the details, the client still learns the outcome. */
+  private static Reply done(Exchange exchange, Applied<?> applied) {
+    String height = applied.height().toString();
+    if (applied.hasResult() && exchange.tryReserve(Responses.length(applied.events()))) {
+      Reply reply =
+          Reply.of(
+              200,
+              new Done(
+                  height, Responses.result(applied.result()), Responses.events(applied.events())));
+      if (fits(exchange, reply)) {
+        return reply;
+      }
+    }
+    return Reply.of(200, Map.of("height", height));
+  }
+
+  private static Reply failed(Exchange exchange, Responses.Failure why) {
+    Reply reply = Reply.of(why.status(), why);
+    return fits(exchange, reply)
+        ? reply
+        : Reply.of(
+            why.status(),
+            new Responses.Failure(why.status(), why.code(), why.code(), why.inDoubt()));
+  }
+
+  /** A reply is copied into the response. */
+  private static boolean fits(Exchange exchange, Reply reply) {
+    return exchange.tryReserve(2L * reply.json().length());
+  }
+}

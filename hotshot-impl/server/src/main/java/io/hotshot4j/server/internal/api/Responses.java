@@ -1,0 +1,92 @@
+package io.hotshot4j.server.internal.api;
+
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.state.machine.Event;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.support.internal.thread.Futures;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** The parts that several responses share. */
+final class Responses {
+  private static final int MAX_MESSAGE_CHARS = 1024;
+
+  private Responses() {}
+
+  /** An error that the node has reported for a request or a read. */
+  record Failure(int status, String code, String message, boolean inDoubt) {
+    /** Converts a {@link RequestException}, and throws any other failure. */
+    static Failure of(Throwable failure) {
+      if (!(Futures.cause(failure) instanceof RequestException e)) {
+        throw new CompletionException(Futures.cause(failure));
+      }
+      int status =
+          switch (e.reason()) {
+            case INVALID -> 400;
+            case EXPIRED, NOT_RETAINED -> 410;
+            case REFUSED, THREW, NOT_ADMITTED -> 422;
+            case BUSY, UNAVAILABLE -> 503;
+          };
+      String message = String.valueOf(e.getMessage());
+      return new Failure(
+          status,
+          e.reason().name().toLowerCase(Locale.ROOT),
+          message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS)),
+          e.isInDoubt());
+    }
+
+    /** Returns the error of a read, which has no effect that could be in doubt. */
+    ApiError ofRead() {
+      return ApiError.of(status, code, message);
+    }
+  }
+
+  record Emitted(String type, String data) {}
+
+  static List<Emitted> events(List<Event> events) {
+    return events.stream().map(event -> new Emitted(event.type(), hex(event.data()))).toList();
+  }
+
+  /** Estimates the length of events in JSON, without the memory to write them. */
+  static long length(List<Event> events) {
+    long length = 0;
+    for (Event event : events) {
+      length += 24 + event.type().length() + 2L * event.data().length();
+    }
+    return length;
+  }
+
+  static String hex(Bytes bytes) {
+    return "0x" + bytes.toHex();
+  }
+
+  static @Nullable String decimal(OptionalLong number) {
+    return number.isPresent() ? Long.toString(number.getAsLong()) : null;
+  }
+
+  static <T> RawValue json(Codec<T> codec, T value) {
+    return new RawValue(codec.encode(value).utf8());
+  }
+
+  /** Returns a machine's result as its codec writes it, or else as a string. */
+  static @Nullable Object result(@Nullable Object value) {
+    if (value instanceof List<?> list) {
+      return list.stream().map(Responses::result).toList();
+    }
+    try {
+      return value == null ? null : typed(value.getClass(), value);
+    } catch (UnsupportedOperationException | IllegalArgumentException e) {
+      return String.valueOf(value);
+    }
+  }
+
+  private static <T> RawValue typed(Class<T> type, Object value) {
+    return json(Codec.of(type), type.cast(value));
+  }
+}

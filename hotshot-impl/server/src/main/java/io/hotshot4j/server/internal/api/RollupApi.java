@@ -1,0 +1,223 @@
+package io.hotshot4j.server.internal.api;
+
+import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.server.internal.http.ApiSettings;
+import io.hotshot4j.server.internal.http.DirectRoutes;
+import io.hotshot4j.server.internal.http.Errors;
+import io.hotshot4j.server.internal.http.Exchange;
+import io.hotshot4j.server.internal.http.Guards;
+import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.Throttle;
+import io.hotshot4j.server.internal.http.WebServer;
+import io.hotshot4j.server.internal.metrics.Meters;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.Table;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.NotFoundResponse;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The HTTP API of a state machine's node, which it serves until it is closed. Thread-safe. */
+public final class RollupApi implements AutoCloseable {
+
+  /** The page's files that are sent at once. Slow readers are cut off while others wait. */
+  private static final int FILES = 8;
+
+  private final ApiSettings settings;
+  private final DirectRoutes direct;
+  private final EventStreams streams;
+  private final WebServer server;
+
+  private RollupApi(Builder served, ApiSettings settings) {
+    this.settings = settings;
+    Guards guards = Guards.open(settings.access());
+    direct = new DirectRoutes(settings.trustedProxies(), guards.tls().isPresent());
+    streams = new EventStreams(served.node, served.heartbeat);
+    server =
+        WebServer.start(
+            settings,
+            guards,
+            List.of(EventStreams.QUOTA, ReadRoutes.WAITING),
+            config -> {
+              config.jetty.modifyServer(jetty -> jetty.insertHandler(direct));
+              addDirectRoutes(config.routes, served, guards);
+              addBlockingRoutes(config.routes, served);
+              Errors.register(config.routes);
+            });
+    streams.start();
+    server.bindTo(served.metrics);
+    Gauge.builder("hotshot.api.streams", streams::count)
+        .description("Open event streams.")
+        .register(served.metrics);
+  }
+
+  /** Begins to configure the API of a node, which the caller closes after the API. */
+  public static Builder of(ReplicatedState<?> node) {
+    return new Builder(node);
+  }
+
+  private void addDirectRoutes(RoutesConfig routes, Builder served, Guards guards) {
+    RequestRoutes requests = new RequestRoutes(served.node, guards.tokens());
+    post(routes, "/v0/requests", true, requests::single);
+    post(routes, "/v0/requests/batch", false, requests::batch);
+    ReadRoutes reads = new ReadRoutes(served.node);
+    get(routes, "/v0/state", reads::state);
+    get(routes, "/v0/proof", reads::proof);
+    get(routes, "/v0/events", streams::open);
+    routes.options(
+        "/v0/events",
+        context -> {
+          settings.pageOrigins().answer(true, context.header("Origin"), context::header);
+          allowHeaders(context, "Last-Event-ID");
+        });
+    for (Table<?, ?> table : served.tables) {
+      read("/v0/tables/" + table.name(), exchange -> reads.table(exchange, table));
+    }
+    List<String> names = served.tables.stream().map(Table::name).toList();
+    routes.get(
+        "/v0/tables/{name}",
+        context -> {
+          throw ApiError.notFound("unknown_table", "this node serves only the tables " + names);
+        });
+  }
+
+  private void addBlockingRoutes(RoutesConfig routes, Builder served) {
+    NetworkRoutes network =
+        new NetworkRoutes(served.node, served.bridge, served.calls, served.tables);
+    routes.get("/v0/info", network::info);
+    routes.get("/v0/claims", network::claims);
+    routes.get("/readyz", network::ready);
+    routes.get("/healthz", context -> Json.write(context, Map.of("status", "alive")));
+    routes.get(
+        "/metrics", context -> context.contentType(Meters.TYPE).result(served.metrics.scrape()));
+    byte[] description = WebServer.resource(RollupApi.class, "openapi.json");
+    routes.get("/openapi.json", context -> context.result(description));
+    served.page.ifPresent(
+        directory ->
+            routes.get(
+                "/*",
+                new Throttle(FILES)
+                    .around(new StaticPage(directory, settings.pageOrigins())::serve)));
+  }
+
+  private void post(RoutesConfig routes, String path, boolean isQuick, Consumer<Exchange> route) {
+    direct.post(path, isQuick, route);
+    routes.post(path, RollupApi::listed);
+    routes.options(
+        path,
+        context ->
+            allowHeaders(
+                context.header("Access-Control-Allow-Origin", "*"), "Content-Type, Authorization"));
+  }
+
+  private void get(RoutesConfig routes, String path, Consumer<Exchange> route) {
+    read(path, route);
+    routes.get(path, RollupApi::listed);
+  }
+
+  private void read(String path, Consumer<Exchange> route) {
+    direct.get(
+        path,
+        exchange -> {
+          settings.pageOrigins().answer(true, exchange.header("Origin"), exchange::setHeader);
+          route.accept(exchange);
+        });
+  }
+
+  /** The router lists a direct route and refuses other methods on it, but never serves it. */
+  private static void listed(Context context) {
+    throw new NotFoundResponse();
+  }
+
+  private static void allowHeaders(Context preflight, String names) {
+    preflight
+        .header("Access-Control-Allow-Headers", names)
+        .header("Access-Control-Max-Age", "7200")
+        .status(204);
+  }
+
+  /** Returns the port on which it listens. */
+  public int port() {
+    return server.port();
+  }
+
+  List<String> routes() {
+    return server.routes();
+  }
+
+  @Override
+  public void close() {
+    streams.close();
+    server.close();
+  }
+
+  /** Chooses what is served beside the node. Not thread-safe. */
+  public static final class Builder {
+    private final ReplicatedState<?> node;
+    private Optional<NetworkRoutes.Bridge> bridge = Optional.empty();
+    private Optional<Codec<?>> calls = Optional.empty();
+    private List<Table<?, ?>> tables = List.of();
+    private Optional<Path> page = Optional.empty();
+    private PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private Duration heartbeat = Duration.ofSeconds(5);
+
+    private Builder(ReplicatedState<?> node) {
+      this.node = node;
+    }
+
+    /** Serves the claims of the node's rollup, and names its bridge. */
+    public Builder bridge(Rollup<?> rollup, String address) {
+      bridge = Optional.of(new NetworkRoutes.Bridge(rollup, address));
+      return this;
+    }
+
+    /** Publishes the schema of a typed machine's calls. */
+    public Builder calls(Class<?> type) {
+      calls = Optional.of(Codec.of(type));
+      return this;
+    }
+
+    /** Serves these tables by name. */
+    public Builder tables(List<? extends Table<?, ?>> exposed) {
+      tables = List.copyOf(exposed);
+      return this;
+    }
+
+    /** Serves the files of a directory, with its {@code index.html} at the root. */
+    public Builder page(Path directory) {
+      page = Optional.of(directory);
+      return this;
+    }
+
+    /** Serves this registry, to which the API adds only its own metrics. */
+    public Builder metrics(PrometheusMeterRegistry registry) {
+      metrics = registry;
+      return this;
+    }
+
+    Builder heartbeat(Duration period) {
+      heartbeat = period;
+      return this;
+    }
+
+    /**
+     * Starts to serve.
+     *
+     * @throws ProgramException if the port cannot be bound, or a file cannot be used
+     */
+    public RollupApi start(ApiSettings settings) {
+      return new RollupApi(this, settings);
+    }
+  }
+}
