@@ -1,4 +1,4 @@
-/** An exchange for outside wallets; see {@code doc/guide/wallets.md}. Any thread. */
+/** The exchange of {@code doc/guide/tutorial.md}. Any thread. */
 @NullMarked
 package io.hotshot4j.examples.exchange;
 

@@ -1,12 +1,20 @@
 package io.hotshot4j.examples.exchange;
 
+import static io.hotshot4j.examples.exchange.Exchange.CASH;
+import static io.hotshot4j.examples.exchange.Exchange.Side.BUY;
+import static io.hotshot4j.examples.exchange.Exchange.Side.SELL;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.exchange.Exchange.Call;
+import io.hotshot4j.examples.exchange.Exchange.Place;
+import io.hotshot4j.examples.exchange.Exchange.Side;
+import io.hotshot4j.examples.exchange.Exchange.Withdraw;
 import io.hotshot4j.runtimesim.app.RollupSimulation;
 import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Codec;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,14 +24,14 @@ class ExchangeSimulationTest {
   @Tag("slow")
   void everyWalletGetsItsCashOut() {
     // snippet:simulation
-    PublicKey bank = LocalCluster.wallet("bank").publicKey();
+    Account bank = Account.of(LocalCluster.wallet("bank").publicKey());
     var results =
-        RollupSimulation.of(version -> new Exchange(bank, 0, version))
+        RollupSimulation.of(version -> new Exchange(bank, version))
             .versions(2)
             .wallets("bank", "alice")
             .calls(ExchangeSimulationTest::order)
             .withdrawals(ExchangeSimulationTest::leave)
-            .remainder(state -> state.getLong("cash/fees") + state.getLong("cash/book"))
+            .remainder(state -> state.getLong("fees") + ExchangeTest.held(state, BUY))
             .seeds(19, 2)
             .run();
     // end:simulation
@@ -33,14 +41,18 @@ class ExchangeSimulationTest {
   }
 
   private static Transaction order(RollupSimulation.Wallet wallet, int number) {
-    String side = wallet.name().equals("bank") ? "sell" : "buy";
-    return Transaction.ofUtf8("1 %s %s at %s".formatted(side, 1 + number % 7, 5 + number % 3 * 5));
+    Side side = wallet.name().equals("bank") ? SELL : BUY;
+    return encode(new Place(1, side, 1 + number % 7, 5 + number % 3 * 5));
   }
 
   /** Withdraws all cash but the fee. The last gwei can only be spent as a fee. */
   private static Optional<Transaction> leave(RollupSimulation.Wallet wallet, StateView state) {
-    long cash = state.getLong("cash/" + wallet.key());
-    String call = "1 withdraw " + Math.max(1, cash - 1) + " to 0x" + wallet.address().toHex();
-    return cash == 0 ? Optional.empty() : Optional.of(Transaction.ofUtf8(call));
+    long cash = CASH.value(state, Account.of(wallet.key()));
+    Call call = new Withdraw(1, new Account(wallet.address()), Math.max(1, cash - 1));
+    return cash == 0 ? Optional.empty() : Optional.of(encode(call));
+  }
+
+  private static Transaction encode(Call call) {
+    return Transaction.of(Codec.of(Call.class).encode(call));
   }
 }

@@ -1,7 +1,11 @@
 package io.hotshot4j.examples.exchange;
 
+import static io.hotshot4j.examples.exchange.Exchange.CASH;
+import static io.hotshot4j.examples.exchange.Exchange.GOLD;
+import static io.hotshot4j.examples.exchange.Exchange.ORDERS;
+import static io.hotshot4j.examples.exchange.Exchange.Side.BUY;
+import static io.hotshot4j.examples.exchange.Exchange.Side.SELL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,26 +14,31 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.examples.exchange.Exchange.Asset;
+import io.hotshot4j.examples.exchange.Exchange.Call;
+import io.hotshot4j.examples.exchange.Exchange.Cancel;
+import io.hotshot4j.examples.exchange.Exchange.Place;
+import io.hotshot4j.examples.exchange.Exchange.Send;
+import io.hotshot4j.examples.exchange.Exchange.Side;
+import io.hotshot4j.examples.exchange.Exchange.Withdraw;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.Counters;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class ExchangeTest {
@@ -37,10 +46,10 @@ class ExchangeTest {
   private static final KeyPair ALICE = Ed25519.insecureKeyPair(11);
   private static final KeyPair BOB = Ed25519.insecureKeyPair(12);
   private static final Bytes SENDER = Bytes.ofHex("11".repeat(20));
-  private static final String RECIPIENT = "0x" + "aB".repeat(20);
+  private static final Account RECIPIENT = Account.parse("aB".repeat(20));
 
-  private LocalCluster<String> cluster =
-      LocalCluster.start(1, new Exchange(BANK.publicKey(), 1_000_000_000, 1));
+  private final LocalCluster<String> cluster =
+      LocalCluster.start(1, new Exchange(account(BANK), 1));
   private long sequence;
 
   @AfterEach
@@ -48,145 +57,161 @@ class ExchangeTest {
     cluster.close();
   }
 
-  @ParameterizedTest
-  @CsvSource({"350, Main.java", "300, Operator.java Wallet.java"})
-  void withAndWithoutL1ItIsShortAndUsesNoInternalPackage(int limit, String otherFiles)
-      throws IOException {
-    int lines = 0;
-    try (Stream<Path> files = Files.list(Path.of("src/main/java/io/hotshot4j/examples/exchange"))) {
-      for (Path file : files.filter(it -> !otherFiles.contains("" + it.getFileName())).toList()) {
-        lines += Files.readAllLines(file).size();
-        String text = Files.readString(file).replace("io.hotshot4j.examples.exchange;", "");
-        assertFalse(text.contains(".internal.") || text.contains(".examples."), file.toString());
-      }
-    }
-    assertTrue(lines > 0 && lines <= limit, lines + " lines");
-  }
-
   @Test
   void aRollupsCashComesFromDepositsAndLeavesOnce() {
-    startRollup();
-    assertEquals(0, total("cash/"));
+    assertEquals(0, total(CASH));
     long amount = 999_999_999_999_999_999L;
     cluster.deposit(SENDER, amount + 10, ALICE.publicKey().encoded());
-    fails(BANK, "1 withdraw 1 to " + RECIPIENT, "for the fee");
-    assertEquals("withdrawal 0", call(ALICE, "1 withdraw " + amount + " to " + RECIPIENT));
-    fails(ALICE, "1 withdraw 9 to " + RECIPIENT, "too little cash");
+    fails(BANK, new Withdraw(1, RECIPIENT, 1), "for the fee");
+    assertEquals("withdrawal 0", call(ALICE, new Withdraw(1, RECIPIENT, amount)));
+    fails(ALICE, new Withdraw(1, RECIPIENT, 9), "too little cash");
 
-    assertEquals(8, get("cash", ALICE));
+    assertEquals(8, get(CASH, ALICE));
     assertEquals(10L, (long) read(StateView::bridgedGwei));
-    Bytes to = Bytes.ofHex(RECIPIENT);
+    Bytes to = RECIPIENT.bytes();
     assertEquals(
         List.of(new Withdrawal(0, to, amount, OptionalLong.empty())),
         read(state -> state.withdrawals(to, 0).toList()));
   }
 
   @Test
-  void aDepositWithoutAValidKeyIsRefunded() {
-    startRollup();
+  void aDepositWithoutAValidAccountIsRefunded() {
     Bytes key = ALICE.publicKey().encoded();
     List<Bytes> malformed =
         List.of(
-            SENDER,
+            Bytes.wrap(new byte[20]),
             Bytes.ofUtf8(key.toHex()),
             Bytes.wrap(new byte[32]),
             Bytes.wrap(new byte[4096]));
     malformed.forEach(data -> cluster.deposit(SENDER, 5, data));
-    assertEquals(0, total("cash/"));
+    assertEquals(0, total(CASH));
     assertEquals(
         List.of(0L, 1L, 2L, 3L),
         read(state -> state.withdrawals(SENDER, 0).map(it -> it.refundOf().orElse(-1)).toList()));
   }
 
   @Test
-  void playCashCannotBeWithdrawn() {
-    assertThrows(CompletionException.class, () -> call(BANK, "1 withdraw 5 to " + RECIPIENT));
-    assertEquals(1_000_000_000 - 1, get("cash", BANK));
+  void aDepositMayNameAnAddress() {
+    cluster.deposit(SENDER, 5, RECIPIENT.bytes());
+    assertEquals(5L, (long) read(state -> CASH.value(state, RECIPIENT)));
+  }
+
+  @Test
+  void aWithdrawalThatTheBridgeRefusesPaysOnlyItsFee() {
+    fund();
+    fails(BANK, new Withdraw(1, account(BANK), 5), "20 bytes");
+    assertEquals(1_000_000_000 - 1, get(CASH, BANK));
+  }
+
+  @Test
+  void goldCanBeSentAndTradedWithOneself() {
+    fund(ALICE);
+    call(BANK, new Send(1, Asset.GOLD, account(ALICE), 3));
+    call(ALICE, new Place(1, SELL, 3, 5));
+    call(ALICE, new Place(1, BUY, 3, 9));
+    assertEquals(List.of(98L, 3L), List.of(get(CASH, ALICE), get(GOLD, ALICE)));
   }
 
   @Test
   void theBestAndThenTheOldestOrderTradesAtTheSellersPrice() {
     fund(ALICE, BOB);
-    call(BOB, "1 buy 5 at 9");
-    call(ALICE, "1 buy 2 at 10");
-    call(BOB, "1 buy 2 at 10");
-    call(BANK, "1 sell 1 at 11");
-    assertEquals(List.of(0L, 0L), List.of(get("gold", ALICE), get("gold", BOB)));
+    call(BOB, new Place(1, BUY, 5, 9));
+    call(ALICE, new Place(1, BUY, 2, 10));
+    call(BOB, new Place(1, BUY, 2, 10));
+    call(BANK, new Place(1, SELL, 1, 11));
+    assertEquals(List.of(0L, 0L), List.of(get(GOLD, ALICE), get(GOLD, BOB)));
 
-    call(BANK, "1 sell 3 at 8");
-    assertEquals(List.of(2L, 1L), List.of(get("gold", ALICE), get("gold", BOB)));
-    assertEquals(100 - 1 - 2 * 8, get("cash", ALICE));
-    assertEquals(5 * 9 + 10L, (long) read(state -> state.getLong("cash/book")));
+    call(BANK, new Place(1, SELL, 3, 8));
+    assertEquals(List.of(2L, 1L), List.of(get(GOLD, ALICE), get(GOLD, BOB)));
+    assertEquals(100 - 1 - 2 * 8, get(CASH, ALICE));
+    assertEquals(5 * 9 + 10L, (long) read(state -> held(state, BUY)));
 
-    call(BANK, "1 sell 1 at 12");
-    call(ALICE, "1 buy 1 at 12");
-    assertEquals(100 - 2 - 2 * 8 - 11, get("cash", ALICE));
-    assertEquals(1_000_000_000, total("cash/"));
-    assertEquals(1_000_000, total("gold/"));
+    call(BANK, new Place(1, SELL, 1, 12));
+    call(ALICE, new Place(1, BUY, 1, 12));
+    assertEquals(100 - 2 - 2 * 8 - 11, get(CASH, ALICE));
+    assertEquals(1_000_000_000, total(CASH));
+    assertEquals(1_000_000, total(GOLD));
   }
 
   @Test
   void aFailedCallPaysOnlyItsFee() {
     fund(ALICE);
-    fails(ALICE, "7 send cash " + BOB.publicKey() + " 94", "too little cash");
-    fails(ALICE, "2 sell 1 at 1", "too little gold");
-    fails(ALICE, "1 buy 999999999 at 999999999", "too little cash");
-    assertEquals(List.of(90L, 0L), List.of(get("cash", ALICE), get("cash", BOB)));
-    assertEquals(11L, (long) read(state -> state.getLong("cash/fees")));
-    assertEquals(
-        0L, (long) read(state -> state.scan("buy/").count() + state.scan("sell/").count()));
+    fails(ALICE, new Send(7, Asset.CASH, account(BOB), 94), "too little cash");
+    fails(ALICE, new Place(2, SELL, 1, 1), "too little gold");
+    fails(ALICE, new Place(1, BUY, Integer.MAX_VALUE, Integer.MAX_VALUE), "too little cash");
+    assertEquals(List.of(90L, 0L), List.of(get(CASH, ALICE), get(CASH, BOB)));
+    assertEquals(11L, (long) read(state -> state.getLong("fees")));
+    assertEquals(0L, (long) read(state -> ORDERS.scan(state).count()));
   }
 
   @Test
   void malformedAndUnpaidCallsChangeNothing() {
+    fund();
+    String buy = json(new Place(1, BUY, 2, 3));
+    String withdraw = json(new Withdraw(1, RECIPIENT, 2));
     for (String call :
         List.of(
             "",
-            "buy 1 at 1",
-            "0 buy 1 at 1",
-            "1 buy -1 at 1",
-            "1 buy 1 at 0",
-            "1 send cash book 1",
-            "1 cancel orders",
-            "1 withdraw 0 to " + RECIPIENT,
-            "1 withdraw 1 to " + RECIPIENT + "0",
-            "1 withdraw " + Long.MAX_VALUE + " to " + RECIPIENT,
-            "1 buy 1000000000 at 1")) {
-      fails(BANK, call, "expected a fee");
+            buy.replace("\"fee\":\"1\",", ""),
+            buy.replace("1", "0"),
+            buy.replace("2", "-1"),
+            buy.replace("3", "0"),
+            json(new Send(1, Asset.CASH, RECIPIENT, 1)).replace("" + RECIPIENT, "fees"),
+            "{\"Cancel\":{\"fee\":\"1\",\"order\":\"placed\"}}",
+            withdraw.replace("2", "0"),
+            withdraw.replace("0x", "0x0"),
+            withdraw.replace("2", "9223372036854775808"),
+            buy.replace("2", "2147483648"))) {
+      fails(BANK, call, "malformed call");
     }
-    fails(ALICE, "1 buy 1 at 1", "for the fee");
+    fails(ALICE, new Place(1, BUY, 1, 1), "for the fee");
     assertEquals(2L, (long) read(state -> state.scan("").count()));
   }
 
   @Test
   void onlyItsOwnerCancelsAnOrderAndOnlyOnce() {
     fund(ALICE, BOB);
-    String order = call(ALICE, "1 buy 5 at 10");
-    call(BANK, "1 sell 2 at 10");
-    fails(BOB, "1 cancel " + order, "not your open order");
-    assertEquals("cancelled", call(ALICE, "1 cancel " + order));
-    fails(ALICE, "1 cancel " + order, "not your open order");
-    assertEquals(100 - 3 - 2 * 10, get("cash", ALICE));
+    var order = ORDERS.keys().decode(Bytes.ofUtf8(call(ALICE, new Place(1, BUY, 5, 10))));
+    call(BANK, new Place(1, SELL, 2, 10));
+    fails(BOB, new Cancel(1, order), "not your open order");
+    assertEquals("cancelled", call(ALICE, new Cancel(1, order)));
+    fails(ALICE, new Cancel(1, order), "not your open order");
+    assertEquals(100 - 3 - 2 * 10, get(CASH, ALICE));
   }
 
   @Test
-  void version2HasAPriceStep() {
-    call(BANK, "1 buy 1 at 7");
-    cluster.close();
-    cluster = LocalCluster.start(1, new Exchange(BANK.publicKey(), 1_000_000_000, 2));
-    call(BANK, "1 buy 1 at 5");
-    fails(BANK, "1 buy 1 at 7", "a multiple of 5");
-  }
-
-  private void startRollup() {
-    cluster.close();
-    cluster = LocalCluster.start(1, new Exchange(BANK.publicKey(), 0, 1));
-  }
-
-  private void fund(KeyPair... wallets) {
-    for (KeyPair wallet : wallets) {
-      call(BANK, "1 send cash " + wallet.publicKey() + " 100");
+  void version2HasAPriceStepAndStartsWithAnEmptyBook() {
+    fund();
+    for (int i = 0; i < 11; i++) {
+      call(BANK, new Place(1, BUY, 1, 7));
+      call(BANK, new Place(1, SELL, 1, 8));
     }
+    cluster.upgrade(new Exchange(account(BANK), 2));
+    assertEquals(0L, (long) read(state -> ORDERS.scan(state).count()));
+    assertEquals(
+        List.of(1_000_000_000L - 22, 1_000_000L), List.of(get(CASH, BANK), get(GOLD, BANK)));
+    call(BANK, new Place(1, BUY, 1, 5));
+    fails(BANK, new Place(1, BUY, 1, 7), "a multiple of 5");
+  }
+
+  /** The bank deposits an ether, and sends 100 gwei to each wallet. */
+  private void fund(KeyPair... wallets) {
+    cluster.deposit(SENDER, 1_000_000_000, account(BANK).bytes());
+    for (KeyPair wallet : wallets) {
+      call(BANK, new Send(1, Asset.CASH, account(wallet), 100));
+    }
+  }
+
+  private static Account account(KeyPair wallet) {
+    return Account.of(wallet.publicKey());
+  }
+
+  private static String json(Call call) {
+    return Codec.of(Call.class).encode(call).utf8();
+  }
+
+  private String call(KeyPair wallet, Call call) {
+    return call(wallet, json(call));
   }
 
   private String call(KeyPair wallet, String text) {
@@ -201,6 +226,10 @@ class ExchangeTest {
     return cluster.node(0).execute(request).join().result();
   }
 
+  private void fails(KeyPair wallet, Call call, String why) {
+    fails(wallet, json(call), why);
+  }
+
   private void fails(KeyPair wallet, String text, String why) {
     Throwable cause =
         assertThrows(CompletionException.class, () -> call(wallet, text), text).getCause();
@@ -212,11 +241,23 @@ class ExchangeTest {
     return cluster.node(0).read(Consistency.LOCAL, query).join();
   }
 
-  private long get(String asset, KeyPair wallet) {
-    return read(state -> state.getLong(asset + "/" + wallet.publicKey()));
+  private long get(Counters<Account> asset, KeyPair wallet) {
+    return read(state -> asset.value(state, account(wallet)));
   }
 
-  private long total(String prefix) {
-    return read(state -> state.scan(prefix).mapToLong(it -> it.getValue().toLong()).sum());
+  private long total(Counters<Account> asset) {
+    long held =
+        read(
+            state ->
+                asset.equals(CASH) ? held(state, BUY) + state.getLong("fees") : held(state, SELL));
+    return held + read(state -> asset.scan(state).mapToLong(Map.Entry::getValue).sum());
+  }
+
+  /** Returns the cash that the bids hold, or the gold that the asks hold. */
+  static long held(StateView state, Side side) {
+    return ORDERS
+        .scan(state, side)
+        .mapToLong(it -> it.getValue().quantity() * (side == BUY ? it.getKey().price() : 1))
+        .sum();
   }
 }

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.exchange;
+package io.hotshot4j.examples.release4;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.exchange;
+package io.hotshot4j.examples.release4;
 
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeHome;
