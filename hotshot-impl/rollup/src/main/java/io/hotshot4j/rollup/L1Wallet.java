@@ -6,6 +6,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import io.hotshot4j.settlement.internal.l1.Deposits;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
@@ -21,6 +23,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An account on Ethereum (L1) that deposits into a {@link Rollup}'s bridge and claims withdrawals.
@@ -128,9 +131,7 @@ public final class L1Wallet implements AutoCloseable {
           "the bridge %s belongs to the genesis %s, not %s; do not deposit into it"
               .formatted(bridge.address(), terms.genesis(), genesis));
     }
-    BridgeCreation expected =
-        terms.code().startingWith(first, terms.bridge().step(), terms.bridge().window());
-    if (!expected.bridge().equals(bridge.address())) {
+    if (!startsWith(first)) {
       throw new IOException(
           ("the light client of the bridge %s was not created with this release's code and the"
                   + " members of epoch %s, so its deployer may be able to take the funds; do not"
@@ -199,6 +200,25 @@ public final class L1Wallet implements AutoCloseable {
       }
       throw e;
     }
+  }
+
+  EthereumAddress bridge() {
+    return bridge.address();
+  }
+
+  /** Returns whether the bridge was created for these members. */
+  boolean startsWith(Membership first) throws IOException {
+    StateBridgeContract.Terms terms = bridge.terms();
+    BridgeCreation expected =
+        terms.code().startingWith(first, terms.bridge().step(), terms.bridge().window());
+    return expected.bridge().equals(bridge.address());
+  }
+
+  /** Returns whether a claim leads to a root that the bridge has stored. */
+  boolean isConfirmed(Claim claim) throws IOException {
+    Hash leaf = BlockTree.leafHash(claim.withdrawal().commitment());
+    return MerklePath.root(leaf, claim.withdrawal().index(), claim.count(), claim.path())
+        .equals(Optional.of(bridge.root(claim.count())));
   }
 
   private StateBridgeContract checkedBridge() throws IOException {

@@ -121,6 +121,12 @@ public final class StateBridgeContract extends MessageQueue {
     return contract().number("withdrawals()");
   }
 
+  /** Returns the stored root over so many withdrawals, or zero. */
+  public Hash root(long count) throws IOException {
+    return Hash.of(
+        contract().read("roots(uint64)", new AbiWriter().number(count), 1).toByteArray());
+  }
+
   /** Returns whether a withdrawal has been claimed. */
   public boolean isPaid(long index) throws IOException {
     return Contract.number(contract().read("paid(uint64)", new AbiWriter().number(index), 1), 0)

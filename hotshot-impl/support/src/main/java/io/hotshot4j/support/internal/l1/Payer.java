@@ -108,11 +108,18 @@ public final class Payer {
     if (chosen.isPresent()) {
       return chosen.get();
     }
-    Bytes secret = checked.orElseThrow(() -> new IllegalArgumentException(problem));
+    Bytes secret = requireSecret();
     LOG.warn(
         "earlier releases derived {} from this spelling of the mnemonic, and that account pays instead if it is in use",
         EthereumKey.of(unchecked.orElseThrow()).address());
     return EthereumKey.of(secret);
+  }
+
+  /**
+   * Returns the 32 bytes of the key that wallets derive from the text, or throws why there is none.
+   */
+  public Bytes requireSecret() {
+    return checked.orElseThrow(() -> new IllegalArgumentException(problem));
   }
 
   /**

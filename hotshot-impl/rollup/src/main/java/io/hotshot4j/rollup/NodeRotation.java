@@ -1,0 +1,149 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.request.RequestException.Reason;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Asks a rollup's nodes in turn, from the one that answered last. Thread-safe. */
+final class NodeRotation implements AutoCloseable {
+  static final int MAX_RESPONSE_BYTES = 16 << 20;
+
+  final List<URI> urls;
+  final Scheduler time;
+  private final Duration perAttempt;
+  private final Duration total;
+  private final Http http = new Http("rollup-client", MAX_RESPONSE_BYTES);
+  private volatile int preferred;
+  private volatile boolean isClosed;
+
+  /** One attempt at one node. */
+  interface Attempt<T> {
+    T at(URI node) throws IOException, DecodeException;
+  }
+
+  /** A node's error response. */
+  static final class Refusal extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    final Reason reason;
+
+    /** Whether the node says that the request never takes effect. */
+    final boolean isFinal;
+
+    Refusal(Json error) throws IOException {
+      super(Json.excerpt(error.field("message").text()));
+      reason =
+          switch (error.field("code").text()) {
+            case "refused" -> Reason.REFUSED;
+            case "threw" -> Reason.THREW;
+            case "expired" -> Reason.EXPIRED;
+            case "not_admitted" -> Reason.NOT_ADMITTED;
+            case "not_retained", "pruned", "no_receipts" -> Reason.NOT_RETAINED;
+            case "invalid", "invalid_parameter", "malformed_request", "too_large" -> Reason.INVALID;
+            default -> Reason.UNAVAILABLE;
+          };
+      isFinal =
+          Objects.equals(error.field("in_doubt").plain(), false)
+              && Set.of(Reason.REFUSED, Reason.THREW, Reason.EXPIRED).contains(reason);
+    }
+  }
+
+  NodeRotation(List<URI> urls, Duration perAttempt, Duration total, Scheduler time) {
+    this.urls = urls;
+    this.perAttempt = perAttempt;
+    this.total = total;
+    this.time = time;
+  }
+
+  /**
+   * Returns the first success. Gives up after a round in which the time ran out, or half of the
+   * nodes refused for a lasting reason.
+   */
+  <T> T first(boolean isRequest, Attempt<T> attempt) throws InterruptedException {
+    long began = time.nanoTime();
+    Backoff pauses = new Backoff(100, 2_000);
+    while (true) {
+      List<String> problems = new ArrayList<>();
+      List<Reason> lasting = new ArrayList<>();
+      for (int from = preferred, i = from; i < from + urls.size(); i++) {
+        requireActive();
+        URI node = urls.get(i % urls.size());
+        try {
+          T result = attempt.at(node);
+          preferred = i % urls.size();
+          return result;
+        } catch (IOException | DecodeException e) {
+          problems.add(Http.origin(node) + ": " + e.getMessage());
+          if (e instanceof Refusal refusal && refusal.reason != Reason.UNAVAILABLE) {
+            lasting.add(refusal.reason);
+          }
+        }
+      }
+      requireActive();
+      boolean isRefused = 2 * lasting.size() >= urls.size();
+      if (isRefused || Duration.ofNanos(time.nanoTime() - began).compareTo(total) >= 0) {
+        throw new RequestException(
+            isRefused ? lasting.get(0) : Reason.UNAVAILABLE,
+            isRequest,
+            String.join("; ", problems));
+      }
+      time.sleep(Duration.ofMillis(pauses.nextWithJitter(time.random())));
+    }
+  }
+
+  void requireActive() throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    if (isClosed) {
+      throw new RequestException(Reason.UNAVAILABLE, true, "the client is closed");
+    }
+  }
+
+  boolean isActive() {
+    return !isClosed && !Thread.currentThread().isInterrupted();
+  }
+
+  Json get(URI node, String path) throws IOException {
+    return send(Http.request(node, path));
+  }
+
+  Json send(HttpRequest.Builder request) throws IOException {
+    Http.Response response = http.send(request, perAttempt);
+    return parse(response.status(), response.body());
+  }
+
+  static Json parse(int status, byte[] body) throws IOException {
+    Json json = Json.parse("the response with HTTP status " + status, body);
+    if (status != Http.OK) {
+      throw new Refusal(json);
+    }
+    return json;
+  }
+
+  /** Parses a height or an index. */
+  static long number(String text) throws IOException {
+    if (!text.matches("[0-9]{1,18}")) {
+      throw new IOException("expected 1 to 18 digits, not " + Json.excerpt(text));
+    }
+    return Long.parseLong(text);
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    http.close();
+  }
+}

@@ -1,0 +1,373 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.Claim;
+import io.hotshot4j.light.CertifiedStateProof;
+import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.light.FinalityVerifier;
+import io.hotshot4j.state.machine.Event;
+import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.Request;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.time.Scheduler;
+import java.io.IOException;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
+
+/**
+ * A wallet that uses a rollup through the HTTP API of its nodes. If a node fails, or its proof does
+ * not verify, the client asks the next. Methods block, and throw a {@link RequestException} that
+ * names each node's problem if none succeeds. Thread-safe.
+ */
+public final class RollupClient implements AutoCloseable {
+  private static final Duration LIFETIME = Duration.ofMinutes(10);
+
+  private final Genesis genesis;
+  private final Optional<Signer> signer;
+  private final Optional<Bytes> secret;
+  private final int agreeingNodes;
+  private final Duration maxProofAge;
+  private final FinalityVerifier verifier;
+  private final Optional<L1Wallet> wallet;
+  private final NodeRotation nodes;
+  private final SecureRandom sequences = new SecureRandom();
+
+  /** Only proofs raise it. A height that a node merely reports could block all later reads. */
+  private final AtomicLong provenHeight = new AtomicLong();
+
+  /**
+   * A key's value in the state after a final block.
+   *
+   * @param value empty if the key is absent
+   */
+  public record Proven(Optional<Bytes> value, Block block) {}
+
+  private RollupClient(Builder from) {
+    genesis = from.genesis;
+    signer = from.signer;
+    secret = from.secret;
+    agreeingNodes = from.agreeingNodes;
+    maxProofAge = from.maxProofAge;
+    verifier =
+        from.checkpoint
+            .map(it -> new FinalityVerifier(from.genesis, Ed25519.quorumScheme(), it))
+            .orElseGet(() -> new FinalityVerifier(from.genesis, Ed25519.quorumScheme()));
+    wallet =
+        from.bridge.map(
+            it ->
+                L1Wallet.connect(
+                    from.providers, it.toString(), required(from.secret, "account").toHex()));
+    nodes = new NodeRotation(from.nodes, from.perAttempt, from.total, from.time);
+  }
+
+  /**
+   * Starts to configure a client.
+   *
+   * @param genesis from a source that you trust
+   * @param nodes their base URLs, without {@code /v0}
+   */
+  public static Builder builder(Genesis genesis, List<URI> nodes) {
+    return new Builder(genesis, nodes);
+  }
+
+  private static <T> T required(Optional<T> setting, String name) {
+    return setting.orElseThrow(
+        () -> new IllegalStateException("this needs RollupClient.Builder." + name));
+  }
+
+  /** Returns the key or address that the state machine sees as the client of a call. */
+  public PublicKey client() {
+    return signer
+        .map(Signer::publicKey)
+        .orElseGet(
+            () ->
+                new PublicKey(
+                    EthereumKey.of(required(secret, "account or signer")).address().bytes()));
+  }
+
+  /**
+   * Signs a call, which expires in 10 minutes. {@link Request} can sign binary calls, and with
+   * other expiries.
+   */
+  public Request sign(String call) {
+    long sequence = sequences.nextLong();
+    Instant expiry = Instant.ofEpochMilli(nodes.time.currentTimeMillis()).plus(LIFETIME);
+    return signer.isPresent()
+        ? Request.sign(genesis, signer.get(), sequence, expiry, Transaction.ofUtf8(call))
+        : Request.signEthereum(
+            genesis, required(secret, "account or signer"), sequence, expiry, call);
+  }
+
+  /**
+   * Sends a request to one node after another until its outcome is known. It runs at most once.
+   * Outcomes have no proof: see {@link Builder#agreeingNodes}.
+   *
+   * @return the result as JSON, except that a string or a 64-bit number has no quotes
+   * @throws RequestException if it has failed, or is still {@linkplain RequestException#isInDoubt
+   *     in doubt}. In that case, and after an interrupt, pass the same request again before it
+   *     expires. Do not sign the call again: both could run
+   */
+  public Applied<String> execute(Request request) throws InterruptedException {
+    return new Submission(nodes, request, agreeingNodes).run();
+  }
+
+  /**
+   * Reads a key, and verifies its proof. An honest node includes every confirmed write. No node can
+   * serve a state that is older than {@link Builder#maxProofAge}, or than one that this client has
+   * returned.
+   */
+  public Proven prove(Bytes key) throws InterruptedException {
+    return prove(key, provenHeight.get(), "linearizable");
+  }
+
+  /**
+   * Like {@link #prove(Bytes)}, for any state from a height on, such as that of a call. This needs
+   * no new block.
+   */
+  public Proven prove(Bytes key, BlockHeight atLeast) throws InterruptedException {
+    long least = Math.max(Math.max(1, atLeast.value()), provenHeight.get());
+    return prove(key, least, "at_least:" + least);
+  }
+
+  private Proven prove(Bytes key, long least, String consistency) throws InterruptedException {
+    String path = "/v0/proof?key=0x" + key.toHex() + "&consistency=" + consistency + "&epoch=";
+    return nodes.first(
+        false,
+        node -> {
+          Json response = nodes.get(node, path + verifier.epochs().latest().epoch().value());
+          var proof = CertifiedStateProof.decode(response.field("proof").bytes());
+          Optional<Bytes> value = proof.verify(verifier, key);
+          requireRecent(proof.block(), least);
+          provenHeight.accumulateAndGet(proof.block().height().value(), Math::max);
+          return new Proven(value, proof.block());
+        });
+  }
+
+  private void requireRecent(Block block, long least) throws IOException {
+    if (block.height().value() < least) {
+      throw new IOException("the proof is for height " + block.height() + ", below " + least);
+    }
+    Duration age =
+        Duration.ofMillis(nodes.time.currentTimeMillis() - block.header().timestampMillis());
+    if (age.compareTo(maxProofAge) > 0) {
+      throw new IOException(
+          "the proof is %d s old by this machine's clock, and the limit is %d s"
+              .formatted(age.toSeconds(), maxProofAge.toSeconds()));
+    }
+  }
+
+  /**
+   * Passes each block that has events to a handler, once and in order, until that returns false.
+   * Events have no proof, so the node is trusted. An interrupt or {@link #close} takes effect
+   * within 15 s.
+   */
+  public void follow(BlockHeight from, BiPredicate<BlockHeight, List<Event>> handler)
+      throws InterruptedException {
+    new EventStream(nodes, from, handler).run();
+  }
+
+  /**
+   * Checks that a node follows the bridge and accepts this client's kind of key, and {@linkplain
+   * L1Wallet#verify(Membership) verifies the bridge} with the members of a proven epoch.
+   *
+   * @throws IOException if the bridge is not this network's, or the providers fail
+   */
+  public void verifyBridge() throws IOException, InterruptedException {
+    L1Wallet l1 = required(wallet, "bridge");
+    nodes.first(
+        false,
+        node -> {
+          Json info = nodes.get(node, "/v0/info");
+          if (info.field("bridge").isNull()
+              || !info.field("bridge").bytes().equals(l1.bridge().bytes())) {
+            throw new IOException("the node does not follow the bridge " + l1.bridge());
+          }
+          if (signer.isEmpty() && info.field("rules").integer() < 3) {
+            throw new IOException(
+                "an Ethereum account cannot use its deposit before state rules version 3");
+          }
+          return info;
+        });
+    // Any key shows the epochs, and that the chain is alive.
+    Epoch latest = FinalityVerifier.epochAfter(prove(Bytes.ofLong(0)).block());
+    for (Epoch epoch = Epoch.FIRST; ; epoch = epoch.next()) {
+      Membership members = verifier.epochs().membership(epoch).orElseThrow();
+      if (epoch.equals(latest) || l1.startsWith(members)) {
+        l1.verify(members);
+        return;
+      }
+    }
+  }
+
+  /** Deposits with {@link #client} as the data. */
+  public long deposit(long gwei) throws IOException, InterruptedException {
+    return deposit(gwei, client().encoded());
+  }
+
+  /**
+   * Calls {@link #verifyBridge}, and then {@link L1Wallet#deposit}, whose rules for retries apply.
+   * Returns the index of the message.
+   */
+  public long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
+    verifyBridge();
+    return required(wallet, "bridge").deposit(gwei, data);
+  }
+
+  /** Returns whether a node says that the deposit with this index has been credited or refunded. */
+  public boolean isDelivered(long index) throws InterruptedException {
+    return index
+        < nodes.first(
+            false,
+            node -> NodeRotation.number(nodes.get(node, "/v0/info").field("l1_messages").text()));
+  }
+
+  /**
+   * Returns the account's withdrawals and refunds that the bridge would pay now. It asks every node
+   * once, so that none can hide a claim. Anyone can withdraw to the account, so a claim may be
+   * worth less than its gas.
+   *
+   * @param fromIndex skips earlier withdrawals, each of which costs requests to L1
+   * @throws IOException if the providers fail
+   */
+  public List<Claim> unpaidClaims(long fromIndex) throws IOException, InterruptedException {
+    return new ClaimSearch(nodes, required(wallet, "bridge")).unpaid(fromIndex);
+  }
+
+  /** Calls {@link L1Wallet#claim}. */
+  public boolean claim(Claim claim) throws IOException, InterruptedException {
+    return required(wallet, "bridge").claim(claim);
+  }
+
+  /** Closes the connections. A request or transaction that has been sent may still take effect. */
+  @Override
+  public void close() {
+    nodes.close();
+    wallet.ifPresent(L1Wallet::close);
+  }
+
+  /**
+   * Configures a client. One without a key can only read, and send requests that others have
+   * signed.
+   */
+  public static final class Builder {
+    Scheduler time = Scheduler.SYSTEM;
+    private final Genesis genesis;
+    private final List<URI> nodes;
+    private Optional<Signer> signer = Optional.empty();
+    private Optional<Bytes> secret = Optional.empty();
+    private Optional<EthereumAddress> bridge = Optional.empty();
+    private List<URI> providers = List.of();
+    private Optional<Checkpoint> checkpoint = Optional.empty();
+    private int agreeingNodes = 1;
+    private Duration maxProofAge = Duration.ofMinutes(2);
+    private Duration perAttempt = Duration.ofSeconds(15);
+    private Duration total = Duration.ofMinutes(1);
+
+    private Builder(Genesis genesis, List<URI> nodes) {
+      if (nodes.isEmpty()
+          || !nodes.stream()
+              .allMatch(
+                  it -> it.getHost() != null && it.toString().matches("(?i)https?://[^?#@]+"))) {
+        throw new IllegalArgumentException(
+            "give one or more nodes as http:// or https:// URLs, without a user or a query");
+      }
+      this.genesis = genesis;
+      this.nodes = nodes.stream().distinct().toList();
+    }
+
+    /**
+     * Sets the Ethereum account that signs calls, deposits and claims.
+     *
+     * @param key a private key in hex, or a mnemonic, whose first account is used
+     */
+    public Builder account(String key) {
+      secret = Optional.of(Payer.of(key).requireSecret());
+      return this;
+    }
+
+    /** Signs calls with an Ed25519 key instead of the account. */
+    public Builder signer(Signer key) {
+      signer = Optional.of(key);
+      return this;
+    }
+
+    /**
+     * Enables deposits and claims, which need an account. Take the address from a source that you
+     * trust.
+     */
+    public Builder bridge(String address, List<URI> l1Providers) {
+      bridge = Optional.of(EthereumAddress.parse("the bridge", address));
+      providers = List.copyOf(l1Providers);
+      return this;
+    }
+
+    /** Accepts no proof from the committees before a checkpoint. */
+    public Builder checkpoint(Checkpoint trusted) {
+      checkpoint = Optional.of(trusted);
+      return this;
+    }
+
+    /**
+     * Sets how many nodes must report the same outcome of a request; 1 by default. Choose one more
+     * than may lie, because a false refusal makes you sign the call again. If their results differ,
+     * the outcome has none.
+     */
+    public Builder agreeingNodes(int count) {
+      if (count < 1 || count > nodes.size()) {
+        throw new IllegalArgumentException(
+            "1 to " + nodes.size() + " nodes can agree, not " + count);
+      }
+      agreeingNodes = count;
+      return this;
+    }
+
+    /**
+     * Sets how old a proven block may be; 2 minutes by default. An idle network makes one every 30
+     * s.
+     */
+    public Builder maxProofAge(Duration age) {
+      maxProofAge = positive(age);
+      return this;
+    }
+
+    /**
+     * Sets the wait for one node, and the time after which no new round over the nodes begins; 15 s
+     * and 1 minute by default.
+     */
+    public Builder timeouts(Duration ofAttempt, Duration ofRetries) {
+      perAttempt = positive(ofAttempt);
+      total = positive(ofRetries);
+      return this;
+    }
+
+    private static Duration positive(Duration time) {
+      if (time.isNegative() || time.isZero()) {
+        throw new IllegalArgumentException("a time limit must be positive, not " + time);
+      }
+      return time;
+    }
+
+    /** Returns the client, without a request to a node or a provider. */
+    public RollupClient build() {
+      return new RollupClient(this);
+    }
+  }
+}
