@@ -19,6 +19,8 @@ import io.hotshot4j.state.internal.backend.JdbcBackend;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
+import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.Transport;
 import java.net.URI;
@@ -62,6 +64,10 @@ public final class StateBuilder<R> {
   StateBuilder(StateMachine<R> machine, StateBackend backend) {
     this.machine = Objects.requireNonNull(machine, "machine");
     this.backend = Objects.requireNonNull(backend, "backend");
+    if (machine instanceof TypedMachine<?, ?> typed) {
+      // Otherwise an upgraded node would fail every call, and diverge.
+      Codec.of(typed.callType());
+    }
     long retained = backend instanceof JdbcBackend ? 256 << 20 : 16 << 20;
     if (backend instanceof JdbcBackend) {
       cacheBytes =

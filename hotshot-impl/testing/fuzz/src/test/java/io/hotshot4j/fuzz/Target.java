@@ -51,6 +51,7 @@ enum Target {
   DOCUMENTS(DocumentsFuzz.class, DocumentsFuzz::fuzzerTestOneInput, DocumentsFuzz::seeds),
   STATE(StateFuzz.class, StateFuzz::fuzzerTestOneInput, StateFuzz::seeds),
   STATE_PROOFS(StateProofsFuzz.class, StateProofsFuzz::fuzzerTestOneInput, StateProofsFuzz::seeds),
+  TYPED(TypedFuzz.class, TypedFuzz::fuzzerTestOneInput, TypedFuzz::seeds),
   EXECUTION_BLOCKS(
       ExecutionBlocksFuzz.class,
       ExecutionBlocksFuzz::fuzzerTestOneInput,
