@@ -12,7 +12,16 @@ import java.util.List;
 
 /** Bundles the JavaScript client with viem, so that a page loads nothing from other hosts. */
 public final class WebModule {
-  private static final List<String> SOURCES = List.of("hotshot.js");
+  private static final List<String> SOURCES =
+      List.of(
+          "hotshot.js",
+          "bridge.js",
+          "bytes.js",
+          "errors.js",
+          "nodes.js",
+          "proofs.js",
+          "requests.js",
+          "typed.js");
 
   private WebModule() {}
 

@@ -1,0 +1,202 @@
+// Verifies certified proofs of state, as in doc/spec/wallets.md.
+import { ed25519 } from "@noble/curves/ed25519";
+import { concat, hexToBytes, sha256, zeroHash } from "viem";
+import { Reader, check, hash, hex, tagged, uint } from "./bytes.js";
+
+/** @import { Hex } from "viem" */
+/** @typedef {ReturnType<typeof readLeaf>} Leaf */
+/** @typedef {{ version: number, scheme: number, members: { key: Hex, stake: bigint }[] }} Epoch */
+
+const VOTE = 2;
+const COMMIT_VOTE = 8;
+const LATEST_VERSION = 3;
+const CLOSING_HEADER = hash("header", uint(0, 116));
+const REGIME_KEY = "0x04";
+
+/** Remembers the ends of epochs that it has seen, so keep one for each network. */
+export class Verifier {
+  #domain;
+  /** @type {(Epoch & { root: { height: bigint, view: bigint, id?: Hex } })[]} */
+  #epochs;
+
+  /** @param {Hex} genesis from any node @param {Hex} genesisHash from a trusted source */
+  constructor(genesis, genesisHash) {
+    check(hash("genesis", hex(genesis)) === hex(genesisHash), "the genesis has another hash");
+    const r = new Reader(genesis);
+    this.#domain = concat([r.take(8), genesisHash]);
+    const members = r.list(() => ({ key: r.bytes(), stake: r.u64() }));
+    r.take(8); // the limits of a block
+    if (r.u8() === 1) r.u32(); // availability
+    const scheme = r.u8();
+    r.bytes(); // application data
+    const version = r.rest ? r.u32() : 1;
+    this.#epochs = [{ version, scheme, members, root: { height: 0n, view: 0n } }];
+  }
+
+  /** The latest known epoch. */
+  get epoch() {
+    return BigInt(this.#epochs.length);
+  }
+
+  /** Returns the key's value in a final block, or throws. @param {Hex} proof @param {Hex} key */
+  verify(proof, key) {
+    const r = new Reader(proof);
+    check(r.u8() === 1, "the proof has an unknown format");
+    let last;
+    for (const bytes of r.list(r.bytes)) {
+      const end = this.#acceptEnd(new Reader(bytes));
+      check(!last || end.epoch === last.epoch + 1n, "the ends are not consecutive");
+      last = end;
+    }
+    check(!last || last.epoch + 1n === this.epoch, "the proof lacks a known end of an epoch");
+
+    const { leaf, timestamp, state, next } = readBlock(r);
+    if (!last || leaf.height > last.height) {
+      check(leaf.epoch === this.epoch && !next, "the proof lacks the end of the block's epoch");
+      this.#checkCommit(r, leaf);
+    } else if (leaf.id !== last.id) {
+      checkChain([leaf, ...r.list(readLeaf, Number(last.height - leaf.height - 1n)), last]);
+    }
+    check(leaf.height > 0n, "height 0 cannot be proved");
+
+    const size = r.take(8);
+    const value = lookUp(r.list(r.bytes), size, state, concat(["0x00", hex(key)]));
+    const regime = lookUp(r.list(r.bytes), size, state, REGIME_KEY);
+    check(!regime || hexToBytes(regime)[1] === 0, "the state is in the middle of a migration");
+    r.end();
+    return { value, height: leaf.height, timestamp };
+  }
+
+  /** @param {Reader} r */
+  #acceptEnd(r) {
+    const { leaf, next } = readBlock(r);
+    const closing = r.list(readLeaf);
+    check(next && closing.length > 0 && closing.every(isClosing), "the block ends no epoch");
+    const { version, members } = this.#checkCertified(r, [leaf, ...closing], VOTE);
+    r.end();
+    const [before, after] = [members, next.members].map((all) =>
+      all.map((m) => `${m.key} ${m.stake}`).join(),
+    );
+    check(next.version >= version, "an end lowers the protocol version");
+    check(next.version > version || before !== after, "an end changes nothing");
+    const known = (this.#epochs[Number(leaf.epoch)] ??= { ...next, root: leaf });
+    check(known.root.id === leaf.id, "an epoch has two different ends");
+    return leaf;
+  }
+
+  /** @param {Reader} r @param {Leaf} leaf */
+  #checkCommit(r, leaf) {
+    const chain = r.list(readLeaf);
+    const certified = readLeaf(r);
+    check(chain[0]?.id === leaf.id && !isClosing(leaf), "the commit proof is of another block");
+    check(chain.length <= 256, "the commit proof has over 256 leaves");
+    if (certified.id === chain.at(-1)?.id) {
+      const { version } = this.#checkCertified(r, chain, COMMIT_VOTE);
+      check(version >= 2 && !isClosing(certified), "this leaf cannot have commit votes");
+    } else {
+      this.#checkCertified(r, [...chain, certified], VOTE);
+    }
+  }
+
+  /**
+   * Reads a certificate of the chain's last leaf, checks that it makes the first final, and returns their epoch.
+   * @param {Reader} r @param {Leaf[]} chain @param {number} type
+   */
+  #checkCertified(r, chain, type) {
+    const [first, last] = [chain[0], chain[chain.length - 1]];
+    const epoch = this.#epochs[Number(first.epoch) - 1];
+    check(epoch, "the proof lacks the end of an earlier epoch");
+    const { version, scheme, members, root } = epoch;
+    check(scheme === 0 && version <= LATEST_VERSION, "the network needs a newer client");
+    check(first.height > root.height && first.view > root.view, "the block precedes its epoch");
+    check(
+      chain.every((leaf) => leaf.epoch === first.epoch),
+      "the leaves are of several epochs",
+    );
+    checkChain(chain);
+    check(type !== VOTE || last.view - 1n === chain.at(-2)?.view, "the views are not consecutive");
+
+    const [view, number] = [uint(last.view, 8), uint(last.epoch, 8)];
+    check(r.take(48) === concat([last.id, view, number]), "the certificate is of another leaf");
+    const domain = concat([uint(version, 4), this.#domain]);
+    const statement = tagged("statement", domain, uint(type, 1), number, view, last.id);
+    const signers = hexToBytes(r.bytes());
+    check(signers.at(-1), "the set of signers is malformed");
+    const signatures = new Reader(r.bytes());
+    let stake = 0n;
+    for (let i = 0; i < 8 * signers.length; i++) {
+      if (!((signers[i >> 3] >> (i % 8)) & 1)) continue;
+      check(members[i], "a signer is not a member");
+      check(isSigned(statement, signatures.take(64), members[i].key), "a signature is invalid");
+      stake += members[i].stake;
+    }
+    signatures.end();
+    const total = members.reduce((sum, member) => sum + member.stake, 0n);
+    check(3n * stake > 2n * total, "the signers are not a quorum");
+    return epoch;
+  }
+}
+
+/**
+ * WebCrypto would not do: it is cofactorless, so one member could spoil every certificate.
+ * @type {(message: Hex, signature: Hex, key: Hex) => boolean}
+ */
+const isSigned = (message, signature, key) =>
+  ed25519.verify(hexToBytes(signature), hexToBytes(message), hexToBytes(key), { zip215: false });
+
+/** @param {Leaf} leaf */
+const isClosing = (leaf) => leaf.header === CLOSING_HEADER;
+
+/** @param {Leaf[]} leaves */
+function checkChain(leaves) {
+  leaves.slice(1).forEach((child, i) => {
+    const { id, height, view } = leaves[i];
+    const isChild = child.parent === id && child.height === height + 1n && child.view > view;
+    check(isChild, "the leaves are not a chain");
+  });
+}
+
+/** @param {Reader} r */
+function readLeaf(r) {
+  const mark = r.rest;
+  const [view, epoch, height] = r.list(r.u64, 3);
+  const [parent, header] = [r.take(32), r.take(32)];
+  return { view, epoch, height, parent, header, id: hash("leaf", r.since(mark)) };
+}
+
+/** @param {Reader} r */
+function readBlock(r) {
+  const leaf = readLeaf(r);
+  const mark = r.rest;
+  r.take(72); // the payload's commitments and sizes
+  const [timestamp, state, length] = [r.u64(), r.take(32), r.u32()];
+  r.take(length & 0x7fffffff);
+  const member = () => ({ key: r.bytes(), stake: r.u64(), registration: r.bytes() });
+  const next = length >>> 31 ? { version: r.u32(), scheme: r.u8(), members: r.list(member) } : null;
+  check(hash("header", r.since(mark)) === leaf.header, "the header is of another leaf");
+  return { leaf, timestamp, state, next };
+}
+
+/** @type {(nodes: Hex[], size: Hex, commitment: Hex, key: Hex) => Hex | null} */
+function lookUp(nodes, size, commitment, key) {
+  let next = nodes.length > 0 ? sha256(nodes[0]) : null;
+  check(hash("state", next ?? zeroHash, size) === commitment, "the root is of another state");
+  let value = null;
+  for (const node of nodes) {
+    check(sha256(node) === next, "a node is not on the key's path");
+    next = null;
+    const r = new Reader(node);
+    if (r.u8() === 0) {
+      if (r.bytes() === key) value = r.bytes();
+      continue;
+    }
+    const depth = r.u32();
+    r.take(Math.ceil(depth / 2));
+    const filled = r.u32();
+    const slot = 2 + depth < key.length ? 1 + parseInt(key[2 + depth], 16) : 0;
+    for (let before = 0; before < slot; before++) r.take(40 * ((filled >> before) & 1));
+    if ((filled >> slot) & 1) next = r.take(32);
+  }
+  check(!next, "the key's path is incomplete");
+  return value;
+}
