@@ -58,6 +58,7 @@ final class HomeTable {
     /** The node rebuilds it, or does not need it. */
     REBUILT(
         "query/",
+        "machine-state.db*",
         "latest-tree",
         "peers",
         "timing.json",

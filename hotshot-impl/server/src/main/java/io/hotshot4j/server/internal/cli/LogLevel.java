@@ -14,13 +14,14 @@ public enum LogLevel {
 
   /** Sets the level for this process. Libraries log at WARN, or at INFO for DEBUG and TRACE. */
   public void apply() {
-    Level level = Level.valueOf(name());
-    logger(org.slf4j.Logger.ROOT_LOGGER_NAME)
-        .setLevel(compareTo(DEBUG) >= 0 ? Level.INFO : Level.WARN);
-    logger("io.hotshot4j").setLevel(level);
+    set(org.slf4j.Logger.ROOT_LOGGER_NAME, compareTo(DEBUG) >= 0 ? Level.INFO : Level.WARN);
+    set("io.hotshot4j", Level.valueOf(name()));
   }
 
-  private static Logger logger(String name) {
-    return (Logger) LoggerFactory.getLogger(name);
+  /** Another provider of SLF4J keeps its own configuration. */
+  private static void set(String name, Level level) {
+    if (LoggerFactory.getLogger(name) instanceof Logger logger) {
+      logger.setLevel(level);
+    }
   }
 }

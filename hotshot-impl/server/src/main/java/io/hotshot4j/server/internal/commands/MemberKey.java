@@ -26,7 +26,7 @@ public final class MemberKey {
   /** The environment variable that holds the password of an encrypted key. */
   public static final String PASSWORD_VARIABLE = "ESPRESSO_SEQUENCER_KEY_PASSWORD";
 
-  static final String PASSWORD_HELP =
+  public static final String PASSWORD_HELP =
       "File with the password of an encrypted key. Alternatively, set "
           + PASSWORD_VARIABLE
           + " to the password.";
@@ -46,7 +46,8 @@ public final class MemberKey {
     return read(Objects.requireNonNull(key), passwordFile, environment);
   }
 
-  static KeyPair read(Path key, @Nullable Path passwordFile, Map<String, String> environment) {
+  public static KeyPair read(
+      Path key, @Nullable Path passwordFile, Map<String, String> environment) {
     Optional<char[]> password = Passwords.find(passwordFile, PASSWORD_VARIABLE, environment);
     try {
       return KeyFiles.read(key, password);

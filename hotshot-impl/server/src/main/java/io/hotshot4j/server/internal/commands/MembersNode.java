@@ -93,7 +93,7 @@ public final class MembersNode {
     }
   }
 
-  Genesis genesis() {
+  public Genesis genesis() {
     JsonNode body = send(request("config/genesis"));
     return parse(() -> GenesisFile.parse(body.toString()));
   }
@@ -113,6 +113,14 @@ public final class MembersNode {
         request("members/change")
             .header("Content-Type", "application/octet-stream")
             .POST(HttpRequest.BodyPublishers.ofByteArray(change.encoded().toByteArray())));
+  }
+
+  /** Sends a request that has a bearer token and no body. */
+  public void post(String route, String token) {
+    send(
+        request(route)
+            .header("Authorization", "Bearer " + token)
+            .POST(HttpRequest.BodyPublishers.noBody()));
   }
 
   private HttpRequest.Builder request(String route) {

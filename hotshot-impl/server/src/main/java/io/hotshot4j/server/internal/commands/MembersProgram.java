@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Dispatches the commands that change a network's members. */
@@ -66,9 +65,6 @@ public final class MembersProgram extends Program {
 
   @Override
   public Integer call() {
-    throw new ParameterException(
-        program(),
-        (words.isEmpty() ? "missing command" : "unknown command '" + words.get(0) + "'")
-            + ": expected propose, show, approve, submit or status");
+    throw noSuchCommand(words, "propose, show, approve, submit or status");
   }
 }

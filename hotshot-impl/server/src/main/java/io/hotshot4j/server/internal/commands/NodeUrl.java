@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The option that names the node of a {@code sequencer members} command. */
-final class NodeUrl {
+public final class NodeUrl {
   @Option(
       names = "--url",
       required = true,
@@ -18,7 +18,7 @@ final class NodeUrl {
       description = "HTTP API of a node, such as http://localhost:50000. Required.")
   private @Nullable URI url;
 
-  MembersNode node() {
+  public MembersNode node() {
     return new MembersNode(Objects.requireNonNull(url));
   }
 

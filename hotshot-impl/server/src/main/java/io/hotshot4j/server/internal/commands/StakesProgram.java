@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Dispatches the commands for a stake table, which serve every kind of node. */
@@ -77,12 +76,6 @@ public final class StakesProgram extends Program {
 
   @Override
   public Integer call() {
-    // Anything but a word may be an option with a secret, and is not repeated.
-    throw new ParameterException(
-        program(),
-        (words.isEmpty() || !words.get(0).matches("[a-zA-Z-]{1,20}")
-                ? "missing command"
-                : "unknown command '" + words.get(0) + "'")
-            + ": expected deploy, admit, register, leave, seal, claim or list");
+    throw noSuchCommand(words, "deploy, admit, register, leave, seal, claim or list");
   }
 }

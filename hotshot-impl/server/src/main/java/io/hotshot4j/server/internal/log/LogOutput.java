@@ -1,5 +1,6 @@
 package io.hotshot4j.server.internal.log;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -13,6 +14,7 @@ import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
+import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.server.internal.file.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,9 +52,26 @@ public final class LogOutput {
    * @throws IOException if the file cannot be written
    */
   public static void open(Format format, Optional<LogFile> file) throws IOException {
-    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-    OutputStreamAppender<ILoggingEvent> output =
-        file.isPresent() ? rolling(file.get(), context) : standardError();
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      use(context, format, file.isPresent() ? rolling(file.get(), context) : standardError());
+    } else if (format != Format.TEXT || file.isPresent()) {
+      throw new ProgramException(
+          "--log-file and --log-format need Logback: remove other SLF4J providers from the class path");
+    }
+  }
+
+  /** Logs text to standard error, for a program that has no configuration file for Logback. */
+  public static void useDefaults() {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      use(context, Format.TEXT, standardError());
+      // One logs what it throws, and the other each odd Host header of a client.
+      context.getLogger("io.javalin").setLevel(Level.OFF);
+      context.getLogger("org.eclipse.jetty.util.HostPort").setLevel(Level.ERROR);
+    }
+  }
+
+  private static void use(
+      LoggerContext context, Format format, OutputStreamAppender<ILoggingEvent> output) {
     Encoder<ILoggingEvent> lines =
         switch (format) {
           case TEXT -> new TextLines();

@@ -38,6 +38,11 @@ public record MemberRoutes(MemberGateway node, Throttle large) {
 
   private void epoch(Context context) throws IOException {
     long epoch = Parameters.height(context, "epoch");
+    Json.write(context, new OfEpoch(epoch, MembersStatus.Entry.of(roster(node, epoch))));
+  }
+
+  /** Returns the members of an epoch, or throws the error to answer with. */
+  public static Roster roster(MemberGateway node, long epoch) {
     Optional<Roster> roster = epoch == 0 ? Optional.empty() : node.roster(new Epoch(epoch));
     if (roster.isEmpty()) {
       throw !node.hasStarted()
@@ -45,7 +50,7 @@ public record MemberRoutes(MemberGateway node, Throttle large) {
           : ApiError.notFound(
               "unknown_epoch", "this node does not know the members of epoch " + epoch);
     }
-    Json.write(context, new OfEpoch(epoch, MembersStatus.Entry.of(roster.get())));
+    return roster.get();
   }
 
   private void submit(Context context) throws IOException {

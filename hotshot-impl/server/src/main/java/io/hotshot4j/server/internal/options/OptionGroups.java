@@ -14,6 +14,12 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class OptionGroups {
   /** A heading, and a pattern for the long names of its options. */
   private record Group(String heading, String names) {
+    String heading(Help help) {
+      boolean yields =
+          heading.equals("Timing") && help.commandSpec().findOption("--cdn-url") != null;
+      return yields ? "Timing, for a node without --cdn-url" : heading;
+    }
+
     boolean has(OptionSpec option) {
       return option.longestName().matches("--(" + names + ")");
     }
@@ -22,16 +28,17 @@ public final class OptionGroups {
   private static final List<Group> GROUPS =
       List.of(
           new Group("Network", "cdn-url|genesis|chain-id|checkpoint|transport|deny-keys"),
-          new Group("HTTP API", "port|host|trusted-proxies|page-origins|tls-.*|submit-tokens"),
-          new Group("Key and storage", "key|key-password-file|storage|retain|retrieval|query-db"),
+          new Group(
+              "HTTP API",
+              "port|host|trusted-proxies|page-origins|tls-.*|submit-tokens|page|operator-.*"),
+          new Group(
+              "Key and storage", "home|key|key-password-file|storage|retain|retrieval|query-db"),
           new Group(
               "First start and recovery",
               "existing-network|first-start|rejoin|force-rejoin|recover-from|recover-without"),
           new Group("Mesh", "peers|peer-.*"),
           new Group("NATS", "nats-.*"),
-          new Group(
-              "Timing, for a node without --cdn-url",
-              String.join("|", TimingArguments.NAMES).replace("--", "")),
+          new Group("Timing", String.join("|", TimingArguments.NAMES).replace("--", "")),
           new Group(
               "Consensus",
               "protocol-version|commit-votes|change-patience|allow-uncertified-end|spin-wait|vote-broadcast-limit"),
@@ -52,7 +59,7 @@ public final class OptionGroups {
     StringBuilder text =
         new StringBuilder(
             section(help, "Options", option -> GROUPS.stream().noneMatch(it -> it.has(option))));
-    GROUPS.forEach(group -> text.append(section(help, group.heading(), group::has)));
+    GROUPS.forEach(group -> text.append(section(help, group.heading(help), group::has)));
     return text.toString();
   }
 

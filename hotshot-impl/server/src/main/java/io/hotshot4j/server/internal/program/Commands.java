@@ -1,0 +1,96 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.server.internal.cli.Program;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.commands.BackupProgram;
+import io.hotshot4j.server.internal.commands.CheckProgram;
+import io.hotshot4j.server.internal.commands.KeyProgram;
+import io.hotshot4j.server.internal.commands.MemberKey;
+import io.hotshot4j.server.internal.commands.MembersProgram;
+import io.hotshot4j.server.internal.commands.RestoreProgram;
+import io.hotshot4j.server.internal.commands.StakesProgram;
+import io.hotshot4j.state.ReplicatedState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Dispatches the commands of a rollup's program. */
+@Command(
+    name = "sequencer",
+    customSynopsis = "sequencer COMMAND [OPTIONS]",
+    description = "Sets up and runs the nodes of a rollup.",
+    footer = {
+      "",
+      "Commands, each with its own --help:",
+      "  dev        run L1, the contracts and four members on this machine",
+      "  keys       create a member's key, or print its entry",
+      "  genesis    write the genesis of a new network",
+      "  deploy     create the bridge and its light client on L1",
+      "  run        run a node, or recover one",
+      "  members    show or change the members",
+      "  stakes     manage the stake table on L1",
+      "  approve    consent to an upgrade, or to the refund of a stuck deposit",
+      "  backup     back up a node's home, even while the node runs",
+      "  restore    create a home from a backup",
+      "  check      verify the chain in a home",
+      "  bundle     write the JavaScript client for a web page"
+    })
+public final class Commands extends Program {
+  @Parameters(hidden = true)
+  private List<String> words = new ArrayList<>();
+
+  private Commands() {}
+
+  /**
+   * Runs the command that the first argument names, and returns its exit code.
+   *
+   * @param streams may redirect the command's output
+   */
+  public static int run(
+      Definition rollup,
+      List<String> arguments,
+      Map<String, String> environment,
+      UnaryOperator<CommandLine> streams) {
+    Wording wording = new Wording(rollup.name());
+    UnaryOperator<CommandLine> adapt = it -> streams.apply(wording.adapt(it));
+    Map<String, String> shared = Wording.forSharedCommands(environment);
+    String name = arguments.isEmpty() ? "" : arguments.get(0);
+    List<String> rest = arguments.stream().skip(1).toList();
+    if (name.equals("members")) {
+      return MembersProgram.run(rest, shared, adapt);
+    }
+    if (name.equals("stakes")) {
+      return StakesProgram.run(rest, shared, adapt);
+    }
+    Function<Program, CommandLine> plain = it -> Programs.commandLine(it, Map.of(), environment);
+    CommandLine command =
+        switch (name) {
+          case "dev" -> plain.apply(new DevProgram(rollup));
+          case "keys" -> KeyProgram.commandLine(shared);
+          case "genesis" -> plain.apply(new GenesisProgram(rollup.machine()));
+          case "deploy" -> DeployProgram.commandLine(environment);
+          case "run" -> RunProgram.commandLine(rollup, environment);
+          case "approve" ->
+              Programs.commandLine(new ConsentProgram(shared), MemberKey.VARIABLES, shared);
+          case "backup" -> plain.apply(new BackupProgram(ReplicatedState::chainTools));
+          case "restore" -> plain.apply(new RestoreProgram(ReplicatedState::chainTools));
+          case "check" -> plain.apply(new CheckProgram(ReplicatedState::chainTools));
+          case "bundle" -> plain.apply(new BundleProgram(rollup.page()));
+          default -> plain.apply(new Commands()).setUnmatchedOptionsArePositionalParams(true);
+        };
+    List<String> own = command.getCommand() instanceof Commands ? arguments : rest;
+    return adapt.apply(command).execute(own.toArray(String[]::new));
+  }
+
+  @Override
+  public Integer call() {
+    throw noSuchCommand(
+        words,
+        "dev, keys, genesis, deploy, run, members, stakes, approve, backup, restore, check or bundle");
+  }
+}

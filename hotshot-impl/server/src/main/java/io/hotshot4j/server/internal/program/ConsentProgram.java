@@ -1,0 +1,59 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.commands.MemberKey;
+import io.hotshot4j.server.internal.commands.MembersNode;
+import io.hotshot4j.server.internal.commands.NodeUrl;
+import io.hotshot4j.server.internal.commands.StateProgram;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Gives a member's consent through its running node. */
+@Command(
+    name = "sequencer approve",
+    sortOptions = false,
+    description =
+        "Gives this member's consent through its own running node. It takes effect once members with"
+            + " more than two thirds of the stake consent, and lasts until a minute after the node stops.",
+    footer = {
+      "",
+      "  upgrade VERSION   switch to the next version of the machine, without waiting",
+      "                    for all members; nodes that lack it execute no more blocks",
+      "  rules VERSION     switch to later state rules",
+      "  refund INDEX      fail and refund the deposit that holds back the others"
+    })
+final class ConsentProgram extends StateProgram {
+  private final Map<String, String> environment;
+
+  @Parameters(index = "0", paramLabel = "WHAT", description = "upgrade, rules or refund.")
+  private String what = "";
+
+  @Parameters(
+      index = "1",
+      paramLabel = "NUMBER",
+      converter = Converters.Height.class,
+      description = "The version or index.")
+  private long number;
+
+  @Mixin private NodeUrl url = new NodeUrl();
+  @Mixin private MemberKey key = new MemberKey();
+
+  ConsentProgram(Map<String, String> environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  protected void run() {
+    Consent consent =
+        Consent.parse(what).orElseThrow(() -> new ParameterException(program(), Consent.EXPECTED));
+    KeyPair member = key.read(environment);
+    MembersNode node = url.node();
+    node.post(
+        "consent/" + consent + "/" + number, consent.token(member, node.genesis().hash(), number));
+    say("%s %s approved by %s".formatted(consent, number, member.publicKey()));
+  }
+}

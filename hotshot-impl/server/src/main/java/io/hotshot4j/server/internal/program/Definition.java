@@ -1,0 +1,16 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.typed.Table;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a team has said about its program.
+ *
+ * @param tables those that the HTTP API lists
+ * @param page the directory of the web page
+ */
+public record Definition(
+    String name, StateMachine<?> machine, List<Table<?, ?>> tables, Optional<Path> page) {}

@@ -1,0 +1,252 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.rollup.L1Wallet;
+import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.cli.Subcommand;
+import io.hotshot4j.server.internal.http.PortFault;
+import io.hotshot4j.server.internal.members.GenesisFile;
+import io.hotshot4j.server.internal.web.WebModule;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Runs a whole rollup for development, with its members in this JVM. */
+@Command(
+    name = "sequencer dev",
+    description =
+        "Starts anvil as L1, deploys the contracts, runs four members and funds test accounts, all"
+            + " on 127.0.0.1. Ctrl-C stops it and deletes its state.")
+final class DevProgram extends Subcommand {
+  private static final int MEMBERS = 4;
+  private static final int PORTS = 1 + 2 * MEMBERS;
+
+  /** Anvil's last account, so that users have all the others. */
+  private static final int PAYER = 9;
+
+  private static final long DEPOSIT_GWEI = 100_000_000_000L;
+  private static final Duration STEP_LIMIT = Duration.ofMinutes(3);
+
+  private final Definition rollup;
+  private final Resources parts = new Resources();
+  private final List<Rollup<?>> members = new ArrayList<>();
+  private final List<CompletableFuture<Void>> ends = new ArrayList<>();
+  private volatile boolean isStopping;
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      converter = Converters.Port.class,
+      description =
+          "First of nine free ports: L1, the four HTTP APIs, and the mesh. [default: 8545]")
+  private int port = 8545;
+
+  @Option(
+      names = "--accounts",
+      paramLabel = "COUNT",
+      description =
+          "How many of anvil's test accounts deposit 100 ether, with their address as the data,"
+              + " from 0 to 9. [default: 3]")
+  private int accounts = 3;
+
+  @Option(
+      names = "--anvil",
+      paramLabel = "PROGRAM",
+      description = "Foundry's anvil. [default: anvil, on the PATH]")
+  private String anvil = "anvil";
+
+  @Option(
+      names = "--log-level",
+      paramLabel = "LEVEL",
+      converter = Converters.Level.class,
+      description = "Log level of the members: error, warn, info, debug or trace. [default: warn]")
+  private LogLevel logLevel = LogLevel.WARN;
+
+  private interface Condition {
+    boolean holds() throws IOException;
+  }
+
+  DevProgram(Definition rollup) {
+    this.rollup = rollup;
+  }
+
+  @Override
+  protected void run() throws IOException, InterruptedException {
+    if (accounts < 0 || accounts > PAYER) {
+      throw new ParameterException(program(), "--accounts must be from 0 to " + PAYER);
+    }
+    if (port > 65_536 - PORTS) {
+      throw new ParameterException(program(), "--port must be at most " + (65_536 - PORTS));
+    }
+    Optional<String> fault = PortFault.inRange(port, PORTS);
+    if (fault.isPresent()) {
+      throw new ProgramException(fault.get() + ": choose the first of nine free ports with --port");
+    }
+    logLevel.apply();
+    Programs.closeAtExit(this::stop);
+    try {
+      Path directory = parts.open(Scratch::create).path();
+      DevL1 l1 = parts.open(() -> DevL1.start(anvil, port, directory));
+      bundle(directory);
+      start(l1, directory);
+      while (!isStopping) {
+        pause(l1);
+      }
+    } catch (IOException | RuntimeException e) {
+      // Failure policy: after a signal, a step fails only because its parts are closed.
+      if (!isStopping) {
+        throw e;
+      }
+    } finally {
+      stop();
+    }
+  }
+
+  private void stop() {
+    isStopping = true;
+    LogLevel.ERROR.apply(); // Each member would warn that the others are offline.
+    parts.close();
+  }
+
+  private void bundle(Path directory) throws InterruptedException {
+    Optional<Path> module =
+        rollup
+            .page()
+            .filter(Files::isDirectory)
+            .map(page -> page.resolve(BundleProgram.MODULE))
+            .filter(Files::notExists);
+    if (module.isPresent()) {
+      tell("writing " + module.get());
+      try {
+        WebModule.bundle(directory.resolve("web"), module.get());
+      } catch (IOException e) {
+        tell("warning: the page will not work: " + e.getMessage());
+      }
+    }
+  }
+
+  private void start(DevL1 l1, Path directory) throws IOException, InterruptedException {
+    List<Path> homes =
+        IntStream.rangeClosed(1, MEMBERS).mapToObj(n -> directory.resolve("node" + n)).toList();
+    Genesis genesis =
+        Rollup.genesis(
+            homes.stream().map(home -> Seat.of(NodeHome.of(home).key())).toList(),
+            rollup.machine());
+    Path file = Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
+    await(l1, "waiting for anvil", l1::isListening);
+    tell("deploying the contracts");
+    String payer = DevL1.secret(PAYER).toHex();
+    String bridge = Rollup.deploy(l1.url(), payer, genesis, 1, Duration.ofDays(30));
+    tell("starting four members");
+    for (int n = 1; n <= MEMBERS; n++) {
+      CommandLine run =
+          RunProgram.commandLine(
+              rollup, n == 1 ? Map.of(ProviderArguments.PAYER_VARIABLE, payer) : Map.of());
+      run.parseArgs(
+          "--first-start",
+          "--home=" + homes.get(n - 1),
+          "--genesis=" + file,
+          "--bridge=" + bridge,
+          "--l1-provider=" + l1.url(),
+          "--l1-post-interval=2s",
+          "--l1-poll-interval=500ms",
+          "--gas-per-day=1000000000000",
+          "--port=" + (port + n),
+          "--page-origins=*",
+          "--peer-port=" + (port + MEMBERS + n),
+          "--peers=" + RollupNode.LOOPBACK + ":" + (port + MEMBERS + 1));
+      Rollup<?> member = parts.open(run.<RunProgram>getCommand()::start).rollup();
+      members.add(member);
+      ends.add(member.state().ended().toCompletableFuture());
+    }
+    try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, payer)) {
+      await(l1, "waiting for the bridge to open", wallet::isOpen);
+    }
+    for (int account = 0; account < accounts; account++) {
+      try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, DevL1.secret(account).toHex())) {
+        wallet.deposit(DEPOSIT_GWEI, Bytes.ofHex(wallet.address()));
+      }
+    }
+    await(
+        l1, "waiting for the members to follow L1", () -> members.stream().allMatch(this::isReady));
+    describe(l1, genesis, bridge);
+  }
+
+  private boolean isReady(Rollup<?> member) {
+    ReplicatedState<?> node = member.state();
+    return node.readiness().isReady()
+        && node.l1Status().position().filter(it -> it.next() >= accounts).isPresent();
+  }
+
+  private void describe(DevL1 l1, Genesis genesis, String bridge) {
+    List<String> urls =
+        IntStream.rangeClosed(1, MEMBERS)
+            .mapToObj(n -> "http://" + RollupNode.LOOPBACK + ":" + (port + n))
+            .toList();
+    say("L1       " + l1.url() + " (chain id 31337)");
+    say("bridge   " + bridge);
+    say("genesis  " + genesis.hash());
+    say("nodes    " + String.join(" ", urls));
+    for (int account = 0; account < accounts; account++) {
+      Bytes secret = DevL1.secret(account);
+      say("account  " + EthereumKey.of(secret).address() + " key 0x" + secret.toHex());
+    }
+    if (accounts > 0) {
+      say("Each has deposited 100 ether. These keys are public: never send real funds to them.");
+    }
+    String next =
+        rollup.page().filter(Files::isDirectory).isPresent()
+            ? "import a test key into your wallet, and open " + urls.get(0)
+            : "try curl " + urls.get(0) + "/v0/info";
+    say("ready: " + next + " (Ctrl-C stops the rollup and deletes its state)");
+  }
+
+  private void await(DevL1 l1, String step, Condition condition)
+      throws IOException, InterruptedException {
+    tell(step);
+    long begun = System.nanoTime();
+    while (!condition.holds()) {
+      pause(l1);
+      if (System.nanoTime() - begun > STEP_LIMIT.toNanos()) {
+        String why =
+            members.stream()
+                .flatMap(it -> it.problem().stream())
+                .findFirst()
+                .orElse("try --log-level info");
+        throw new ProgramException("timed out " + step + ": " + why);
+      }
+    }
+  }
+
+  /** Waits a moment, and throws if anvil or a member has failed. */
+  private void pause(DevL1 l1) throws IOException, InterruptedException {
+    Thread.sleep(200);
+    l1.requireAlive();
+    try {
+      ends.forEach(end -> end.getNow(null));
+    } catch (CompletionException e) {
+      throw new ProgramException("a member has stopped: " + Programs.message(e), e);
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package io.hotshot4j.server.internal.program;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.server.internal.cli.Version;
+import io.hotshot4j.server.internal.http.Access;
+import io.hotshot4j.server.internal.http.ApiError;
+import io.hotshot4j.server.internal.http.ApiSettings;
+import io.hotshot4j.server.internal.http.Errors;
+import io.hotshot4j.server.internal.http.Guards;
+import io.hotshot4j.server.internal.http.Json;
+import io.hotshot4j.server.internal.http.PageOrigins;
+import io.hotshot4j.server.internal.http.Parameters;
+import io.hotshot4j.server.internal.http.Throttle;
+import io.hotshot4j.server.internal.http.TrustedProxies;
+import io.hotshot4j.server.internal.http.WebServer;
+import io.hotshot4j.server.internal.members.GenesisFile;
+import io.hotshot4j.server.internal.members.MemberGateway;
+import io.hotshot4j.server.internal.members.MemberRoutes;
+import io.hotshot4j.server.internal.members.MembersStatus;
+import io.hotshot4j.settlement.EthereumStatus;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.text.Problems;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The routes that the operator's commands use. They have their own port on loopback. Reaching it
+ * gives no power: a change carries its approvals, and a consent needs the node's key.
+ */
+record OperatorRoutes(Rollup<?> rollup, KeyPair key) implements MemberGateway {
+  private static final String BASE = "/v0";
+
+  AutoCloseable serve(int port) {
+    ApiSettings settings =
+        new ApiSettings(
+            Optional.of(RollupNode.LOOPBACK),
+            port,
+            TrustedProxies.NONE,
+            PageOrigins.OWN,
+            Access.OPEN,
+            Version.current());
+    return WebServer.start(
+        settings,
+        Guards.open(Access.OPEN),
+        List.of(),
+        config -> {
+          register(config.routes);
+          Errors.register(config.routes);
+        });
+  }
+
+  private void register(RoutesConfig routes) {
+    new MemberRoutes(this, new Throttle(2)).register(routes, BASE);
+    routes.get(
+        BASE + "/config/genesis",
+        context -> context.contentType("application/json").result(GenesisFile.format(genesis())));
+    routes.get(BASE + "/state-signature/epoch/{epoch}", this::committee);
+    routes.post(BASE + "/consent/{what}/{number}", this::consent);
+  }
+
+  /** The part of a sequencer's answer that stakers read. */
+  private void committee(Context context) throws IOException {
+    Roster roster = MemberRoutes.roster(this, Parameters.height(context, "epoch"));
+    List<?> seats =
+        EthereumCommittee.ofAddresses(roster.committee(), roster.addresses())
+            .stakes()
+            .entrySet()
+            .stream()
+            .map(seat -> Map.of("address", seat.getKey().toString(), "stake", seat.getValue()))
+            .toList();
+    Json.write(context, Map.of("committee", seats));
+  }
+
+  private void consent(Context context) throws IOException {
+    Consent consent =
+        Consent.parse(context.pathParam("what"))
+            .orElseThrow(() -> ApiError.badRequest("unknown_consent", Consent.EXPECTED));
+    long number = Parameters.number(context.pathParam("number"), "number", consent.limit());
+    String expected = "Bearer " + consent.token(key, genesis().hash(), number);
+    String given = String.valueOf(context.header("Authorization"));
+    if (!MessageDigest.isEqual(expected.getBytes(UTF_8), given.getBytes(UTF_8))) {
+      throw ApiError.of(403, "wrong_key", "--key must be this node's key, " + key.publicKey());
+    }
+    try {
+      consent.giveAt(rollup.state(), number);
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      throw ApiError.of(409, "refused", Problems.message(e));
+    }
+    Json.write(context, Map.of());
+  }
+
+  private Genesis genesis() {
+    return rollup.state().engine().epochs().latest().genesis();
+  }
+
+  @Override
+  public boolean submitChange(Change change) {
+    return rollup.members().submit(change);
+  }
+
+  @Override
+  public Optional<MembersStatus> membersStatus() {
+    Optional<String> keyProblem =
+        Optional.ofNullable(rollup.status().problems().get(EthereumStatus.Cause.WRONG_KEY));
+    return rollup
+        .members()
+        .status()
+        .map(
+            now ->
+                MembersStatus.of(
+                    key.publicKey(), now, rollup.state().engine().epochStatus(), keyProblem));
+  }
+
+  @Override
+  public Optional<Roster> roster(Epoch epoch) {
+    return rollup.members().roster(epoch);
+  }
+
+  @Override
+  public boolean hasStarted() {
+    return rollup.members().status().isPresent();
+  }
+
+  @Override
+  public ApiError notStarted() {
+    return ApiError.unavailable("not_started", "the node is not running; see its /readyz");
+  }
+}

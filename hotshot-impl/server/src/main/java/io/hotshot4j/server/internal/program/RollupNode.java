@@ -1,0 +1,151 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.micrometer.HotShotMeters;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.server.internal.ProgramException;
+import io.hotshot4j.server.internal.api.RollupApi;
+import io.hotshot4j.server.internal.cli.SqliteLibrary;
+import io.hotshot4j.server.internal.commands.MemberKey;
+import io.hotshot4j.server.internal.http.ApiSettings;
+import io.hotshot4j.server.internal.http.Guards;
+import io.hotshot4j.server.internal.log.LogOutput;
+import io.hotshot4j.server.internal.members.GenesisFile;
+import io.hotshot4j.server.internal.metrics.Meters;
+import io.hotshot4j.server.internal.options.MeshSettings;
+import io.hotshot4j.server.internal.options.SpacedTiming;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.typed.TypedMachine;
+import io.hotshot4j.transport.tcp.MeshTransport;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A running node with its HTTP servers. */
+final class RollupNode implements AutoCloseable {
+  static final String LOOPBACK = "127.0.0.1";
+
+  private static final Logger LOG = LoggerFactory.getLogger(RollupNode.class);
+
+  private final Resources parts = new Resources();
+  private final Rollup<?> rollup;
+
+  /** Starts the node, or closes what it has opened and throws. */
+  RollupNode(Definition definition, RunArguments given, Map<String, String> environment) {
+    ApiSettings api = given.api.at(Optional.of(given.host), given.port);
+    Guards.open(api.access()).close(); // A wrong file must not use up a first start.
+    if (given.page != null && !Files.isDirectory(given.page)) {
+      throw new ProgramException("--page: " + given.page + " is not a directory");
+    }
+    NodeHome home = NodeHome.of(given.home);
+    KeyPair key = key(home, given, environment);
+    if (given.genesis == null && home.genesis().isEmpty()) {
+      throw new ProgramException("a new node needs --genesis, the file from 'sequencer genesis'");
+    }
+    LogOutput.setNode(key.publicKey().toString());
+    SqliteLibrary.place(Optional.of(given.home));
+    try {
+      NodeHome locked = parts.open(home::lock);
+      StateBuilder<?> node = node(definition.machine(), locked, key, given);
+      rollup = parts.open(onL1(node, given, environment).key(key)::start);
+      given.epochs.get(given.start).uncertifiedEnd().ifPresent(rollup::allowUncertifiedEnd);
+      if (given.operatorPort != 0) {
+        parts.open(() -> new OperatorRoutes(rollup, key).serve(given.operatorPort));
+      }
+      serve(definition, given, api);
+    } catch (RuntimeException e) {
+      parts.close();
+      throw e;
+    }
+    LOG.info("node {} serves users on port {} of {}", key.publicKey(), given.port, given.host);
+  }
+
+  /** Never creates a key, so a wrong directory or a missing disk does not start another node. */
+  private static KeyPair key(NodeHome home, RunArguments given, Map<String, String> environment) {
+    if (given.key == null && Files.notExists(home.keyFile())) {
+      throw new ProgramException(
+          home.keyFile()
+              + " is missing: restore it, name the key with --key, or create one with 'keygen --member'");
+    }
+    return MemberKey.read(
+        Objects.requireNonNullElse(given.key, home.keyFile()),
+        given.passwordFile,
+        Wording.forSharedCommands(environment));
+  }
+
+  private static StateBuilder<?> node(
+      StateMachine<?> machine, NodeHome home, KeyPair key, RunArguments given) {
+    MeshSettings mesh = given.mesh.get();
+    List<PublicKey> denied = given.mesh.denied();
+    StartMode mode = given.start.mode(StartMode.EXISTING);
+    Timing timing = given.timing.get();
+    // As a URI, because the driver would take a question mark in the path for its options.
+    String database = "jdbc:sqlite:" + home.path().resolve("machine-state.db").toUri();
+    StateBuilder<?> node = ReplicatedState.builder(machine, Backend.jdbc(database));
+    Optional.ofNullable(given.genesis).map(GenesisFile::read).ifPresent(node::genesis);
+    return node.home(home)
+        .crypto(Ed25519.suite(key))
+        .transport(local -> MeshTransport.open(mesh.options(local)))
+        .options(it -> it.withStartMode(mode).withTiming(SpacedTiming.withoutSpacing(timing)))
+        .engine(given.epochs.get(given.start)::applyTo)
+        .engine(it -> it.forceRejoin(given.start.forcesRejoin()).deny(denied))
+        .engine(it -> it.blockSpacing(SpacedTiming.spacing(timing)));
+  }
+
+  private static Rollup.Builder<?> onL1(
+      StateBuilder<?> node, RunArguments given, Map<String, String> environment) {
+    Rollup.Builder<?> builder =
+        Rollup.builder(node, String.valueOf(given.bridge), given.l1.providers);
+    given.l1.payer(environment).ifPresent(builder::payer);
+    Optional.ofNullable(given.stakeTable).map(String::valueOf).ifPresent(builder::stakeTable);
+    Optional.ofNullable(given.postInterval).ifPresent(builder::interval);
+    Optional.ofNullable(given.pollInterval).ifPresent(builder::pollInterval);
+    Optional.ofNullable(given.trustedEpoch).ifPresent(builder::trustedEpoch);
+    return builder.gasPerDay(given.gas.gasPerDay()).maxGasPrice(given.gas.maxGasPrice());
+  }
+
+  private void serve(Definition definition, RunArguments given, ApiSettings settings) {
+    ReplicatedState<?> node = rollup.state();
+    Meters meters = parts.open(Meters::new);
+    meters.watchDisk(given.home);
+    HotShotMeters.following(node::engine).bindTo(meters.registry());
+    HotShotMeters.ofState(node::metrics).bindTo(meters.registry());
+    HotShotMeters.ofEthereum(() -> rollup.status().metrics(Instant.now()))
+        .bindTo(meters.registry());
+    RollupApi.Builder api =
+        RollupApi.of(node)
+            .bridge(rollup, String.valueOf(given.bridge))
+            .tables(definition.tables())
+            .metrics(meters.registry());
+    if (definition.machine() instanceof TypedMachine<?, ?> typed) {
+      api.calls(typed.callType());
+    }
+    Optional.ofNullable(given.page)
+        .or(definition::page)
+        .filter(Files::isDirectory)
+        .ifPresent(api::page);
+    parts.open(() -> api.start(settings));
+  }
+
+  Rollup<?> rollup() {
+    return rollup;
+  }
+
+  @Override
+  public void close() {
+    parts.close();
+  }
+}

@@ -1,0 +1,123 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.server.internal.cli.Converters;
+import io.hotshot4j.server.internal.cli.GasArguments;
+import io.hotshot4j.server.internal.commands.MemberKey;
+import io.hotshot4j.server.internal.options.ApiArguments;
+import io.hotshot4j.server.internal.options.EpochArguments;
+import io.hotshot4j.server.internal.options.MeshArguments;
+import io.hotshot4j.server.internal.options.NodeConverters;
+import io.hotshot4j.server.internal.options.StartArguments;
+import io.hotshot4j.server.internal.options.TimingArguments;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of {@code run}. */
+final class RunArguments {
+
+  @Option(
+      names = "--home",
+      required = true,
+      paramLabel = "DIR",
+      description = "Directory of the node's key, chain and state. Required.")
+  Path home = Path.of("");
+
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description = "Private key file. [default: key.pem in the home]")
+  @Nullable Path key;
+
+  @Option(names = "--key-password-file", paramLabel = "FILE", description = MemberKey.PASSWORD_HELP)
+  @Nullable Path passwordFile;
+
+  @Option(
+      names = "--genesis",
+      paramLabel = "FILE",
+      description =
+          "Genesis file. A new node needs it, keeps a copy, and rejects any other from then on.")
+  @Nullable Path genesis;
+
+  @Option(
+      names = "--port",
+      required = true,
+      paramLabel = "PORT",
+      converter = Converters.Port.class,
+      description = "Port of the users' HTTP API. Required.")
+  int port;
+
+  @Option(
+      names = "--host",
+      paramLabel = "ADDRESS",
+      description =
+          "Address that the API listens on; 0.0.0.0 for all interfaces. [default: 127.0.0.1]")
+  String host = RollupNode.LOOPBACK;
+
+  @Option(
+      names = "--page",
+      paramLabel = "DIR",
+      description = "Directory of a web page to serve. [default: the program's own, if it exists]")
+  @Nullable Path page;
+
+  @Option(
+      names = "--operator-port",
+      paramLabel = "PORT",
+      converter = Converters.Port.class,
+      description =
+          "Port on 127.0.0.1 for the commands members, stakes and approve. [default: closed]")
+  int operatorPort;
+
+  @Option(
+      names = "--bridge",
+      required = true,
+      paramLabel = "ADDRESS",
+      converter = Converters.Account.class,
+      description = "Address of the bridge, as 'sequencer deploy' prints it. Required.")
+  @Nullable EthereumAddress bridge;
+
+  @Mixin ProviderArguments l1 = new ProviderArguments();
+
+  @Option(
+      names = "--stake-table",
+      paramLabel = "ADDRESS",
+      converter = Converters.Account.class,
+      description = "Take the members from this stake table on L1. [default: none]")
+  @Nullable EthereumAddress stakeTable;
+
+  @Option(
+      names = "--l1-post-interval",
+      paramLabel = "DURATION",
+      converter = Converters.Timeout.class,
+      description =
+          "Fixed time between the states that a payer posts. [default: as they are needed]")
+  @Nullable Duration postInterval;
+
+  @Option(
+      names = "--l1-poll-interval",
+      paramLabel = "DURATION",
+      converter = Converters.Timeout.class,
+      description =
+          "Fixed time between reads of L1, from 100ms to 1m. [default: follows L1's pace]")
+  @Nullable Duration pollInterval;
+
+  @Option(
+      names = "--l1-trusted-epoch",
+      paramLabel = "EPOCH",
+      converter = NodeConverters.ToEpoch.class,
+      description =
+          "Accept a bridge that trusts the members from this epoch on. Needed only if the members"
+              + " have changed before the chain first followed the bridge. [default: none]")
+  @Nullable Epoch trustedEpoch;
+
+  @Mixin GasArguments gas = new GasArguments();
+  @Mixin ApiArguments api = new ApiArguments();
+  @Mixin MeshArguments mesh = new MeshArguments();
+  @Mixin StartArguments start = new StartArguments();
+  @Mixin EpochArguments epochs = new EpochArguments();
+  @Mixin TimingArguments timing = new TimingArguments();
+}

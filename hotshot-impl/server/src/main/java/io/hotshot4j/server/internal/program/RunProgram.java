@@ -1,0 +1,76 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.server.internal.cli.HelpText;
+import io.hotshot4j.server.internal.cli.Program;
+import io.hotshot4j.server.internal.cli.Programs;
+import io.hotshot4j.server.internal.cli.ServiceArguments;
+import io.hotshot4j.server.internal.options.OptionGroups;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Runs one node until it is told to stop. */
+@Command(
+    name = "sequencer run",
+    sortOptions = false,
+    usageHelpAutoWidth = true,
+    description =
+        "Runs a node, with its state in SQLite. It joins an existing network, and bootstraps one"
+            + " only with --first-start. At least one node needs a payer, or the bridge never opens."
+            + " An option overrides its environment variable.")
+final class RunProgram extends Program {
+  /** Shared options whose help for a sequencer would be wrong here. */
+  private static final Map<String, String> DESCRIPTIONS =
+      Map.of(
+          "--peers",
+              "Mesh addresses of other nodes; the list may include this one. The remaining addresses"
+                  + " are learnt from them. [default: those of the previous run]",
+          "--peer-host",
+              "Address that the mesh listens on; 0.0.0.0 for all interfaces. [default: the interface that reaches --peers]",
+          "--page-origins",
+              "Other origins whose web pages may read the API, such as https://app.example, or '*' for"
+                  + " all. [default: only the node's own origin]",
+          "--first-start",
+              "Declare that this key has never signed in this network, so that it signs at once. Use it"
+                  + " to bootstrap a network, for one start only: after a loss of the disk it would"
+                  + " make the member Byzantine.");
+
+  private final Definition rollup;
+  private final Map<String, String> environment;
+
+  @Mixin private RunArguments arguments = new RunArguments();
+  @Mixin private ServiceArguments service = new ServiceArguments();
+
+  private RunProgram(Definition rollup, Map<String, String> environment) {
+    this.rollup = rollup;
+    this.environment = environment;
+  }
+
+  static CommandLine commandLine(Definition rollup, Map<String, String> environment) {
+    CommandSpec spec = CommandSpec.forAnnotatedObject(new RunProgram(rollup, environment));
+    new HelpText(UnaryOperator.identity(), DESCRIPTIONS, Set.of()).adaptArguments(spec);
+    Map<String, String> variables =
+        ServiceArguments.variables(Wording.PREFIX, new RunArguments(), Map.of());
+    return OptionGroups.apply(Programs.commandLine(spec, variables, environment));
+  }
+
+  @Override
+  public Integer call() {
+    service.begin();
+    RollupNode node = start();
+    return Programs.runUntil(node.rollup().state().ended(), node);
+  }
+
+  RollupNode start() {
+    return Programs.expecting(
+        () -> new RollupNode(rollup, arguments, environment),
+        HotShotException.class,
+        NodeException.class);
+  }
+}
