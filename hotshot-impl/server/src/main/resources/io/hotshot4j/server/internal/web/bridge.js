@@ -45,7 +45,7 @@ export class Bridge {
   }
 
   /** Checks the wallet's chain, which its user can change at any time, and the bridge's network. */
-  async verify() {
+  async #verify() {
     const id = await actions.getChainId(this.client).catch(walletFailure);
     if (id !== this.chainId) {
       const message = `the wallet is on chain ${id}; switch it to chain ${this.chainId}`;
@@ -61,7 +61,7 @@ export class Bridge {
   async deposit(gwei, data, progress) {
     check(typeof gwei === "bigint" && gwei > 0n, "a deposit must be a positive bigint of gwei");
     check(size(hex(data)) >= 1 && size(data) <= 4096, "a deposit's data must be 1 to 4,096 bytes");
-    await this.verify();
+    await this.#verify();
     const names = ["isOpen", "overdue", "window", "lightClient"];
     const [isOpen, overdue, window, light] = await Promise.all(names.map((it) => this.#read(it)));
     if (!isOpen || overdue || (await this.#read("lagOverEscapeHatchThreshold", [window], light))) {
@@ -73,13 +73,15 @@ export class Bridge {
 
   /** @param {ReturnType<typeof decodeClaim>} claim @param {Progress} progress */
   async claim({ index, withdrawal, count, path }, progress) {
-    await this.verify();
-    if (!(await this.isPaid(index)))
-      await this.#send("claim", [withdrawal, count, path], 0n, progress);
+    if (await this.isPaid(index)) return;
+    await this.#send("claim", [withdrawal, count, path], 0n, progress);
   }
 
   /** @param {bigint} index @returns {Promise<boolean>} */
-  isPaid = (index) => this.#read("paid", [index]);
+  async isPaid(index) {
+    await this.#verify();
+    return this.#read("paid", [index]);
+  }
 
   /** @param {string} functionName @param {unknown[]} args @returns {Promise<any>} */
   #read(functionName, args = [], address = this.address) {

@@ -1,0 +1,59 @@
+package io.hotshot4j.examples.tutorial.cli;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.server.internal.web.WebModule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** A directory with the JavaScript client and the scripts that test it, below their npm packages. */
+record WebScripts(Path directory) {
+  private static final List<String> SOURCES = List.of("../../hotshot-impl/server/src/main/resources/io/hotshot4j/server/internal/web", "src/test/js");
+
+  static WebScripts install(String name) throws IOException, InterruptedException {
+    assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
+    Path directory = Tools.packages(Path.of("target/web"), WebModule.class, true).resolve(name);
+    Files.createDirectories(directory);
+    for (String source : SOURCES) {
+      try (Stream<Path> files = Files.list(Path.of(source))) {
+        for (Path file : files.toList()) {
+          Files.copy(file, directory.resolve(file.getFileName()), REPLACE_EXISTING);
+        }
+      }
+    }
+    Path vectors = Path.of("../../doc/spec/wallet-vectors.json");
+    Files.copy(vectors, directory.resolve(vectors.getFileName()), REPLACE_EXISTING);
+    return new WebScripts(directory);
+  }
+
+  /** Uses the exchange's page, which {@code dev} serves from this first port on. */
+  static void browse(int port) throws IOException, InterruptedException {
+    var chromium = Program.find("chromium").or(() -> Program.find("google-chrome"));
+    assumeTrue(chromium.isPresent(), "the page is not tested; put chromium on the PATH");
+    install("browser").run("node", "browser.js", "" + chromium.orElseThrow(), "" + port);
+  }
+
+  /** Prints the command's output, and requires that it succeeds. */
+  void run(String... command) throws IOException, InterruptedException {
+    Path log = directory.resolve("log");
+    var builder = new ProcessBuilder(command).directory(directory.toFile());
+    Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      assertTrue(process.waitFor(10, TimeUnit.MINUTES), "the script does not end");
+      assertEquals(0, process.exitValue(), Files.readString(log));
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+      System.out.print(Files.readString(log));
+    }
+  }
+}

@@ -1,0 +1,137 @@
+// The client against scripted nodes and a scripted wallet, in virtual time.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { toFunctionSelector } from "viem";
+import { decodeClaim } from "./bridge.js";
+import { uint } from "./bytes.js";
+import { block, genesis, genesisHash, proof } from "./forge.js";
+import { connect } from "./hotshot.js";
+
+const vectors = JSON.parse(readFileSync("wallet-vectors.json"));
+const DOWN = undefined;
+const REQUEST = "0x04";
+
+/** Connects to nodes a and b, which give these responses in turn, and are then down. */
+async function script(t, responses, options) {
+  let now = 300_001;
+  const asked = [];
+  responses.unshift({
+    genesis,
+    tables: { t: { key: { type: "string" }, value: { type: "integer" } } },
+  });
+  t.mock.method(Date, "now", () => now);
+  t.mock.method(globalThis, "setTimeout", (run, millis) => ((now += millis), setImmediate(run)));
+  t.mock.method(globalThis, "fetch", async (url, { body }) => {
+    asked.push(`${new URL(url).host[0]} ${body ?? new URL(url).search}`);
+    const json = responses.shift();
+    if (json === DOWN) throw new TypeError("fetch failed");
+    return Response.json(json, { status: json.status });
+  });
+  const nodes = ["http://a.invalid", "http://b.invalid"];
+  const rollup = await connect({ nodes, genesisHash, ...options });
+  asked.length = 0;
+  return { ...rollup, asked };
+}
+
+test("a node of another network is refused", (t) =>
+  assert.rejects(script(t, [{ genesis }], { genesisHash: uint(1, 32) }), /another hash/));
+
+test("a request in doubt is sent again unchanged, and the node that answers is kept", async (t) => {
+  const failures = [DOWN, { status: 429 }, { status: 422, in_doubt: true }];
+  const { submit, asked } = await script(t, [...failures, { height: "3" }, { height: "4" }]);
+  assert.equal((await submit(REQUEST)).height, 3n);
+  await submit("0x05");
+  assert.deepEqual(asked, ["a 0x04", "b 0x04", "a 0x04", "b 0x04", "b 0x05"]);
+});
+
+test("only a node's word ends the doubt", async (t) => {
+  const expired = { status: 410, code: "expired", in_doubt: true };
+  const refused = { status: 422, code: "refused", in_doubt: false };
+  const { submit } = await script(t, [DOWN, refused, expired, { status: 413 }]);
+  await assert.rejects(submit(REQUEST), { code: "refused", inDoubt: false });
+  await assert.rejects(submit(REQUEST), { code: "expired", inDoubt: true, request: REQUEST });
+  await assert.rejects(submit(REQUEST), { code: "unavailable", inDoubt: true, request: REQUEST });
+});
+
+test("an invalid, old or lower proof is replaced by the next node's", async (t) => {
+  const at = (height, time = 1) => ({ proof: proof(block({ height, time })) });
+  const { prove } = await script(t, [
+    { proof: "0x01" },
+    at(5),
+    at(9, 0),
+    at(6),
+    at(5),
+    at(7),
+    at(7),
+    at(7),
+  ]);
+  for (const height of [5n, 6n, 7n]) assert.equal((await prove("0x61")).height, height);
+  await assert.rejects(prove("0x61", 8n), { code: "invalid_response", message: /below height 8/ });
+});
+
+test("all pages of a table are of one height", async (t) => {
+  const page = (value, next) => ({ height: "8", rows: [{ key: "k", value }], next });
+  const { rows, asked } = await script(t, [page("1", "0x6b"), page("2", null)]);
+  const values = [];
+  for await (const row of rows("t")) values.push(row.value);
+  assert.deepEqual(values, [1n, 2n]);
+  assert.match(asked[1], /consistency=at:8&from=0x6b$/);
+});
+
+/** A wallet that records each transaction, and then fails with `code`. */
+function wallet({ chain = "0x1", bytecode = "0x60", code = 4001, ...changes } = {}) {
+  const views = Object.entries({ "genesis()": BigInt(genesisHash), "isOpen()": 1, ...changes });
+  const sent = [];
+  async function request({ method, params }) {
+    if (method === "eth_sendTransaction") {
+      sent.push(params[0]);
+      throw Object.assign(new Error("failed"), { code });
+    }
+    const view = views.find(([name]) => params?.[0].data?.startsWith(toFunctionSelector(name)));
+    return {
+      eth_requestAccounts: [uint(1, 20)],
+      eth_chainId: chain,
+      eth_getCode: bytecode,
+      eth_estimateGas: "0x1",
+      eth_call: uint(view?.[1] ?? 0, 32),
+    }[method];
+  }
+  return { sent, wallet: { request }, l1: { bridge: uint(2, 20), chainId: 1 } };
+}
+
+test("deposits and claims have the calldata of the vectors", async (t) => {
+  const options = wallet();
+  const { deposit, claim } = await script(t, [], options);
+  const rejected = { code: "rejected", inDoubt: false };
+  await assert.rejects(deposit(2n, undefined, vectors.deposit.data), rejected);
+  await assert.rejects(claim(decodeClaim(vectors.claim.encoded)), rejected);
+  assert.deepEqual(
+    options.sent.map(({ data, value }) => [data, BigInt(value)]),
+    [
+      [vectors.deposit.calldata, 2_000_000_000n],
+      [vectors.claim.calldata, 0n],
+    ],
+  );
+});
+
+test("a deposit that the wallet may have sent is in doubt, and is not repeated", async (t) => {
+  const options = wallet({ code: -32603 });
+  await assert.rejects((await script(t, [], options)).deposit(1n), { inDoubt: true });
+  assert.equal(options.sent.length, 1);
+});
+
+for (const [change, code] of [
+  [{ chain: "0x2" }, "wrong_chain"],
+  [{ bytecode: "0x" }, "wrong_bridge"],
+  [{ "genesis()": 1 }, "wrong_bridge"],
+  [{ "isOpen()": 0 }, "bridge_closed"],
+  [{ "overdue()": 1 }, "bridge_closed"],
+  [{ "lagOverEscapeHatchThreshold(uint256)": 1 }, "bridge_closed"],
+]) {
+  test(`no ether is sent with ${JSON.stringify(change)}`, async (t) => {
+    const options = wallet(change);
+    await assert.rejects((await script(t, [], options)).deposit(1n), { code, inDoubt: false });
+    assert.deepEqual(options.sent, []);
+  });
+}

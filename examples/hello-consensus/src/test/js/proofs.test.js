@@ -1,0 +1,76 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { COMMITTEES, block, child, closing, commit, end, proof } from "./forge.js";
+import { genesis, genesisHash } from "./forge.js";
+import { Verifier } from "./proofs.js";
+
+const next = COMMITTEES[1];
+const first = block();
+const between = child(first);
+const ending = block({ height: 7, view: 7, parent: between.id, next });
+const ends = [end(ending)];
+const second = block({ epoch: 2, height: 9, view: 9 });
+const rival = block({ value: "0x02" });
+const COMMIT = { type: 8 };
+
+/** Gives the proofs to one verifier, and returns the last value. */
+function verify(...proofs) {
+  const verifier = new Verifier(genesis, genesisHash);
+  return proofs.map((each) => verifier.verify(each, "0x61").value).at(-1);
+}
+
+const certified = (leaf, votes) => proof(first, [], commit([first], leaf, votes));
+const endingIn = (...rest) => proof(rest[0], [end(...rest)], "0x");
+
+test("each form of finality is accepted", () => {
+  const linked = proof(first, ends, between.bytes);
+  const committed = proof(second, [], commit([second], second, COMMIT));
+  assert.equal(
+    verify(proof(first), endingIn(ending), linked, proof(second, ends), committed),
+    "0x01",
+  );
+});
+
+test("a proof that members have signed is refused if it breaks any rule", () => {
+  const later = block({ epoch: 2, height: 9, view: 9, next, version: 3 });
+  const lower = block({ epoch: 2, height: 9, view: 9, next: [1], version: 1 });
+  for (const [reason, ...proofs] of [
+    [/not a quorum/, certified(between, { signers: 0b101 })], // exactly two thirds
+    [/not a member/, certified(between, { signers: 0b1110 })],
+    [/signature is invalid/, certified(between, COMMIT)],
+    [/signature is invalid/, certified(between, { version: 2 })],
+    [/cannot have commit votes/, certified(first, COMMIT)],
+    [
+      /cannot have commit votes/,
+      proof(second, ends, commit([second, closing(second)], closing(second), COMMIT)),
+    ],
+    [/views are not consecutive/, certified(child(first, { view: 7 }))],
+    [/not a chain/, certified(child(rival))],
+    [/not a chain/, certified(child(first, { height: 7 }))],
+    [/several epochs/, certified(child(first, { epoch: 2 }))],
+    [/of another block/, proof(rival, [], commit([first], between))],
+    [/header is of another leaf/, proof({ ...rival, bytes: first.bytes })],
+    [/another state/, proof({ ...first, node: rival.node })],
+    [/migration/, proof(block({ key: "0x04", value: "0x03010000000000000002" }))],
+    [/lacks the end of the block's epoch/, proof(ending)],
+    [/lacks the end of the block's epoch/, endingIn(ending), proof(rival)],
+    [/lacks the end of an earlier epoch/, endingIn(later)],
+    [/lacks a known end/, endingIn(ending), endingIn(later), endingIn(ending)],
+    [/not a chain/, proof(rival, ends, between.bytes)],
+    [/not a chain/, proof(block({ height: 7, view: 7 }), ends, "0x")],
+    [/precedes its epoch/, endingIn(ending), proof(block({ epoch: 2, view: 9 }))],
+    [/precedes its epoch/, endingIn(ending), proof(block({ epoch: 2, height: 9 }))],
+    [/ends are not consecutive/, proof(second, [...ends, ...ends])],
+    [/ends no epoch/, endingIn(first)],
+    [/ends no epoch/, endingIn(ending, child(ending))],
+    [/not a quorum/, endingIn(ending), endingIn(ending, closing(ending), { signers: 1 })],
+    [/two different ends/, endingIn(ending), endingIn(block({ next }))],
+    [/changes nothing/, endingIn(block({ next: COMMITTEES[0], version: 1 }))],
+    [/lowers/, endingIn(ending), endingIn(lower)],
+    [/newer client/, proof(second, [end(block({ next, version: 4 }))])],
+    [/bytes follow/, `${proof(first)}00`],
+    [/truncated/, "0x01ffffffff"],
+  ]) {
+    assert.throws(() => verify(...proofs), reason, `expected ${reason}`);
+  }
+});

@@ -1,0 +1,103 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { bytesToHex, hashTypedData, hexToBytes, hexToString } from "viem";
+import { Verifier, encodeRequest, privateKeyToAccount, typedData } from "./hotshot.js";
+import { decode, encode, storeKey } from "./typed.js";
+
+const vectors = JSON.parse(readFileSync("wallet-vectors.json"));
+const { genesis, genesisHash } = vectors;
+const verify = ({ encoded, key }) => new Verifier(genesis, genesisHash).verify(encoded, key);
+
+test("a request has the bytes of the vector, whichever form v has", async () => {
+  const { secret, client, call, sequence, expiry, signed, encoded } = vectors.ethereum;
+  const message = { account: client, call, sequence: BigInt(sequence), expiry: BigInt(expiry) };
+  const data = typedData(genesisHash, message);
+  assert.equal(hashTypedData(data), signed);
+  const signature = await privateKeyToAccount(secret).signTypedData(data);
+  assert.equal(encodeRequest(message, signature), encoded);
+  assert.equal(
+    encodeRequest(message, signature.replace(/1b$/, "00").replace(/1c$/, "01")),
+    encoded,
+  );
+});
+
+test("the valid proofs give their values, and the invalid ones are refused", () => {
+  assert.ok(vectors.proofs.length > 0 && vectors.invalidProofs.length > 0);
+  for (const vector of vectors.proofs) {
+    const { value, height } = verify(vector);
+    assert.deepEqual([value, `${height}`], [vector.value ?? null, vector.height], vector.name);
+  }
+  for (const vector of vectors.invalidProofs) {
+    assert.throws(() => verify(vector), { name: "Error" }, vector.name);
+  }
+});
+
+test("a proof with a changed bit, or cut short, is refused with a reason", () => {
+  const stride = Number(process.env.STRIDE ?? 397);
+  for (const [n, { name, key, encoded }] of vectors.proofs.entries()) {
+    for (let i = (n * 53) % stride; i < encoded.length / 2 - 1; i += stride) {
+      const bytes = hexToBytes(encoded);
+      bytes[i] ^= 1 << (i % 8);
+      for (const broken of [bytes, bytes.subarray(0, i)]) {
+        assert.throws(
+          () => verify({ key, encoded: bytesToHex(broken) }),
+          { name: "Error" },
+          `${name}, byte ${i}`,
+        );
+      }
+    }
+  }
+});
+
+const integer = { type: "integer", min: "-9", max: "500" };
+const record = (fields) => ({
+  type: "record",
+  fields: Object.entries(fields).map(([name, type]) => ({ name, ...type })),
+});
+const side = { type: "enum", cases: [{ name: "BUY" }] };
+
+test("values have the encoding of the specification, and others say what is allowed", () => {
+  const [to, text, on, data] = ["account", "string", "boolean", "bytes"].map((type) => ({ type }));
+  const all = record({ to, text, on, data, side, list: { type: "list", item: integer } });
+  const schema = { type: "union", cases: [{ name: "All", ...all }] };
+  const All = {
+    list: [-9n, 500n],
+    side: "BUY",
+    to: `0x${"ab".repeat(20)}`,
+    text: '"\\\né😀~',
+    on: true,
+    data: "0xff",
+  };
+  const json = encode(schema, { All: { ...All, data: "0xFF" } }, "it");
+  const escaped = "\\u0022\\u005c\\u000a\\u00e9\\ud83d\\ude00~";
+  assert.equal(
+    json,
+    `{"All":{"to":"${All.to}","text":"${escaped}","on":true,"data":"0xff","side":"BUY","list":["-9","500"]}}`,
+  );
+  assert.deepEqual(decode(schema, JSON.parse(json)), { All });
+  assert.throws(() => encode(schema, { None: {} }, "it"), /it must be one of All/);
+  for (const [change, reason] of [
+    [{ list: [501n] }, /list\[0\] must be from -9 to 500/],
+    [{ list: [1] }, /bigint/],
+    [{ to: "0x12" }, /40 or 64/],
+    [{ text: "\ud83d" }, /well-formed/],
+    [{ side: "buy" }, /one of BUY/],
+    [{ extra: 1n }, /All must be \{to, text/],
+  ]) {
+    assert.throws(() => encode(schema, { All: { ...All, ...change } }, "it"), reason);
+  }
+});
+
+test("a node's schema cannot change which key is proved", () => {
+  const key = (...rest) => hexToString(storeKey("t", ...rest));
+  const order = { side: "BUY", price: 500n, rank: -2n };
+  assert.equal(
+    key(record({ side, price: integer, rank: integer }), order),
+    "t/BUY/0000000000000000500/-9223372036854775806",
+  );
+  assert.equal(key({ type: "string" }, "5%/é"), "t/5%25%2fé");
+  assert.throws(() => key(record({ side, rank: integer, price: integer }), order), /order/);
+  assert.throws(() => key({ type: "string" }, 5n), /text/);
+  assert.throws(() => key({ type: "string" }, `0x${"aB".repeat(20)}`), /lowercase/);
+});
