@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { toFunctionSelector } from "viem";
+import { concat, toFunctionSelector } from "viem";
 import { decodeClaim } from "./bridge.js";
 import { uint } from "./bytes.js";
 import { block, genesis, genesisHash, proof } from "./forge.js";
@@ -113,6 +113,20 @@ test("deposits and claims have the calldata of the vectors", async (t) => {
       [vectors.claim.calldata, 0n],
     ],
   );
+});
+
+test("claims are listed across pages, without those of others or repeated ones", async (t) => {
+  const page = (index, to = 1) => ({
+    claims: [{ encoded: concat([uint(index, 8), uint(to, 20), uint(0, 28)]) }],
+  });
+  const { claims } = await script(
+    t,
+    [page(2, 9), page(3), page(3), page(7), { claims: [] }],
+    wallet(),
+  );
+  const indices = [];
+  for await (const { index } of claims()) indices.push(index);
+  assert.deepEqual(indices, [3n, 7n]);
 });
 
 test("a deposit that the wallet may have sent is in doubt, and is not repeated", async (t) => {
