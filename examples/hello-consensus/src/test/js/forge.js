@@ -42,7 +42,7 @@ export function block({
   version = 2,
   ...rest
 } = {}) {
-  const node = concat(["0x00", withLength(key), withLength(value)]);
+  const node = rest.node ?? concat(["0x00", withLength(key), withLength(value)]);
   const state = hash("state", sha256(node), uint(3, 8));
   const members = next?.map((id) => concat([member(id), uint(0, 4)]));
   const tail = next ? ["0x80000000", uint(version, 4), "0x00", list(members)] : [uint(0, 4)];
@@ -74,7 +74,7 @@ export const end = (of, last = closing(of), votes) =>
   concat([of.bytes, of.header, list([last.bytes]), certificate(last, votes)]);
 
 export function proof(of, ends = [], finality = commit([of], child(of))) {
-  const nodes = list([withLength(of.node)]);
-  const state = [uint(3, 8), nodes, nodes];
+  const [path, regime] = [of.path ?? [of.node], [of.node]];
+  const state = [uint(3, 8), list(path.map(withLength)), list(regime.map(withLength))];
   return concat(["0x01", list(ends.map(withLength)), of.bytes, of.header, finality, ...state]);
 }

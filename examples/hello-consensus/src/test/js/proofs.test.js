@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { concat, sha256 } from "viem";
+import { uint } from "./bytes.js";
 import { COMMITTEES, block, child, closing, commit, end, proof } from "./forge.js";
 import { genesis, genesisHash } from "./forge.js";
 import { Verifier } from "./proofs.js";
@@ -11,6 +13,8 @@ const ending = block({ height: 7, view: 7, parent: between.id, next });
 const ends = [end(ending)];
 const second = block({ epoch: 2, height: 9, view: 9 });
 const rival = block({ value: "0x02" });
+// Of depth 2, with only slot 7 filled.
+const branch = block({ node: concat(["0x01000000020000000080", sha256(first.node), uint(3, 8)]) });
 const COMMIT = { type: 8 };
 
 /** Gives the proofs to one verifier, and returns the last value. */
@@ -23,6 +27,7 @@ const certified = (leaf, votes) => proof(first, [], commit([first], leaf, votes)
 const endingIn = (...rest) => proof(rest[0], [end(...rest)], "0x");
 
 test("each form of finality is accepted", () => {
+  assert.equal(verify(proof({ ...branch, path: [branch.node, first.node] })), "0x01");
   const linked = proof(first, ends, between.bytes);
   const committed = proof(second, [], commit([second], second, COMMIT));
   assert.equal(
@@ -51,6 +56,9 @@ test("a proof that members have signed is refused if it breaks any rule", () => 
     [/of another block/, proof(rival, [], commit([first], between))],
     [/header is of another leaf/, proof({ ...rival, bytes: first.bytes })],
     [/another state/, proof({ ...first, node: rival.node })],
+    [/not on the key's path/, proof({ ...branch, path: [branch.node, rival.node] })],
+    [/not on the key's path/, proof({ ...first, path: [first.node, first.node] })],
+    [/path is incomplete/, proof(branch)],
     [/migration/, proof(block({ key: "0x04", value: "0x03010000000000000002" }))],
     [/lacks the end of the block's epoch/, proof(ending)],
     [/lacks the end of the block's epoch/, endingIn(ending), proof(rival)],
