@@ -13,8 +13,21 @@
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-rollup</artifactId>
+      <artifactId>hotshot-rollup-server</artifactId>
       <version>0.1.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.5.1</version>
+        <configuration>
+          <mainClass>Exchange</mainClass>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

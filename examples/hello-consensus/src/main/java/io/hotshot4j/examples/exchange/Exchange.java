@@ -2,6 +2,7 @@ package io.hotshot4j.examples.exchange;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.server.RollupProgram;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
@@ -12,6 +13,7 @@ import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.state.typed.Positive;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
+import java.nio.file.Path;
 
 /** Trades gold for cash, in gwei. An open order holds what it offers. */
 public record Exchange(Account bank, int machineVersion)
@@ -136,5 +138,11 @@ public record Exchange(Account bank, int machineVersion)
     if (quantity == order.quantity) {
       ORDERS.delete(state, id);
     }
+  }
+
+  /** Runs a command, with anvil's second test account as the bank. */
+  public static void main(String[] args) {
+    var rules = new Exchange(Account.parse("0x70997970c51812dc3a010c7d01b50e0d17dc79c8"), 1);
+    RollupProgram.of(rules).expose(CASH, GOLD, ORDERS).page(Path.of("page")).run(args);
   }
 }

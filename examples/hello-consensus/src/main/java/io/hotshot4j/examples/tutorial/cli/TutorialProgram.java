@@ -1,4 +1,7 @@
 package io.hotshot4j.examples.tutorial.cli;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.function.Consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
@@ -24,27 +27,34 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Pastes the tutorial's commands into Bash, and checks their output. It changes only the first
- * port, and compiles against its own class path in place of Maven.
+ * Pastes the tutorial's commands into Bash, and checks their output. It changes only the ports and the repository's path, and uses its own class path in place of Maven.
  */
 public final class TutorialProgram {
   private static final String HELP =
       """
       Usage: demo --exchange [--port PORT]
       Follows doc/guide/tutorial.md in .state/demo-exchange. It starts anvil as L1 and four nodes of
-      an exchange. Two wallets deposit, trade and withdraw, and their balances on both chains are
-      printed and checked. Then it stops. Requires Bash, curl, and Node.js 20 or later or anvil.
+      an exchange. Two wallets deposit, trade, withdraw and claim, and their balances are
+      printed and checked. Then it stops. Requires Bash, curl, and Node.js 20 or later.
         --port PORT   First of 9 consecutive ports. [default: 20000, or 20100 ... if one is in use]
         -h, --help    Show this help.""";
   static final int PORTS = 9;
   private static final int STEP_SECONDS = 180;
+  private static final int STOP_SECONDS = 20;
   private static final String END = "-- end of step --";
 
-  /** A background job ignores Ctrl-C, so the shell stops its jobs. */
+  /** A background job stands for the first terminal. It ignores Ctrl-C, so the shell stops it. */
   private static final String PRELUDE =
       """
       trap 'kill $(jobs -p) 2> /dev/null; wait' EXIT
-      mvn() { [ "$2" != compile ] || javac -proc:none -d target/classes -cp 'target/dependency/*' src/main/java/*; }
+      mvn() {
+        [ "$2 $3 ${4%=*}" = 'compile exec:java -Dexec.args' ] || return 0
+        quick=-XX:TieredStopAtLevel=1
+        javac -J$quick -proc:none -d target/classes src/main/java/*.java || exit
+        java $quick -XX:+UseSerialGC Exchange ${4#*=} --port $port &> dev.log &
+        until grep -qs ^ready dev.log || ! kill -0 $! 2> /dev/null; do sleep 0.5; done
+        cat dev.log
+      }
       """;
 
   private TutorialProgram() {}
@@ -64,20 +74,23 @@ public final class TutorialProgram {
     try {
       int port = words.size() == 2 ? Integer.parseInt(words.get(1)) : firstFreePort();
       Path root = Path.of(System.getProperty("hotshot4j.bin", "examples/bin"), "../..");
-      follow(root, Path.of(System.getProperty("hotshot4j.state", ".state")), port);
+      follow(root, Path.of(System.getProperty("hotshot4j.state", ".state")), port, work -> {});
     } catch (IOException | IllegalStateException e) {
       System.err.println("demo: " + e.getMessage());
       System.exit(1);
     }
   }
 
-  static void follow(Path root, Path state, int port) throws IOException, InterruptedException {
+/** Follows the page, and passes the project's directory on while the rollup still runs. */
+static void follow(Path root, Path state, int port, Consumer<Path> whileRunning) throws IOException, InterruptedException {
     if (!areFree(port)) {
       throw new IOException(
           "ports %d to %d are not all free; choose another --port"
               .formatted(port, port + PORTS - 1));
     }
-    Page page = Page.parse(Files.readString(root.resolve("doc/guide/tutorial.md")));
+    String text = Files.readString(root.resolve("doc/guide/tutorial.md"));
+text = Pattern.compile(":(854[56])").matcher(text).replaceAll(it -> ":" + (port + Integer.parseInt(it.group(1)) - 8545));
+Page page = Page.parse(text.replace("../hotshot4j", "\"$root\""));
     System.out.println("installing anvil (first run only) ...");
     Path anvil = Tools.anvil(state.resolve("tools"));
     Path work = state.resolve("demo-exchange");
@@ -88,7 +101,7 @@ public final class TutorialProgram {
     builder
         .environment()
         .merge("PATH", jdk + ":" + anvil.getParent(), (old, own) -> own + ":" + old);
-    builder.environment().remove("PAYER");
+    builder.environment().putAll(Map.of("root", "" + root.toAbsolutePath(), "port", "" + port, "CLASSPATH", classPath()));
     Process shell = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(shell)));
     try (Writer input = shell.outputWriter(UTF_8);
@@ -96,13 +109,13 @@ public final class TutorialProgram {
       input.write(PRELUDE);
       for (Page.Step step : page.steps()) {
         System.out.println("\n== " + step.heading());
-        String commands = step.commands().replaceFirst("(?m)^port=\\d+", "port=" + port);
-        input.write("{\n" + commands + "} < /dev/null; echo '" + END + "'\n");
+        input.write("{\n" + step.commands() + "} < /dev/null; echo '" + END + "'\n");
         input.flush();
         step.check(read(shell, output));
       }
-    } catch (IllegalStateException e) {
-      throw new IllegalStateException(e.getMessage() + "; the logs are in " + work, e);
+whileRunning.accept(work);
+} catch (IllegalStateException e) {
+ throw new IllegalStateException(e.getMessage() + "; the logs are in " + work, e);
     } finally {
       stop(shell);
     }
@@ -139,7 +152,10 @@ public final class TutorialProgram {
   private static void stop(Process shell) {
     List<ProcessHandle> all =
         Stream.concat(Stream.of(shell.toHandle()), shell.descendants()).toList();
-    all.forEach(ProcessHandle::destroyForcibly);
+shell.children().forEach(ProcessHandle::destroy); // Lets the rollup delete its state.
+shell.toHandle().destroy();
+all.stream().map(it -> it.onExit().completeOnTimeout(it, STOP_SECONDS, TimeUnit.SECONDS)).toList().forEach(CompletableFuture::join);
+all.forEach(ProcessHandle::destroyForcibly);
     shell.onExit().join();
   }
 
@@ -154,16 +170,10 @@ public final class TutorialProgram {
     for (var file : page.files().entrySet()) {
       Files.writeString(withParent(work.resolve(file.getKey())), file.getValue());
     }
-    Manifest manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    String classPath =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(entry -> Path.of(entry).toUri().toString())
-            .collect(joining(" "));
-    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
-    Path jar = withParent(work.resolve("target/dependency/all.jar"));
-    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-  }
+}
+
+private static String classPath() {
+return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(entry -> Path.of(entry).toAbsolutePath().toString()).collect(joining(":", "target/classes:", "")); }
 
   private static Path withParent(Path file) throws IOException {
     Path parent = file.resolveSibling("");

@@ -1,4 +1,8 @@
 package io.hotshot4j.examples.tutorial.cli;
+import java.util.Map;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import java.util.stream.Collectors;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,7 +23,7 @@ class TutorialTest {
   @Tag("slow")
   void theCommandsPrintWhatThePageShows() throws Exception {
     int first = ProcessNetwork.firstOfFreePorts(TutorialProgram.PORTS);
-    TutorialProgram.follow(ROOT, ROOT.resolve("target"), first);
+    TutorialProgram.follow(ROOT, ROOT.resolve("target"), first, work -> {});
   }
 
   @Test
@@ -30,8 +34,16 @@ class TutorialTest {
         text.lines().filter("```"::equals).count(), page.files().size() + page.steps().size());
   }
 
-  @Test
-  void missingAlteredAndReorderedOutputIsFound() {
+@Test void itTakes160LinesOfPublicApiAndThreeCommands() throws IOException {
+Page page = Page.parse(Files.readString(ROOT.resolve("doc/guide/tutorial.md")));
+String java = page.files().entrySet().stream().filter(file -> file.getKey().endsWith(".java")).map(Map.Entry::getValue).collect(Collectors.joining());
+assertTrue(java.contains("RollupProgram") && java.lines().count() <= 160);
+assertFalse(java.contains(".internal.") || java.contains(".examples."));
+List<String> commands = page.steps().stream().flatMap(step -> step.commands().lines()).toList();
+assertTrue(commands.get(2).endsWith("=dev"), commands::toString);
+}
+
+@Test void missingAlteredAndReorderedOutputIsFound() {
     Page.Step step = new Page.Step("", "run\n#> a 1? at ...\n#> b.\n");
     step.check(List.of("noise", "a 12 at x", "b."));
     for (List<String> output :
