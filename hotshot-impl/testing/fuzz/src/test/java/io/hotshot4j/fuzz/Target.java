@@ -43,6 +43,7 @@ enum Target {
   NATS_MESSAGES(
       NatsMessagesFuzz.class, NatsMessagesFuzz::fuzzerTestOneInput, NatsMessagesFuzz::seeds),
   HTTP(HttpFuzz.class, HttpFuzz::fuzzerTestOneInput, HttpFuzz::seeds),
+  ROLLUP_API(RollupApiFuzz.class, RollupApiFuzz::fuzzerTestOneInput, RollupApiFuzz::seeds),
   GENESIS_FILE(GenesisFileFuzz.class, GenesisFileFuzz::fuzzerTestOneInput, GenesisFileFuzz::seeds),
   CHANGES(ChangesFuzz.class, ChangesFuzz::fuzzerTestOneInput, ChangesFuzz::seeds),
   OPTIONS(OptionsFuzz.class, OptionsFuzz::fuzzerTestOneInput, OptionsFuzz::seeds),

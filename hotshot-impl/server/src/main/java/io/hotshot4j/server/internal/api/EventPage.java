@@ -13,6 +13,7 @@ import io.hotshot4j.state.receipt.ReceiptUnavailableException;
 import io.hotshot4j.state.receipt.Subscription;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -75,8 +76,8 @@ final class EventPage {
     if (whole.isDone()) {
       return;
     }
-    List<Event> events = block.events();
-    if (Responses.length(events) > MAX_MESSAGE_BYTES) {
+    Optional<Bytes> message = message(block).filter(it -> it.length() <= MAX_MESSAGE_BYTES);
+    if (message.isEmpty()) {
       end(
           ApiError.of(
               410,
@@ -85,18 +86,8 @@ final class EventPage {
                   .formatted(next, MAX_MESSAGE_BYTES)));
       return;
     }
-    List<Delivered> messages =
-        block.l1Messages().stream()
-            .map(
-                it -> new Delivered(Long.toString(it.message().index()), it.failure().orElse(null)))
-            .toList();
-    if (!events.isEmpty() || !messages.isEmpty()) {
-      Bytes message =
-          message(
-              "id: " + next, new Message(Long.toString(next), Responses.events(events), messages));
-      text.raw(message);
-      length += message.length();
-    }
+    text.raw(message.get());
+    length += message.get().length();
     next++;
     work += 1 + block.calls().size();
     if (next > last || length >= BYTES || work >= BLOCKS_AND_CALLS) {
@@ -111,6 +102,24 @@ final class EventPage {
     } else if (!whole.isDone()) {
       whole.complete(new Text(text.toBytes(), next));
     }
+  }
+
+  /** Returns a block's message, which may have no bytes, unless it is too large to be built. */
+  private static Optional<Bytes> message(BlockReceipt block) {
+    List<Event> events = block.events();
+    if (Responses.length(events) > MAX_MESSAGE_BYTES) {
+      return Optional.empty();
+    }
+    List<Delivered> messages =
+        block.l1Messages().stream()
+            .map(
+                it -> new Delivered(Long.toString(it.message().index()), it.failure().orElse(null)))
+            .toList();
+    String height = block.height().toString();
+    return Optional.of(
+        events.isEmpty() && messages.isEmpty()
+            ? Bytes.EMPTY
+            : message("id: " + height, new Message(height, Responses.events(events), messages)));
   }
 
   /** JSON has no line breaks, so no event can forge a field. */
