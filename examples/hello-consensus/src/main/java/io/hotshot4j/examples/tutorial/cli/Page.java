@@ -17,7 +17,7 @@ record Page(Map<String, String> files, List<Step> steps) {
   private static final Pattern PART =
       Pattern.compile(
           "(?m)^## (?<heading>.*)"
-              + "|^Create `(?<path>.*)`:\n\n(?:<!--.*\n)?```.*\n(?<content>(?s:.*?))^```"
+              + "|^Create `(?<path>.*)`:\n\n<!--.*\n```.*\n(?<content>(?s:.*?))^```"
               + "|^```sh\n(?<commands>(?s:.*?))^```");
 
   /** A shell block, in which lines that start with {@code #>} are the expected output. */

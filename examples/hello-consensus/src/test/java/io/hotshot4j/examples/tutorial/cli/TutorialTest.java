@@ -32,6 +32,7 @@ class TutorialTest {
     Page page = Page.parse(text);
     assertEquals(
         text.lines().filter("```"::equals).count(), page.files().size() + page.steps().size());
+assertTrue(text.contains("```js\n" + page.files().get("trade.js")));
   }
 
 @Test void itTakes160LinesOfPublicApiAndThreeCommands() throws IOException {
