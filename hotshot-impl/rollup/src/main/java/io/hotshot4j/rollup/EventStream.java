@@ -69,7 +69,7 @@ final class EventStream {
     return next;
   }
 
-  private void read(InputStream in) throws IOException {
+  void read(InputStream in) throws IOException {
     long progressNanos = nodes.time.nanoTime();
     long id = -1;
     String data = "";

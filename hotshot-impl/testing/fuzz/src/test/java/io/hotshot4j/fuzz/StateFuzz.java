@@ -12,6 +12,8 @@ import io.hotshot4j.state.internal.trie.ChunkReader;
 import io.hotshot4j.state.internal.trie.ChunkWriter;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +37,11 @@ public final class StateFuzz {
           .join()
           .encoded()
           .bytes();
+  private static final Bytes ETHEREUM =
+      EthereumForm.sign(
+              DOMAIN.genesis(), EthereumKey.of(Bytes.ofHex("11".repeat(32))), -3, 60_000, "5 €")
+          .encoded()
+          .bytes();
   private static final List<Bytes> CHUNKS = chunks();
 
   private StateFuzz() {}
@@ -47,6 +54,15 @@ public final class StateFuzz {
     byte[] body = Samples.behindSelector(data);
     if (data[0] == 0) {
       Laws.canonical(body, 64, StateFuzz::signed, accepted -> REQUEST);
+    } else if (data[0] == 2) {
+      // Recovery allocates a fixed amount, which is more than a decoder may.
+      boolean isSigned =
+          Laws.canonical(
+                  body, 64, it -> Envelope.decode(Transaction.of(it)), it -> it.encoded().bytes())
+              .filter(it -> it.isEthereum() && EthereumForm.isSigned(DOMAIN.genesis(), it))
+              .isPresent();
+      Laws.require(
+          isSigned == ETHEREUM.equals(Bytes.wrap(body)), "only the genuine request is signed");
     } else {
       Laws.canonical(body, 64, StateFuzz::secondChunk, accepted -> CHUNKS.get(1));
     }
@@ -79,6 +95,11 @@ public final class StateFuzz {
   /** Inputs to begin with. */
   public static Map<String, byte[]> seeds() {
     return Map.of(
-        "request", Samples.selected(0, REQUEST), "chunk", Samples.selected(1, CHUNKS.get(1)));
+        "request",
+        Samples.selected(0, REQUEST),
+        "ethereum",
+        Samples.selected(2, ETHEREUM),
+        "chunk",
+        Samples.selected(1, CHUNKS.get(1)));
   }
 }

@@ -7,6 +7,7 @@ import io.hotshot4j.examples.sequencer.cli.OptionsFuzz;
 import io.hotshot4j.examples.sequencer.http.HttpFuzz;
 import io.hotshot4j.examples.sequencer.node.GenesisFileFuzz;
 import io.hotshot4j.node.members.ChangesFuzz;
+import io.hotshot4j.rollup.EventStreamFuzz;
 import io.hotshot4j.storage.internal.EndsFileFuzz;
 import io.hotshot4j.storage.internal.SnapshotFileFuzz;
 import io.hotshot4j.storage.internal.StorageFuzz;
@@ -51,6 +52,7 @@ enum Target {
   PROOFS(ProofsFuzz.class, ProofsFuzz::fuzzerTestOneInput, ProofsFuzz::seeds),
   DOCUMENTS(DocumentsFuzz.class, DocumentsFuzz::fuzzerTestOneInput, DocumentsFuzz::seeds),
   STATE(StateFuzz.class, StateFuzz::fuzzerTestOneInput, StateFuzz::seeds),
+  EVENT_STREAM(EventStreamFuzz.class, EventStreamFuzz::fuzzerTestOneInput, EventStreamFuzz::seeds),
   STATE_PROOFS(StateProofsFuzz.class, StateProofsFuzz::fuzzerTestOneInput, StateProofsFuzz::seeds),
   TYPED(TypedFuzz.class, TypedFuzz::fuzzerTestOneInput, TypedFuzz::seeds),
   EXECUTION_BLOCKS(

@@ -287,6 +287,8 @@ class FrontendTest {
     Request distant = Request.sign(GENESIS, Driver.signer(9), 0, soon.plusSeconds(3_600), call);
     requireFailed(front.execute(foreign), Reason.INVALID, true, "not signed");
     requireFailed(front.execute(distant), Reason.INVALID, true, "at most 1 hour");
+    Request early = Request.signEthereum(GENESIS, Bytes.ofHex("11".repeat(32)), 0, soon, "add a 1");
+    requireFailed(front.execute(early), Reason.INVALID, true, "needs state rules version 3");
     requireFailed(execute("x".repeat(1 << 20)), Reason.INVALID, false, "at most", "not 1048576");
     assertThrows(
         RequestException.class, () -> front.prepare(Transaction.ofUtf8("x".repeat(1_048_224))));

@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim.rollup;
 
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Position;
@@ -67,7 +68,12 @@ final class User {
             world.provider("user" + world.workload.wallets().indexOf(name)).urls(world.time),
             world.bridge.toString(),
             world.fund("user " + name));
-    account = new Workload.Account(name, signer.publicKey(), World.address("user " + name).bytes());
+    Bytes address = World.address("user " + name).bytes();
+    account =
+        new Workload.Account(
+            name,
+            world.workload.isEthereum(name) ? new PublicKey(address) : signer.publicKey(),
+            address);
   }
 
   /** Acts at random until told to stop, and returns when none of its calls can run any more. */
@@ -151,7 +157,12 @@ final class User {
       return false;
     }
     Instant expiry = Instant.ofEpochMilli(world.time.currentTimeMillis()).plus(LIFETIME);
-    Request request = Request.sign(world.genesis, signer, requests.size(), expiry, call.get());
+    Bytes secret = Bytes.ofHex(World.secret("user " + account.name()));
+    Request request =
+        world.workload.isEthereum(account.name())
+            ? Request.signEthereum(
+                world.genesis, secret, requests.size(), expiry, call.get().utf8())
+            : Request.sign(world.genesis, signer, requests.size(), expiry, call.get());
     requests.add(request);
     boolean isDone = execute(request).isPresent();
     if (isDone) {

@@ -21,6 +21,11 @@ public interface Workload {
 
   List<String> wallets();
 
+  /** Returns whether a wallet signs its calls, which must then be text, with its account on L1. */
+  default boolean isEthereum(String wallet) {
+    return false;
+  }
+
   /** Returns the data of a deposit that credits the account. */
   Bytes deposit(Account account);
 

@@ -82,6 +82,11 @@ class Bank implements Workload {
   }
 
   @Override
+  public boolean isEthereum(String wallet) {
+    return wallet.equals("bob");
+  }
+
+  @Override
   public Bytes deposit(Workload.Account account) {
     return account.key().encoded();
   }
