@@ -1,6 +1,8 @@
 package io.hotshot4j.rollup;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -131,7 +133,9 @@ public final class L1Wallet implements AutoCloseable {
           "the bridge %s belongs to the genesis %s, not %s; do not deposit into it"
               .formatted(bridge.address(), terms.genesis(), genesis));
     }
-    if (!startsWith(first)) {
+    BridgeCreation expected =
+        terms.code().startingWith(first, terms.bridge().step(), terms.bridge().window());
+    if (!expected.bridge().equals(bridge.address())) {
       throw new IOException(
           ("the light client of the bridge %s was not created with this release's code and the"
                   + " members of epoch %s, so its deployer may be able to take the funds; do not"
@@ -206,12 +210,20 @@ public final class L1Wallet implements AutoCloseable {
     return bridge.address();
   }
 
-  /** Returns whether the bridge was created for these members. */
-  boolean startsWith(Membership first) throws IOException {
-    StateBridgeContract.Terms terms = bridge.terms();
-    BridgeCreation expected =
-        terms.code().startingWith(first, terms.bridge().step(), terms.bridge().window());
-    return expected.bridge().equals(bridge.address());
+  /** Verifies the bridge with the members of whichever epoch it was deployed in. */
+  void verifyWithAny(EpochHistory epochs) throws IOException {
+    bridge.terms(); // They are kept, so no provider fails below.
+    for (Epoch epoch = epochs.latest().epoch(); ; epoch = new Epoch(epoch.value() - 1)) {
+      try {
+        verify(epochs.membership(epoch).orElseThrow());
+        return;
+      } catch (IOException | IllegalArgumentException e) {
+        // The latter means that these members have no Ethereum addresses.
+        if (epoch.equals(Epoch.FIRST)) {
+          throw new IOException(e.getMessage(), e);
+        }
+      }
+    }
   }
 
   /** Returns whether a claim leads to a root that the bridge has stored. */

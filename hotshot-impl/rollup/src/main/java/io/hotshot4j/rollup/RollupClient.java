@@ -4,7 +4,6 @@ import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
@@ -206,15 +205,8 @@ public final class RollupClient implements AutoCloseable {
           }
           return info;
         });
-    // Any key shows the epochs, and that the chain is alive.
-    Epoch latest = FinalityVerifier.epochAfter(prove(Bytes.ofLong(0)).block());
-    for (Epoch epoch = Epoch.FIRST; ; epoch = epoch.next()) {
-      Membership members = verifier.epochs().membership(epoch).orElseThrow();
-      if (epoch.equals(latest) || l1.startsWith(members)) {
-        l1.verify(members);
-        return;
-      }
-    }
+    prove(Bytes.ofLong(0)); // Any key shows the epochs, and that the chain is alive.
+    l1.verifyWithAny(verifier.epochs());
   }
 
   /** Deposits with {@link #client} as the data. */
