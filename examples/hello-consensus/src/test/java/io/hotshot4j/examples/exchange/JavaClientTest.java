@@ -43,6 +43,7 @@ import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
+import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
@@ -60,6 +61,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -157,6 +160,9 @@ class JavaClientTest {
     assertEquals(
         30, other.prove(Bytes.ofUtf8(other.client().toString())).value().orElseThrow().toLong());
     assertEquals(done, other.execute(request));
+    var receipt = new CompletableFuture<BlockReceipt>();
+    own(rollup.state().subscribe(done.height(), receipt::complete));
+    assertEquals(wallet.client(), receipt.get(60, TimeUnit.SECONDS).calls().get(0).client());
     assertFalse(
         assertThrows(RequestException.class, () -> other.execute(other.sign(call))).isInDoubt());
     other.execute(other.sign("1 " + "b0".repeat(20)));

@@ -39,6 +39,7 @@ public final class Admissions implements Screening {
   private final StateMachine<?> machine;
   private final Versions versions;
   private final Signatures signatures;
+  private final Supplier<Regime> regime;
   private final Function<Transaction, Optional<String>> objections;
   private final boolean isChecking;
   private final KeyChanges changes = new KeyChanges();
@@ -59,10 +60,12 @@ public final class Admissions implements Screening {
       StateMachine<?> machine,
       Versions versions,
       Signatures signatures,
+      Supplier<Regime> regime,
       Function<Transaction, Optional<String>> objections) {
     this.machine = machine;
     this.versions = versions;
     this.signatures = signatures;
+    this.regime = regime;
     this.objections = objections;
     this.isChecking = hasCheck(machine);
   }
@@ -162,6 +165,9 @@ public final class Admissions implements Screening {
   private Optional<Checked> accepted(Transaction forwarded) {
     try {
       Envelope request = Envelope.decode(forwarded);
+      if (regime.get().objectionTo(request).isPresent()) {
+        return Optional.empty();
+      }
       List<Admission> answers = isChecking ? check(request.client(), request.calls()) : List.of();
       return isRefused(answers)
           ? Optional.empty()

@@ -115,7 +115,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       LongSupplier nanoTime) {
     this.versions = new Versions(backend, genesis, crypto.signer().publicKey(), cacheBytes);
     this.signatures = new Signatures(genesis, crypto.verifier());
-    this.admissions = new Admissions(machine, versions, signatures, this::objectionTo);
+    this.admissions =
+        new Admissions(machine, versions, signatures, this::regime, this::objectionTo);
     this.speculation = new Speculation<>(machine, versions, signatures, admissions, nanoTime);
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
@@ -295,9 +296,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       if (node != null && request.isPrematureAt(node.nowMillis() + Envelope.MAX_LIFETIME_MILLIS)) {
         return Optional.of(request + " expires too far in the future");
       }
-      return hasRun.test(request)
-          ? Optional.of(request + " has been executed")
-          : regime.objectionTo(request).map(why -> request + " " + why);
+      return hasRun.test(request) ? Optional.of(request + " has been executed") : Optional.empty();
     } catch (DecodeException e) {
       return Optional.of("not a valid request: " + e.getMessage());
     }

@@ -146,11 +146,13 @@ class EthereumRequestsTest {
     for (Genesis genesis : List.of(Driver.GENESIS, L1Chain.GENESIS)) {
       Driver old = new Driver(0, new TestBackend(), genesis);
       Transaction request = sign(genesis, 0, "add a 1").encoded();
+      assertEquals(List.of(), old.next(request).transactions());
       old.application.switches().approve(3);
       old.next(old.declarations(Declaration.ofRules(3), 0, 1, 2));
-      requireRefused(old, request, "needs state rules version 3");
+      mentions(forced(old, request), "needs state rules version 3");
+      assertEquals(List.of(), old.application.admissions().admitted(List.of(request)));
       old.next();
-      assertEquals(Optional.empty(), old.application.objectionTo(request));
+      assertEquals(List.of(request), old.application.admissions().admitted(List.of(request)));
       old.next(request);
       assertEquals(1, old.get("a"));
     }
