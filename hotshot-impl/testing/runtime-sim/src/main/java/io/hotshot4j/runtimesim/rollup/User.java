@@ -48,6 +48,7 @@ final class User {
   private final World world;
   private final Dice dice;
   private final Signer signer;
+  private final boolean isEthereum;
   private final L1Wallet wallet;
   private final List<Request> requests = new ArrayList<>();
   private final Set<Claim> claims = new LinkedHashSet<>();
@@ -68,12 +69,14 @@ final class User {
             world.provider("user" + world.workload.wallets().indexOf(name)).urls(world.time),
             world.bridge.toString(),
             world.fund("user " + name));
+    // A restore can undo the switch to the rules that such an account needs.
+    isEthereum =
+        world.workload.isEthereum(name)
+            && !world.plan.events().containsAll(Set.of(Event.RULES_SWITCH, Event.ALL_DISKS_LOST));
     Bytes address = World.address("user " + name).bytes();
     account =
         new Workload.Account(
-            name,
-            world.workload.isEthereum(name) ? new PublicKey(address) : signer.publicKey(),
-            address);
+            name, isEthereum ? new PublicKey(address) : signer.publicKey(), address);
   }
 
   /** Acts at random until told to stop, and returns when none of its calls can run any more. */
@@ -159,7 +162,7 @@ final class User {
     Instant expiry = Instant.ofEpochMilli(world.time.currentTimeMillis()).plus(LIFETIME);
     Bytes secret = Bytes.ofHex(World.secret("user " + account.name()));
     Request request =
-        world.workload.isEthereum(account.name())
+        isEthereum
             ? Request.signEthereum(
                 world.genesis, secret, requests.size(), expiry, call.get().utf8())
             : Request.sign(world.genesis, signer, requests.size(), expiry, call.get());
