@@ -208,7 +208,7 @@
                   <arg value="--version"/>
                 </java>
                 <condition property="accepted">
-                  <contains string="${loaded}" substring="common.cli.Programs source: shared objects file"/>
+                  <contains string="${loaded}" substring="internal.cli.Programs source: shared objects file"/>
                 </condition>
                 <sequential xmlns:unless="ant:unless" unless:set="accepted">
                   <delete dir="${made}"/>

@@ -155,7 +155,7 @@ public final class Programs {
       first += " (an @file must have one option per line, in UTF-8 without a byte order mark)";
     }
     CommandLine commandLine = error.getCommandLine();
-    say(commandLine, first + "; see --help");
+    say(commandLine, worded(commandLine, first) + "; see --help");
     return commandLine.getCommandSpec().exitCodeOnInvalidInput();
   }
 
@@ -178,7 +178,7 @@ public final class Programs {
   /** Expected failures are one line; anything else is a bug and shows where it happened. */
   private static int fail(CommandLine commandLine, Exception failure) {
     boolean isBug = !(failure instanceof ProgramException);
-    String message = Urls.redact(FileFaults.explain(failure));
+    String message = Urls.redact(worded(commandLine, FileFaults.explain(failure)));
     if (LogOutput.isFile() || LogOutput.isJsonOnStandardError()) {
       // Who reads that log wants to know why it ends.
       LoggerFactory.getLogger(Programs.class).error("exiting: {}", message, isBug ? failure : null);
@@ -194,9 +194,11 @@ public final class Programs {
 
   private static void say(CommandLine commandLine, String message) {
     PrintWriter err = commandLine.getErr();
-    Object command = commandLine.getCommand();
-    String text = command instanceof Program program ? program.worded(message) : message;
-    err.println(commandLine.getCommandName() + ": " + Urls.redact(text));
+    err.println(commandLine.getCommandName() + ": " + Urls.redact(message));
     err.flush();
+  }
+
+  private static String worded(CommandLine commandLine, String message) {
+    return commandLine.getCommand() instanceof Program program ? program.worded(message) : message;
   }
 }

@@ -8,6 +8,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.server.internal.cli.Version;
 import io.hotshot4j.server.internal.http.Access;
 import io.hotshot4j.server.internal.http.ApiError;
@@ -51,14 +52,18 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key) implements MemberGateway {
             PageOrigins.OWN,
             Access.OPEN,
             Version.current());
-    return WebServer.start(
-        settings,
-        Guards.open(Access.OPEN),
-        List.of(),
-        config -> {
-          register(config.routes);
-          Errors.register(config.routes);
-        });
+    try {
+      return WebServer.start(
+          settings,
+          Guards.open(Access.OPEN),
+          List.of(),
+          config -> {
+            register(config.routes);
+            Errors.register(config.routes);
+          });
+    } catch (ProgramException e) {
+      throw new ProgramException(Problems.message(e).replace("--port", "--operator-port"), e);
+    }
   }
 
   private void register(RoutesConfig routes) {
