@@ -4,7 +4,11 @@ import io.hotshot4j.bench.bank.BankCluster;
 import io.hotshot4j.bench.bank.Count;
 import io.hotshot4j.bench.bank.Wallets;
 import io.hotshot4j.bench.load.OperatingSystem;
+import io.hotshot4j.bench.load.Target;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -12,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjDoubleConsumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /** One start of a network that executes transfers, and the loads that it is measured under. */
@@ -33,10 +38,26 @@ final class TransferRun implements AutoCloseable {
   private static final int PAUSE_MILLIS = 200;
 
   private final BankCluster cluster;
-  private final Generator generator;
+  private Generator generator;
   private final int members;
   private final int window;
   private final ObjDoubleConsumer<String> figures;
+
+  // The calls of the generators before this one.
+  private long doneBefore;
+  private long submittedBefore;
+
+  /** A way to a member's {@code execute}. */
+  private enum Route {
+    DIRECT("in process"),
+    SINGLE("HTTP, single"),
+    BATCH("HTTP, batches");
+    final String title;
+
+    Route(String title) {
+      this.title = title;
+    }
+  }
 
   /** The heights of an average member, and its costs by the names of their figures. */
   private record Usage(double height, double oldestHeight, Map<String, Double> costs) {}
@@ -90,6 +111,67 @@ final class TransferRun implements AutoCloseable {
       Measurement.progress("WARNING: the warm-up ended before history was being deleted");
     }
     return after.perSecond(before, Sample::done);
+  }
+
+  /** Lets the routes take turns, in an order that rotates. A further first round is the warm-up. */
+  void http(int rounds, int seconds) throws IOException, InterruptedException {
+    List<Route> order = new ArrayList<>(List.of(Route.values()));
+    Map<Route, List<Double>> rates = new EnumMap<>(Route.class);
+    for (int round = 0; round <= rounds; round++) {
+      for (Route route : order) {
+        double rate = turn(route, seconds);
+        if (round > 0) {
+          rates.computeIfAbsent(route, any -> new ArrayList<>()).add(rate);
+        }
+      }
+      Collections.rotate(order, 1);
+    }
+    List<Double> direct = rates.getOrDefault(Route.DIRECT, List.of());
+    rates.forEach(
+        (route, own) -> {
+          record(route.title + ", " + RATE, average(own));
+          if (route != Route.DIRECT) {
+            var ratios =
+                IntStream.range(0, rounds)
+                    .mapToDouble(i -> 100 * own.get(i) / direct.get(i))
+                    .summaryStatistics();
+            record(route.title + ", % of in process", 100 * average(own) / average(direct));
+            record(route.title + ", % in the worst round", ratios.getMin());
+            record(route.title + ", % in the best round", ratios.getMax());
+          }
+        });
+  }
+
+  private static double average(List<Double> rates) {
+    return rates.stream().mapToDouble(rate -> rate).average().orElseThrow();
+  }
+
+  /** Measures until the last answer, because a short turn has few blocks. */
+  private double turn(Route route, int seconds) throws IOException, InterruptedException {
+    List<Target> clients =
+        route == Route.DIRECT ? List.of() : cluster.httpTargets(route == Route.BATCH);
+    try {
+      if (!clients.isEmpty()) {
+        use(clients);
+      }
+      Sample before = sample();
+      generator.closedLoop(window);
+      pass(route.title, seconds);
+      generator.drain();
+      double rate = sample().perSecond(before, Sample::done);
+      settle();
+      return rate;
+    } finally {
+      clients.forEach(Target::close);
+      use(cluster.targets());
+    }
+  }
+
+  private void use(List<Target> targets) {
+    generator.close();
+    doneBefore += generator.decidedCount();
+    submittedBefore += generator.submittedCount();
+    generator = new Generator(targets);
   }
 
   /** Measures one call at a time, after a pause and at each member in turn. */
@@ -199,12 +281,13 @@ final class TransferRun implements AutoCloseable {
   }
 
   private void verify() throws IOException {
-    long done = generator.decidedCount();
+    long done = doneBefore + generator.decidedCount();
+    long submitted = submittedBefore + generator.submittedCount();
     LongSummaryStatistics stored = cluster.count(Count.TRANSFERS);
-    if (stored.getMin() < done || stored.getMax() > generator.submittedCount()) {
+    if (stored.getMin() < done || stored.getMax() > submitted) {
       throw new IOException(
           "%s of %s calls have succeeded, but the members have %s to %s transfers"
-              .formatted(done, generator.submittedCount(), stored.getMin(), stored.getMax()));
+              .formatted(done, submitted, stored.getMin(), stored.getMax()));
     }
   }
 
@@ -251,8 +334,10 @@ final class TransferRun implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (generator) {
+    try {
       cluster.close();
+    } finally {
+      generator.close();
     }
   }
 }

@@ -3,6 +3,7 @@ package io.hotshot4j.bench;
 import io.hotshot4j.bench.bank.Accounts;
 import io.hotshot4j.bench.bank.BankCluster;
 import io.hotshot4j.bench.bank.BankSettings;
+import io.hotshot4j.server.internal.http.HttpBounds;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -43,6 +44,12 @@ final class Transfers extends Series {
       description = "After so much more load, kill -9 one JVM and measure its restart.")
   private int restart;
 
+  @Option(
+      names = "--http",
+      paramLabel = "ROUNDS",
+      description = "Compare the HTTP API with calls in process, in turns of --seconds each.")
+  private int http;
+
   Transfers() {
     seconds = 30;
   }
@@ -65,6 +72,12 @@ final class Transfers extends Series {
     requireAtLeast("--lone", lone, 0);
     requireRange("--overload", overload, 0, 600);
     requireAtLeast("--restart", restart, 0);
+    requireRange("--http", http, 0, 100);
+    int pending = HttpBounds.POSTS.perClient() * network.members;
+    require(
+        http == 0 || window < pending,
+        "--http needs a --window below " + pending + ", the members' limit for one client");
+    require(http == 0 || comparison.sides(1).size() == 1, "--http cannot be used with --base");
     Accounts accounts = new Accounts(network.accounts, network.wallets);
     for (int round = 1; round <= repeat; round++) {
       for (Comparison.Side side : comparison.sides(round)) {
@@ -80,10 +93,15 @@ final class Transfers extends Series {
       throws IOException, InterruptedException {
     List<String> jars = side.other().map(other -> other.jars() + "/*").stream().toList();
     long limit =
-        3 * ((long) warmup + seconds + lone + overload + restart) + 300 + network.accounts / 1_000;
+        3 * ((long) warmup + seconds * (http == 0 ? 1 : 3L * http + 4) + lone + overload + restart)
+            + 300
+            + network.accounts / 1_000;
     try (TransferRun run =
         new TransferRun(new BankCluster(network, accounts, jars, limit), window, side.figures())) {
       double rate = run.saturate(warmup, seconds);
+      if (http > 0) {
+        run.http(http, seconds);
+      }
       if (lone > 0) {
         run.lone(lone);
       }

@@ -42,6 +42,7 @@ class TransfersTest {
     "--accounts, 0",
     "--members, 65",
     "--overload, -1",
+    "--http, 1",
     "--database, h2",
     "--base, absent"
   })

@@ -3,6 +3,7 @@ package io.hotshot4j.bench.bank;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.bench.http.RollupTarget;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.SocketTarget;
@@ -114,6 +115,16 @@ public final class BankCluster implements AutoCloseable {
   /** Returns the running members. */
   public List<Target> targets() {
     return List.copyOf(members);
+  }
+
+  /** Returns new clients of the members' HTTP APIs, which the caller closes. */
+  public List<Target> httpTargets(boolean inBatches) throws IOException {
+    List<Target> clients = new ArrayList<>();
+    for (SocketTarget member : members) {
+      int port = (int) member.number(Count.API_PORT.ordinal());
+      clients.add(new RollupTarget(port, wallets::next, inBatches ? REQUESTS_PER_FRAME : 1));
+    }
+    return clients;
   }
 
   /** Returns the source of the requests. */

@@ -12,5 +12,7 @@ public enum Count {
   /** The oldest height whose state can still be read. */
   OLDEST_HEIGHT,
   /** The transfers in the state, from a linearizable read. */
-  TRANSFERS
+  TRANSFERS,
+  /** The port of the HTTP API, which starts when this is first asked for. */
+  API_PORT
 }

@@ -7,6 +7,11 @@ import io.hotshot4j.bench.load.Counters;
 import io.hotshot4j.bench.load.LoadServer;
 import io.hotshot4j.bench.load.Loaded;
 import io.hotshot4j.bench.load.Outbox;
+import io.hotshot4j.server.internal.api.RollupApi;
+import io.hotshot4j.server.internal.http.Access;
+import io.hotshot4j.server.internal.http.ApiSettings;
+import io.hotshot4j.server.internal.http.PageOrigins;
+import io.hotshot4j.server.internal.http.TrustedProxies;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.request.Request;
@@ -15,6 +20,7 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +33,7 @@ final class Member implements Loaded {
   private final Outbox outbox = new Outbox();
   private final ReplicatedState<Long> node;
   private final Counts counts;
+  private @Nullable RollupApi api;
 
   Member(ReplicatedState<Long> node, Counts counts) {
     this.node = node;
@@ -84,6 +91,22 @@ final class Member implements Loaded {
     }
   }
 
+  private RollupApi api() {
+    if (api == null) {
+      api =
+          RollupApi.of(node)
+              .start(
+                  new ApiSettings(
+                      Optional.of("127.0.0.1"),
+                      0,
+                      TrustedProxies.NONE,
+                      PageOrigins.OWN,
+                      Access.OPEN,
+                      "bench"));
+    }
+    return api;
+  }
+
   private static boolean isBusy(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof RequestException refusal
@@ -98,6 +121,7 @@ final class Member implements Loaded {
       case OLDEST_HEIGHT -> oldestHeight();
       case TRANSFERS ->
           node.read(Consistency.LINEARIZABLE, state -> state.getLong(Bank.FEES)).join();
+      case API_PORT -> api().port();
       default -> counts.get(count);
     };
   }

@@ -49,11 +49,13 @@ public final class Wallets {
   byte[] pack(long[] ids) {
     ByteBuffer packed = ByteBuffer.allocate(ids.length * length);
     for (long id : ids) {
-      packed
-          .putLong(id)
-          .put(Objects.requireNonNullElseGet(signed.poll(), () -> sign(Instant.now())));
+      packed.putLong(id).put(next());
     }
     return packed.array();
+  }
+
+  byte[] next() {
+    return Objects.requireNonNullElseGet(signed.poll(), () -> sign(Instant.now()));
   }
 
   private byte[] sign(Instant due) {
