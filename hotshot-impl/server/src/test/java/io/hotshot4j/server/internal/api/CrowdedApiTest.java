@@ -84,7 +84,7 @@ class CrowdedApiTest {
         visitor,
         300,
         "POST /v0/requests",
-        "Content-Type: " + BINARY + "\r\nContent-Length: 1000000\r\n\r\n" + "[".repeat(500_000));
+        "Content-Type: " + BINARY + "\r\nContent-Length: 1000000\r\n\r\n" + "[".repeat(990_000));
 
     assertError(
         413, "too_large", visitor.post("/v0/requests", BINARY, Bytes.wrap(new byte[8 << 20])));
