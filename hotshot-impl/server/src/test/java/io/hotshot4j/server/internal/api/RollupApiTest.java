@@ -150,6 +150,16 @@ class RollupApiTest {
   }
 
   @Test
+  void theManualsExamplesFitTheDescription() throws IOException {
+    try (var page = Files.newBufferedReader(Path.of("../../doc/reference/rollup-api.md"))) {
+      next(page, "```json");
+      Visitor.require("Applied", Visitor.parse(page.readLine()));
+      next(page, "```text");
+      assertEquals(next(page, "id: "), message(page).path("height").asText());
+    }
+  }
+
+  @Test
   void refusesBadBodies() {
     assertError(400, "malformed_request", batch(List.of()));
     assertError(
