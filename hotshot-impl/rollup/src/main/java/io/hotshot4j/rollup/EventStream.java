@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.StreamedGet;
 import io.hotshot4j.support.internal.json.Json;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
 /** Reads server-sent events, and resumes after the last complete message at any node. */
 final class EventStream {
   /** Three heartbeats. */
-  private static final int SILENCE_MILLIS = 15_000;
+  private static final Duration SILENCE = Duration.ofSeconds(15);
 
   /** Four blocks of an idle network. A node that is cut off still sends heartbeats. */
   private static final long STALL_NANOS = 120_000_000_000L;
@@ -44,27 +44,17 @@ final class EventStream {
   /** A stream that has made progress counts as a success, so the time limit begins anew. */
   private long attempt(URI node) throws IOException {
     long from = next;
-    // Unlike HttpClient, this has a time limit for each read.
-    var connection =
-        (HttpURLConnection)
-            Http.request(node, "/v0/events?from=" + from).build().uri().toURL().openConnection();
-    connection.setConnectTimeout(SILENCE_MILLIS);
-    connection.setReadTimeout(SILENCE_MILLIS);
-    connection.setInstanceFollowRedirects(false);
-    connection.setRequestProperty("Accept", "text/event-stream");
-    try {
-      if (connection.getResponseCode() != Http.OK) {
-        InputStream error = connection.getErrorStream();
-        NodeRotation.parse(
-            connection.getResponseCode(), error == null ? new byte[0] : error.readNBytes(4096));
+    URI url = Http.request(node, "/v0/events?from=" + from).build().uri();
+    try (var response = new StreamedGet(url, SILENCE)) {
+      if (response.status() != Http.OK) {
+        throw new NodeRotation.Refusal(
+            NodeRotation.parse(response.status(), response.body().readNBytes(4096)));
       }
-      read(new BufferedInputStream(connection.getInputStream()));
+      read(response.body());
     } catch (IOException e) {
       if (next == from) {
         throw e;
       }
-    } finally {
-      connection.disconnect();
     }
     return next;
   }

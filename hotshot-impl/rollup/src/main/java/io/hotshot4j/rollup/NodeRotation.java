@@ -122,15 +122,15 @@ final class NodeRotation implements AutoCloseable {
 
   Json send(HttpRequest.Builder request) throws IOException {
     Http.Response response = http.send(request, perAttempt);
-    return parse(response.status(), response.body());
-  }
-
-  static Json parse(int status, byte[] body) throws IOException {
-    Json json = Json.parse("the response with HTTP status " + status, body);
-    if (status != Http.OK) {
+    Json json = parse(response.status(), response.body());
+    if (response.status() != Http.OK) {
       throw new Refusal(json);
     }
     return json;
+  }
+
+  static Json parse(int status, byte[] body) throws IOException {
+    return Json.parse("the response with HTTP status " + status, body);
   }
 
   /** Parses a height or an index. */

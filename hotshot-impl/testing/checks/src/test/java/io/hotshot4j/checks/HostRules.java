@@ -137,6 +137,8 @@ final class HostRules {
             settlement + "signing.Receipts",
             // A registration in a stake table, whose digest has a tag of its own.
             settlement + "l1.Registration",
+            // A wallet's request, which is typed data of its own type.
+            root + ".state.internal.wire.EthereumForm",
             // L1 transactions, with the payer's key.
             ethereum + "EthereumTransaction",
             root + ".support.internal.l1.Attempt");

@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.app;
 import static io.hotshot4j.state.internal.app.Driver.EXPIRY;
 import static io.hotshot4j.state.internal.app.Driver.mentions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -133,12 +134,17 @@ class EthereumRequestsTest {
 
   @Test
   void aMixedBatchGivesEachRequestItsOwnVerdict() {
-    Transaction wrong = sign(Driver.GENESIS, 0, "").encoded();
-    Transaction foreign = new Driver(0).request("");
-    Transaction plain = node.request("");
+    List<Envelope> batch =
+        List.of(
+            sign(Driver.GENESIS, 0, ""),
+            new Driver(0).request(9, EXPIRY),
+            node.request(9, EXPIRY),
+            real);
+    Signatures signatures = node.application.signatures();
+    assertFalse(signatures.verifyAll(batch));
     assertEquals(
-        List.of(plain, real.encoded()),
-        node.application.admissions().admitted(List.of(wrong, foreign, plain, real.encoded())));
+        batch.subList(2, 4),
+        batch.stream().filter(it -> signatures.standing(it.encoded()) != null).toList());
   }
 
   @Test

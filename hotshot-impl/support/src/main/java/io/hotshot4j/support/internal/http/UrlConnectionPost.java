@@ -20,20 +20,27 @@ final class UrlConnectionPost {
   private final HttpURLConnection connection;
 
   UrlConnectionPost(URI url, boolean usesProxy, Duration timeout) throws IOException {
-    connection =
+    // The caller's time limit comes first. This only ends a thread that it has left behind.
+    connection = open(url, usesProxy, timeout.plusSeconds(1));
+    connection.setDoOutput(true);
+    connection.setRequestProperty("Accept", "application/json");
+  }
+
+  /** Prepares a connection with a time limit for connecting and for each read. */
+  static HttpURLConnection open(URI url, boolean usesProxy, Duration timeout) throws IOException {
+    var connection =
         (HttpURLConnection)
             (usesProxy ? url.toURL().openConnection() : url.toURL().openConnection(Proxy.NO_PROXY));
-    // The caller's time limit comes first. These only end a thread that it has left behind.
-    int millis = (int) Math.min(Integer.MAX_VALUE, timeout.plusSeconds(1).toMillis());
+    int millis = (int) Math.min(Integer.MAX_VALUE, timeout.toMillis());
     connection.setConnectTimeout(millis);
     connection.setReadTimeout(millis);
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
-    connection.setDoOutput(true);
+
     // The JVM's default authenticator and its cache of connections belong to the host program.
     connection.setAuthenticator(new Authenticator() {});
     connection.setRequestProperty("Connection", "close");
-    connection.setRequestProperty("Accept", "application/json");
+    return connection;
   }
 
   Http.Response send(Map<String, String> headers, byte[] body, int maxBytes) throws IOException {
