@@ -27,8 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What hosts do wrong, and what their storages do. */
+@Isolated("it looks at all threads of the JVM")
 class MisuseTest {
   @Test
   void a07_afterTheEndCallsFailOrAnswerAndNothingHangs() {

@@ -26,8 +26,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Each option has its effect. */
+@Isolated("it looks at all threads of the JVM")
 class OptionsTest {
   private static NodeOptions timing(Timing timing) {
     return NodeOptions.defaults().withTiming(timing);
