@@ -1,4 +1,5 @@
 package io.hotshot4j.fuzz;
+import io.hotshot4j.api.crypto.Claim;
 
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
@@ -25,7 +26,11 @@ import java.util.stream.Stream;
 /** A state machine's requests and snapshot chunks. The first byte selects one. */
 public final class StateFuzz {
   private static final SigningDomain DOMAIN = new SigningDomain(1, 7, Samples.hash(1));
-  private static final Verifier VERIFIER = Ed25519.verifier();
+  
+/** A key that is not cached takes about 75 KB, whatever the size of the request. */
+private static final int VERIFICATION_BYTES = 96 << 10;
+
+private static final Verifier VERIFIER = Ed25519.verifier();
   private static final Bytes REQUEST =
       Envelope.sign(
               DOMAIN,
@@ -52,29 +57,18 @@ public final class StateFuzz {
       return;
     }
     byte[] body = Samples.behindSelector(data);
-    if (data[0] == 0) {
-      Laws.canonical(body, 64, StateFuzz::signed, accepted -> REQUEST);
-    } else if (data[0] == 2) {
-      // Recovery allocates a fixed amount, which is more than a decoder may.
-      boolean isSigned =
-          Laws.canonical(
-                  body, 64, it -> Envelope.decode(Transaction.of(it)), it -> it.encoded().bytes())
-              .filter(it -> it.isEthereum() && EthereumForm.isSigned(DOMAIN.genesis(), it))
-              .isPresent();
-      Laws.require(
-          isSigned == ETHEREUM.equals(Bytes.wrap(body)), "only the genuine request is signed");
-    } else {
+    if (data[0] == 0 || data[0] == 2) {
+ boolean isSigned = Laws.canonical(body, 64, it -> Envelope.decode(Transaction.of(it)), it -> it.encoded().bytes()).filter(StateFuzz::isSigned).isPresent();
+ Laws.require(isSigned == List.of(REQUEST, ETHEREUM).contains(Bytes.wrap(body)), "only the genuine requests are signed"); } else {
       Laws.canonical(body, 64, StateFuzz::secondChunk, accepted -> CHUNKS.get(1));
     }
   }
 
-  private static Hash signed(Bytes encoded) throws DecodeException {
-    Envelope request = Envelope.decode(Transaction.of(encoded));
-    if (VERIFIER.verifyAll(List.of(request.claim(DOMAIN))).isEmpty()) {
-      throw new DecodeException("the signature is wrong");
-    }
-    return request.id();
-  }
+  private static boolean isSigned(Envelope request) {
+ if (request.isEthereum()) { return EthereumForm.isSigned(DOMAIN.genesis(), request); }
+ List<Claim> claims = List.of(request.claim(DOMAIN));
+ Laws.allocatesAtMost(VERIFICATION_BYTES, () -> VERIFIER.verifyAll(claims));
+ return !VERIFIER.verifyAll(claims).isEmpty(); }
 
   private static boolean secondChunk(Bytes chunk) throws DecodeException {
     ChunkReader reader = new ChunkReader(Sha256.hash(CHUNKS.get(0)));
