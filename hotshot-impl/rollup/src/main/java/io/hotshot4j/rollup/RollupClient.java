@@ -26,8 +26,10 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 
@@ -51,6 +53,9 @@ public final class RollupClient implements AutoCloseable {
 
   /** Only proofs raise it. A height that a node merely reports could block all later reads. */
   private final AtomicLong provenHeight = new AtomicLong();
+
+  /** The retry of a deposit that may be pending must not fail as if nothing had been sent. */
+  private volatile boolean isDepositOpen;
 
   /**
    * A key's value in the state after a final block.
@@ -184,24 +189,33 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Checks that a node follows the bridge and accepts this client's kind of key, and {@linkplain
-   * L1Wallet#verify(Membership) verifies the bridge} with the members of a proven epoch.
+   * Checks that {@linkplain Builder#agreeingNodes enough nodes}, and more than deny it, follow the
+   * bridge and accept this client's kind of key, and {@linkplain L1Wallet#verify(Membership)
+   * verifies the bridge} with the members of a proven epoch.
    *
    * @throws IOException if the bridge is not this network's, or the providers fail
    */
   public void verifyBridge() throws IOException, InterruptedException {
     L1Wallet l1 = required(wallet, "bridge");
+    Set<URI> following = new HashSet<>();
+    Set<URI> denying = new HashSet<>();
     nodes.first(
         false,
         node -> {
           Json info = nodes.get(node, "/v0/info");
           if (info.field("bridge").isNull()
               || !info.field("bridge").bytes().equals(l1.bridge().bytes())) {
+            denying.add(node);
             throw new IOException("the node does not follow the bridge " + l1.bridge());
           }
           if (signer.isEmpty() && info.field("rules").integer() < 3) {
             throw new IOException(
                 "an Ethereum account cannot use its deposit before state rules version 3");
+          }
+          following.add(node);
+          denying.remove(node);
+          if (following.size() < agreeingNodes || following.size() <= denying.size()) {
+            throw new IOException("too few other nodes follow the bridge " + l1.bridge());
           }
           return info;
         });
@@ -219,8 +233,13 @@ public final class RollupClient implements AutoCloseable {
    * Returns the index of the message.
    */
   public long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
-    verifyBridge();
-    return required(wallet, "bridge").deposit(gwei, data);
+    if (!isDepositOpen) {
+      verifyBridge();
+    }
+    isDepositOpen = true;
+    long index = required(wallet, "bridge").deposit(gwei, data);
+    isDepositOpen = false;
+    return index;
   }
 
   /** Returns whether a node says that the deposit with this index has been credited or refunded. */

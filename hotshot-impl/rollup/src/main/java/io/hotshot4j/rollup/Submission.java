@@ -6,6 +6,7 @@ import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.request.RequestException.Reason;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -30,7 +31,12 @@ final class Submission {
       BlockHeight height, Optional<Output> output, Optional<NodeRotation.Refusal> failure)
       implements Applied<String> {
     boolean agreesWith(Report other) {
-      return height.equals(other.height) && failure.isPresent() == other.failure.isPresent();
+      return height.equals(other.height) && hasExpired().equals(other.hasExpired());
+    }
+
+    /** A node that has only the request table cannot tell a refusal from an exception. */
+    private Optional<Boolean> hasExpired() {
+      return failure.map(it -> it.reason == Reason.EXPIRED);
     }
 
     @Override

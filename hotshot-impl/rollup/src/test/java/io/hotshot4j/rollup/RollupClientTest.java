@@ -234,6 +234,23 @@ class RollupClientTest {
   }
 
   @Test
+  void oneLiarNeitherHidesThatACallRanNorOutvotesTheOthersOnTheBridge() {
+    RollupClient client = client(it -> it.agreeingNodes(2));
+    answer(error("refused", false), error("expired", false), error("refused", false));
+    requireFails(Reason.REFUSED, false, "", () -> client.execute(client.sign("call")));
+
+    String bridge = "0x" + "22".repeat(20);
+    URI unused = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    String denial = "200{'bridge':null}";
+    answer(denial, denial, "200{'bridge':'" + bridge + "','rules':3}", denial);
+    requireFails(
+        Reason.UNAVAILABLE,
+        false,
+        "does not follow the bridge",
+        client(it -> it.bridge(bridge, List.of(unused)))::verifyBridge);
+  }
+
+  @Test
   void forgedProofsAndReportedHeightsHaveNoEffect() throws Exception {
     RollupClient client = client(it -> it);
     answer(

@@ -1,10 +1,9 @@
 package io.hotshot4j.fuzz;
-import io.hotshot4j.api.crypto.Claim;
 
+import io.hotshot4j.api.crypto.Claim;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
@@ -26,11 +25,11 @@ import java.util.stream.Stream;
 /** A state machine's requests and snapshot chunks. The first byte selects one. */
 public final class StateFuzz {
   private static final SigningDomain DOMAIN = new SigningDomain(1, 7, Samples.hash(1));
-  
-/** A key that is not cached takes about 75 KB, whatever the size of the request. */
-private static final int VERIFICATION_BYTES = 96 << 10;
 
-private static final Verifier VERIFIER = Ed25519.verifier();
+  /** A key that is not cached takes about 75 KB, whatever the size of the request. */
+  private static final int VERIFICATION_BYTES = 96 << 10;
+
+  private static final Verifier VERIFIER = Ed25519.verifier();
   private static final Bytes REQUEST =
       Envelope.sign(
               DOMAIN,
@@ -58,17 +57,27 @@ private static final Verifier VERIFIER = Ed25519.verifier();
     }
     byte[] body = Samples.behindSelector(data);
     if (data[0] == 0 || data[0] == 2) {
- boolean isSigned = Laws.canonical(body, 64, it -> Envelope.decode(Transaction.of(it)), it -> it.encoded().bytes()).filter(StateFuzz::isSigned).isPresent();
- Laws.require(isSigned == List.of(REQUEST, ETHEREUM).contains(Bytes.wrap(body)), "only the genuine requests are signed"); } else {
+      boolean isSigned =
+          Laws.canonical(
+                  body, 64, it -> Envelope.decode(Transaction.of(it)), it -> it.encoded().bytes())
+              .filter(StateFuzz::isSigned)
+              .isPresent();
+      Laws.require(
+          isSigned == List.of(REQUEST, ETHEREUM).contains(Bytes.wrap(body)),
+          "only the genuine requests are signed");
+    } else {
       Laws.canonical(body, 64, StateFuzz::secondChunk, accepted -> CHUNKS.get(1));
     }
   }
 
   private static boolean isSigned(Envelope request) {
- if (request.isEthereum()) { return EthereumForm.isSigned(DOMAIN.genesis(), request); }
- List<Claim> claims = List.of(request.claim(DOMAIN));
- Laws.allocatesAtMost(VERIFICATION_BYTES, () -> VERIFIER.verifyAll(claims));
- return !VERIFIER.verifyAll(claims).isEmpty(); }
+    if (request.isEthereum()) {
+      return EthereumForm.isSigned(DOMAIN.genesis(), request);
+    }
+    List<Claim> claims = List.of(request.claim(DOMAIN));
+    Laws.allocatesAtMost(VERIFICATION_BYTES, () -> VERIFIER.verifyAll(claims));
+    return !VERIFIER.verifyAll(claims).isEmpty();
+  }
 
   private static boolean secondChunk(Bytes chunk) throws DecodeException {
     ChunkReader reader = new ChunkReader(Sha256.hash(CHUNKS.get(0)));
