@@ -1,0 +1,186 @@
+package io.hotshot4j.examples.exchange.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotshot4j.examples.exchange.AuditedExchange;
+import io.hotshot4j.harness.Anvil;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.server.internal.program.Commands;
+import io.hotshot4j.server.internal.program.Definition;
+import io.hotshot4j.state.request.Request;
+import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Operators who use only the program's commands. Nodes are processes, and the rest runs here. */
+final class Operators implements AutoCloseable {
+  static final int NODES = 5;
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final int firstPort = ProcessNetwork.firstOfFreePorts(3 * NODES);
+  private final Map<Integer, Program> nodes = new ConcurrentHashMap<>();
+  private final Http http = new Http("operators", 1 << 20);
+  private final Path directory;
+  private final Map<String, String> environment = new HashMap<>();
+
+  Operators(Path directory, URI l1) {
+    this.directory = directory;
+    environment.put("ROLLUP_L1_PROVIDER", l1.toString());
+  }
+
+  /** Creates five keys and a network of the first four, and returns its bridge. */
+  String createNetwork() throws IOException {
+    for (int node = 0; node < NODES; node++) {
+      Files.writeString(file("entry" + node), command("keys --member", key(node)));
+    }
+    command(
+        "genesis --out",
+        file("genesis.json"),
+        file("entry0"),
+        file("entry1"),
+        file("entry2"),
+        file("entry3"));
+    Files.writeString(file("payer"), Mnemonic.secret(Anvil.MNEMONIC, 9).toHex());
+    environment.put("ROLLUP_GENESIS", file("genesis.json").toString());
+    String bridge = command("deploy --step 1 --payer-file", file("payer")).strip();
+    environment.put("ROLLUP_BRIDGE", bridge);
+    return bridge;
+  }
+
+  /** Runs a command that must succeed, and returns its output. */
+  String command(String words, Object... more) {
+    List<String> arguments =
+        Stream.concat(Stream.of(words.split(" ")), Stream.of(more).map(String::valueOf)).toList();
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    var program = new Definition("exchange", AuditedExchange.of(1), List.of(), Optional.empty());
+    int status =
+        Commands.run(
+            program,
+            arguments,
+            environment,
+            it -> it.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)));
+    assertEquals(0, status, () -> arguments + ": " + err + tails());
+    return out.toString();
+  }
+
+  void start(int node, int version, String... options) {
+    List<String> command =
+        Program.java(
+            "-Dversion=" + version,
+            "-cp",
+            System.getProperty("java.class.path"),
+            AuditedExchange.class.getName(),
+            "run",
+            "--home=" + home(node),
+            "--l1-poll-interval=500ms",
+            "--port=" + (firstPort + node),
+            "--operator-port=" + (firstPort + NODES + node),
+            "--peer-port=" + meshPort(node),
+            "--peers=127.0.0.1:" + meshPort(0) + ",127.0.0.1:" + meshPort(1));
+    command.addAll(List.of(options));
+    if (node == 0) {
+      command.addAll(List.of("--payer-file=" + file("payer"), "--l1-post-interval=2s"));
+    }
+    Program program = new Program("node " + node, file(node + ".log"), command);
+    nodes.put(node, program);
+    program.start(environment);
+  }
+
+  Program process(int node) {
+    return Objects.requireNonNull(nodes.get(node));
+  }
+
+  void awaitReady(int node) {
+    process(node).awaitValue("readiness", () -> get(node, "/readyz"));
+  }
+
+  /** Returns the machine's version in force, or 0 if the node does not answer. */
+  long version(int node) {
+    try {
+      return http.getJson(url(node), "/v0/info", Eventually.LIMIT)
+          .field("machine_version")
+          .integer();
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  Optional<Json> get(int node, String path) {
+    try {
+      return Optional.of(http.getJson(url(node), path, Eventually.LIMIT));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the height at which a request has run, if the node confirms it within 3 s. */
+  Optional<String> submit(int node, Request request) {
+    var post =
+        HttpRequest.newBuilder(url(node).resolve("/v0/requests"))
+            .header("Content-Type", "text/plain")
+            .POST(HttpRequest.BodyPublishers.ofString(request.encoded().toHex()));
+    try {
+      Http.Response answer = http.send(post, Duration.ofSeconds(3));
+      return Optional.ofNullable(JSON.readTree(answer.body()).path("height").textValue());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  URI url(int node) {
+    return URI.create("http://127.0.0.1:" + (firstPort + node));
+  }
+
+  URI operatorUrl(int node) {
+    return url(NODES + node);
+  }
+
+  private int meshPort(int node) {
+    return firstPort + 2 * NODES + node;
+  }
+
+  Path home(int node) {
+    return file("node" + node);
+  }
+
+  Path key(int node) {
+    return home(node).resolve("key.pem");
+  }
+
+  Path file(String name) {
+    return directory.resolve(name);
+  }
+
+  String tails() {
+    return nodes.values().stream()
+        .map(it -> "\n" + it.name() + ":\n" + it.tail())
+        .collect(Collectors.joining());
+  }
+
+  @Override
+  public void close() {
+    nodes.values().forEach(Program::close);
+    http.close();
+  }
+}
