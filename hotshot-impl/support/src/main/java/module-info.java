@@ -17,6 +17,7 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
+      io.hotshot4j.server,
       io.hotshot4j.settlement,
       io.hotshot4j.state;
   exports io.hotshot4j.support.internal.file to
@@ -26,6 +27,7 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.query,
       io.hotshot4j.runtimesim,
+      io.hotshot4j.server,
       io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.storage,
@@ -42,6 +44,7 @@ module io.hotshot4j.support {
       io.hotshot4j.l1,
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
+      io.hotshot4j.server,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.json to
       io.hotshot4j.adaptor,
@@ -51,6 +54,7 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
+      io.hotshot4j.server,
       io.hotshot4j.settlement,
       io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.l1 to
@@ -58,6 +62,7 @@ module io.hotshot4j.support {
       io.hotshot4j.l1,
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
+      io.hotshot4j.server,
       io.hotshot4j.settlement;
   exports io.hotshot4j.support.internal.lifecycle to
       io.hotshot4j.adaptor,
@@ -75,6 +80,7 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.query,
       io.hotshot4j.runtime,
+      io.hotshot4j.server,
       io.hotshot4j.settlement,
       io.hotshot4j.storage,
       io.hotshot4j.transport.cdn,
@@ -89,6 +95,7 @@ module io.hotshot4j.support {
       io.hotshot4j.rollup,
       io.hotshot4j.runtime,
       io.hotshot4j.runtimesim,
+      io.hotshot4j.server,
       io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.transport.cdn,
@@ -97,6 +104,7 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.transport to
       io.hotshot4j.engine,
       io.hotshot4j.l1,
+      io.hotshot4j.server,
       io.hotshot4j.settlement,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.thread to
@@ -107,6 +115,7 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.query,
       io.hotshot4j.runtime,
+      io.hotshot4j.server,
       io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.storage,

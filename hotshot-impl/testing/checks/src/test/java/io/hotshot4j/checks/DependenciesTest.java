@@ -38,6 +38,14 @@ class DependenciesTest {
     assertEquals(Set.of(), needed);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = "SERVER", mode = EnumSource.Mode.EXCLUDE)
+  void onlyTheServerBringsAWebServerOrALogger(Part part) {
+    Set<String> needed = needed(part.artifact(), POMS);
+    needed.removeIf(name -> !name.matches(".*(server|javalin|jetty|logback|picocli|databind).*"));
+    assertEquals(Set.of(), needed);
+  }
+
   @Test
   void theStarterBringsNoSettlement() {
     Map<String, String> poms = new TreeMap<>(POMS);

@@ -20,11 +20,17 @@ import java.util.Map;
 final class HostRules {
   private HostRules() {}
 
-  /** The host JVM is not ours. */
+  /** The host JVM is not ours, except to the classes that start and end a program. */
   static ArchRule hostIsLeftAlone(String root) {
     return classes()
         .that()
         .resideInAPackage(root + "..")
+        .and(
+            DescribedPredicate.not(
+                Types.named(
+                    root + ".server.RollupProgram",
+                    root + ".server.internal.cli.Programs",
+                    root + ".server.internal.log.Hangup")))
         .should(
             Types.notTouch(
                 "the state of the host JVM",

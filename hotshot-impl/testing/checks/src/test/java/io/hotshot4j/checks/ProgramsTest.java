@@ -15,15 +15,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Our node programs use only what an embedder can use, which shows that the API is enough. */
 class ProgramsTest {
   private static final Pattern INTERNAL =
-      Pattern.compile("\\bio\\.hotshot4j\\.(?!support\\.)(\\w+\\.)*internal\\.[\\w.]+");
+      Pattern.compile("\\bio\\.hotshot4j\\.(?!(?:support|server)\\.)(\\w+\\.)*internal\\.[\\w.]+");
 
   private static final Pattern ETHEREUM_KEY = Pattern.compile("[Ee]thereumKey");
   private static final Pattern SIGN = Pattern.compile("\\.sign\\(|(?<!this)::sign\\b");
 
   @ParameterizedTest
-  @ValueSource(strings = {"sequencer", "evm-node", "l2-adaptor", "common", "contracts"})
-  void usesNoInternalPackageButThoseOfSupport(String program) {
-    Path sources = SourceTree.root().resolve("examples/" + program + "/src/main/java");
+  @ValueSource(
+      strings = {
+        "examples/sequencer",
+        "examples/evm-node",
+        "examples/l2-adaptor",
+        "examples/contracts",
+        "hotshot-impl/server"
+      })
+  void usesNoInternalPackageButThoseOfSupportAndTheServer(String program) {
+    Path sources = SourceTree.root().resolve(program + "/src/main/java");
     List<Path> files = SourceTree.files(sources, ".java");
     assertFalse(files.isEmpty());
     for (Path file : files) {

@@ -11,7 +11,7 @@ public final class Version implements IVersionProvider {
   /** Returns the version. */
   public static String current() {
     Properties properties = new Properties();
-    try (@Nullable InputStream in = Version.class.getResourceAsStream("/version.properties")) {
+    try (@Nullable InputStream in = Version.class.getResourceAsStream("version.properties")) {
       if (in != null) {
         properties.load(in);
       }

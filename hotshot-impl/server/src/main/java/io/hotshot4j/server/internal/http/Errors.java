@@ -1,5 +1,6 @@
 package io.hotshot4j.server.internal.http;
 
+import io.javalin.config.RouterConfig;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
@@ -7,6 +8,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.ee10.servlet.ServletContextResponse;
 import org.eclipse.jetty.server.Handler;
@@ -49,8 +52,28 @@ public final class Errors {
         });
   }
 
-  /** Handles an {@link Error}, such as running out of memory, which Javalin passes to no route. */
-  static void fatal(HttpServletResponse response, Error error) {
+  /**
+   * Handles an {@link Error}, such as running out of memory, which Javalin passes to no route. Its
+   * module does not export the handler's interface, so only a proxy can implement that.
+   */
+  static void registerFatal(RouterConfig router) {
+    ClassLoader loader = RouterConfig.class.getClassLoader();
+    InvocationHandler handle =
+        (proxy, method, arguments) -> {
+          fatal((HttpServletResponse) arguments[0], (Error) arguments[1]);
+          return null;
+        };
+    try {
+      Class<?> type = loader.loadClass("io.javalin.router.exception.JavaLangErrorHandler");
+      RouterConfig.class
+          .getMethod("javaLangErrorHandler", type)
+          .invoke(router, Proxy.newProxyInstance(loader, new Class<?>[] {type}, handle));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this version of Javalin is not supported", e);
+    }
+  }
+
+  private static void fatal(HttpServletResponse response, Error error) {
     if (response.isCommitted()) {
       cutOff(response);
     } else {

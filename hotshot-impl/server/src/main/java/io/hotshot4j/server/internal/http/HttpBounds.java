@@ -86,7 +86,7 @@ public final class HttpBounds {
     config.http.prefer405over404 = true;
     config.http.defaultContentType = "application/json";
     config.router.ignoreTrailingSlashes = true;
-    config.router.javaLangErrorHandler(Errors::fatal);
+    Errors.registerFatal(config.router);
     config.jetty.threadPool =
         new ServerThreads(
             BLOCKING.total()
