@@ -59,10 +59,15 @@ public final class RollupProgram {
 
   /**
    * Returns a copy whose API also lists these tables. Single keys of any table can always be read.
+   *
+   * @throws IllegalArgumentException if two tables have the same name
    */
   public RollupProgram expose(Table<?, ?>... tables) {
     List<Table<?, ?>> all =
         Stream.concat(definition.tables().stream(), List.of(tables).stream()).toList();
+    if (all.stream().map(Table::name).distinct().count() < all.size()) {
+      throw new IllegalArgumentException("each table needs its own name, or they share their keys");
+    }
     return new RollupProgram(definition.name(), definition.machine(), all, definition.page());
   }
 

@@ -93,7 +93,7 @@ public final class MembersNode {
     }
   }
 
-  public Genesis genesis() {
+  Genesis genesis() {
     JsonNode body = send(request("config/genesis"));
     return parse(() -> GenesisFile.parse(body.toString()));
   }
@@ -113,6 +113,11 @@ public final class MembersNode {
         request("members/change")
             .header("Content-Type", "application/octet-stream")
             .POST(HttpRequest.BodyPublishers.ofByteArray(change.encoded().toByteArray())));
+  }
+
+  /** Returns the string that a route answers with. */
+  public String text(String route) {
+    return send(request(route)).asText();
   }
 
   /** Sends a request that has a bearer token and no body. */

@@ -1,7 +1,6 @@
 package io.hotshot4j.server.internal.program;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.state.ReplicatedState;
 import java.util.Locale;
@@ -26,9 +25,8 @@ enum Consent {
   }
 
   /** Returns a token that only the key's holder can compute, and that allows nothing but this. */
-  String token(KeyPair member, Hash genesis, long number) {
-    return Bytes.wrap(member.deriveSecret("consent " + genesis + " " + this + " " + number))
-        .toHex();
+  String token(KeyPair member, String nonce, long number) {
+    return Bytes.wrap(member.deriveSecret("consent " + this + " " + number + " " + nonce)).toHex();
   }
 
   void giveAt(ReplicatedState<?> node, long number) {

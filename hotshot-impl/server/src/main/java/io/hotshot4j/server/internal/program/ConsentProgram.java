@@ -53,7 +53,8 @@ final class ConsentProgram extends StateProgram {
     KeyPair member = key.read(environment);
     MembersNode node = url.node();
     node.post(
-        "consent/" + consent + "/" + number, consent.token(member, node.genesis().hash(), number));
+        "consent/" + consent + "/" + number,
+        consent.token(member, node.text("consent/nonce"), number));
     say("%s %s approved by %s".formatted(consent, number, member.publicKey()));
   }
 }

@@ -8,7 +8,6 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.rollup.Rollup;
-import io.hotshot4j.server.internal.ProgramException;
 import io.hotshot4j.server.internal.cli.Version;
 import io.hotshot4j.server.internal.http.Access;
 import io.hotshot4j.server.internal.http.ApiError;
@@ -39,8 +38,10 @@ import java.util.Optional;
 /**
  * The routes that the operator's commands use. They have their own port on loopback. Reaching it
  * gives no power: a change carries its approvals, and a consent needs the node's key.
+ *
+ * @param nonce differs for each start, so that nobody can repeat a consent that a restart has ended
  */
-record OperatorRoutes(Rollup<?> rollup, KeyPair key) implements MemberGateway {
+record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements MemberGateway {
   private static final String BASE = "/v0";
 
   AutoCloseable serve(int port) {
@@ -52,18 +53,14 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key) implements MemberGateway {
             PageOrigins.OWN,
             Access.OPEN,
             Version.current());
-    try {
-      return WebServer.start(
-          settings,
-          Guards.open(Access.OPEN),
-          List.of(),
-          config -> {
-            register(config.routes);
-            Errors.register(config.routes);
-          });
-    } catch (ProgramException e) {
-      throw new ProgramException(Problems.message(e).replace("--port", "--operator-port"), e);
-    }
+    return WebServer.start(
+        settings,
+        Guards.open(Access.OPEN),
+        List.of(),
+        config -> {
+          register(config.routes);
+          Errors.register(config.routes);
+        });
   }
 
   private void register(RoutesConfig routes) {
@@ -72,6 +69,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key) implements MemberGateway {
         BASE + "/config/genesis",
         context -> context.contentType("application/json").result(GenesisFile.format(genesis())));
     routes.get(BASE + "/state-signature/epoch/{epoch}", this::committee);
+    routes.get(BASE + "/consent/nonce", context -> Json.write(context, nonce));
     routes.post(BASE + "/consent/{what}/{number}", this::consent);
   }
 
@@ -93,7 +91,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key) implements MemberGateway {
         Consent.parse(context.pathParam("what"))
             .orElseThrow(() -> ApiError.badRequest("unknown_consent", Consent.EXPECTED));
     long number = Parameters.number(context.pathParam("number"), "number", consent.limit());
-    String expected = "Bearer " + consent.token(key, genesis().hash(), number);
+    String expected = "Bearer " + consent.token(key, nonce, number);
     String given = String.valueOf(context.header("Authorization"));
     if (!MessageDigest.isEqual(expected.getBytes(UTF_8), given.getBytes(UTF_8))) {
       throw ApiError.of(403, "wrong_key", "--key must be this node's key, " + key.publicKey());

@@ -25,12 +25,16 @@ import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.transport.tcp.MeshTransport;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +50,10 @@ final class RollupNode implements AutoCloseable {
   /** Starts the node, or closes what it has opened and throws. */
   RollupNode(Definition definition, RunArguments given, Map<String, String> environment) {
     ApiSettings api = given.api.at(Optional.of(given.host), given.port);
-    Guards.open(api.access()).close(); // A wrong file must not use up a first start.
+    // The servers start last, but a wrong file or port must not use up a first start.
+    Guards.open(api.access()).close();
+    requireFree(given.host, given.port, "--host and --port");
+    requireFree(LOOPBACK, given.operatorPort, "--operator-port");
     if (given.page != null && !Files.isDirectory(given.page)) {
       throw new ProgramException("--page: " + given.page + " is not a directory");
     }
@@ -63,7 +70,10 @@ final class RollupNode implements AutoCloseable {
       rollup = parts.open(onL1(node, given, environment).key(key)::start);
       given.epochs.get(given.start).uncertifiedEnd().ifPresent(rollup::allowUncertifiedEnd);
       if (given.operatorPort != 0) {
-        parts.open(() -> new OperatorRoutes(rollup, key).serve(given.operatorPort));
+        parts.open(
+            () ->
+                new OperatorRoutes(rollup, key, UUID.randomUUID().toString())
+                    .serve(given.operatorPort));
       }
       serve(definition, given, api);
     } catch (RuntimeException e) {
@@ -71,6 +81,17 @@ final class RollupNode implements AutoCloseable {
       throw e;
     }
     LOG.info("node {} serves users on port {} of {}", key.publicKey(), given.port, given.host);
+  }
+
+  private static void requireFree(String host, int port, String options) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(host, port));
+    } catch (IOException e) {
+      throw new ProgramException(
+          "cannot listen on port %s of %s (%s): check %s"
+              .formatted(port, host, e.getMessage(), options),
+          e);
+    }
   }
 
   /** Never creates a key, so a wrong directory or a missing disk does not start another node. */

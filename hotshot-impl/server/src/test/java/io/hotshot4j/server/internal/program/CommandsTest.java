@@ -3,23 +3,27 @@ package io.hotshot4j.server.internal.program;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
+import io.hotshot4j.server.RollupProgram;
 import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -187,12 +191,36 @@ class CommandsTest {
   }
 
   @Test
-  void aTokenAllowsOneConsentInOneNetwork() {
+  void aTokenAllowsOneConsentUntilARestart() {
     KeyPair key = Ed25519.insecureKeyPair(1);
-    String token = Consent.UPGRADE.token(key, Hash.ZERO, 2);
-    assertNotEquals(token, Consent.UPGRADE.token(key, Hash.ZERO, 3));
-    assertNotEquals(token, Consent.REFUND.token(key, Hash.ZERO, 2));
-    assertNotEquals(token, Consent.UPGRADE.token(key, Hash.parse("0x" + SECRET), 2));
+    String token = Consent.UPGRADE.token(key, "first", 2);
+    assertNotEquals(token, Consent.UPGRADE.token(key, "first", 3));
+    assertNotEquals(token, Consent.REFUND.token(key, "first", 2));
+    assertNotEquals(token, Consent.UPGRADE.token(key, "second", 2));
+  }
+
+  @Test
+  void aBusyPortDoesNotUseUpAFirstStart() throws IOException {
+    setUp("a");
+    try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      for (String option : List.of("--port", "--operator-port")) {
+        refused(
+            1,
+            option,
+            "run --home ~/a --genesis ~/genesis.json --first-start "
+                + option
+                + " "
+                + busy.getLocalPort());
+        assertFalse(NodeHome.of(directory.resolve("a")).hasRun());
+      }
+    }
+  }
+
+  @Test
+  void twoTablesWithOneNameAreRefused() {
+    RollupProgram program = RollupProgram.of(MACHINE).expose(Counters.of("cash", String.class));
+    assertThrows(
+        IllegalArgumentException.class, () -> program.expose(Counters.of("cash", Long.class)));
   }
 
   private String setUp(String... members) throws IOException {
