@@ -98,6 +98,10 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-rollup-server</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <!-- Without a configuration, it would log to the standard output that tests compare. -->
+        <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
