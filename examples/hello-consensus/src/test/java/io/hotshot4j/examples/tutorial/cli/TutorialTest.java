@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 class TutorialTest {
   private static final Path ROOT = Path.of("../..");
 
-  /** This is also {@code examples/demo --exchange}. */
+  /** Without the browser, this is also {@code examples/demo --exchange}. */
   @Test
   @Tag("slow")
   void theCommandsPrintWhatThePageShows() throws Exception {
     int first = ProcessNetwork.firstOfFreePorts(TutorialProgram.PORTS);
-    TutorialProgram.follow(ROOT, ROOT.resolve("target"), first, work -> {});
+    TutorialProgram.follow(ROOT, ROOT.resolve("target"), first, work -> WebScripts.browse(first));
   }
 
   @Test

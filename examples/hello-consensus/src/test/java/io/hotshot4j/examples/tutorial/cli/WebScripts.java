@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.tutorial.cli;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -36,10 +37,10 @@ record WebScripts(Path directory) {
   }
 
   /** Uses the exchange's page, which {@code dev} serves from this first port on. */
-  static void browse(int port) throws IOException, InterruptedException {
+  static void browse(int port) {
     var chromium = Program.find("chromium").or(() -> Program.find("google-chrome"));
     assumeTrue(chromium.isPresent(), "the page is not tested; put chromium on the PATH");
-    install("browser").run("node", "browser.js", "" + chromium.orElseThrow(), "" + port);
+    assertDoesNotThrow(() -> install("browser").run("node", "browser.js", "" + chromium.orElseThrow(), "" + port));
   }
 
   /** Prints the command's output, and requires that it succeeds. */
