@@ -30,6 +30,7 @@ final class EventStreams implements AutoCloseable {
 
   private static final String TYPE = "text/event-stream";
   private static final long POLL_MILLIS = 50;
+  private static final long RETRY_MILLIS = 1_000;
 
   /**
    * A stream and its next height. It belongs to the thread that has taken it from the idle ones.
@@ -100,13 +101,16 @@ final class EventStreams implements AutoCloseable {
    * Alternates between the live readers and one other height, so that history cannot starve them.
    */
   private void serve() {
-    for (boolean progress = true; progress && !threads.isShutdown(); ) {
+    while (!threads.isShutdown()) {
       long last = applied();
       if (live <= last) {
         live = sendPage(live, last).orElse(last + 1);
       }
       OptionalLong behind = longestWaiting(last);
-      progress = behind.isPresent() && sendPage(behind.getAsLong(), last).isPresent();
+      if (behind.isEmpty()) {
+        return;
+      }
+      sendPage(behind.getAsLong(), last);
     }
   }
 
@@ -128,7 +132,9 @@ final class EventStreams implements AutoCloseable {
     OptionalLong next = OptionalLong.empty();
     for (Reader reader : readers) {
       if (!reader.exchange().tryReserve(page.bytes().length())) {
-        add(reader);
+        // The heartbeat makes it idle again. Until then, it takes no turns from the others.
+        threads.schedule(
+            () -> send(reader.exchange(), Bytes.EMPTY, from), RETRY_MILLIS, TimeUnit.MILLISECONDS);
         continue;
       }
       next = OptionalLong.of(page.next());

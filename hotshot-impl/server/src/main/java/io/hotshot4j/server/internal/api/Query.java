@@ -109,6 +109,15 @@ public final class Query {
     };
   }
 
+  /** Returns whether a valid consistency needs a block after this height. */
+  boolean waitsAt(BlockHeight applied) {
+    String text = values.getOrDefault("consistency", "local");
+    int end = text.indexOf(':') + 1;
+    return end == 0
+        ? text.equals("linearizable")
+        : Long.parseLong(text.substring(end)) > applied.value();
+  }
+
   private static ApiError invalid(String name, String text, String expected) {
     return ApiError.badRequest(
         "invalid_parameter",

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and proves the state. No thread waits for the node or for a client. */
 final class ReadRoutes {
-  /** Reads that may wait for a block. They have their own quota, so that local reads go on. */
+  /** Reads that wait for a block. They have their own quota, so that other reads go on. */
   static final Quota WAITING = new Quota(512, 128);
 
   private static final int DEFAULT_ROWS = 100;
@@ -133,7 +133,7 @@ final class ReadRoutes {
 
   private Consistency admit(Exchange exchange, Query query) {
     Consistency consistency = query.consistency();
-    if (!consistency.equals(Consistency.LOCAL)) {
+    if (query.waitsAt(node.summary().height())) {
       AddressRange client = exchange.client();
       if (!waiting.take(client, 1)) {
         throw ApiError.of(

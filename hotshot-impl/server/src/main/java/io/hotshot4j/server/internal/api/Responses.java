@@ -80,10 +80,20 @@ final class Responses {
       return list.stream().map(Responses::result).toList();
     }
     try {
-      return value == null ? null : typed(value.getClass(), value);
+      return value == null ? null : typed(typeOf(value), value);
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
       return String.valueOf(value);
     }
+  }
+
+  /** A record of a sealed interface keeps its tag. */
+  private static Class<?> typeOf(Object value) {
+    for (Class<?> parent : value.getClass().getInterfaces()) {
+      if (parent.isSealed() && value instanceof Record) {
+        return parent;
+      }
+    }
+    return value.getClass();
   }
 
   private static <T> RawValue typed(Class<T> type, Object value) {

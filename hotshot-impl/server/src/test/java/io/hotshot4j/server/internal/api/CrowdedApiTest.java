@@ -79,6 +79,8 @@ class CrowdedApiTest {
     open(visitor, 150, "GET /v0/state" + large, "\r\n");
     open(visitor, 50, "GET /v0/proof" + large, "\r\n");
     open(visitor, 50, "GET /v0/events?from=1", "\r\n");
+    String used = "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    open(visitor, 2_000, used + "GET /healthz", "\r\n");
     open(visitor, 100, "GET /v0/info", "Unfinished: ");
     open(
         visitor,
@@ -99,7 +101,9 @@ class CrowdedApiTest {
       assertEquals(
           execute(visitor, genesis, "small 1").required("height"), message(stream).path("height"));
     }
-    assertEquals("1", visitor.get("/v0/tables/counts?key=small").path("value").asText());
+    assertEquals(
+        "1",
+        visitor.get("/v0/tables/counts?key=small&consistency=at_least:1").path("value").asText());
     assertTrue(
         visitor.get("/v0/proof?key=" + Responses.hex(Notes.COUNTS.storeKey("small"))).has("proof"));
     assertEquals(200, visitor.fetch("/readyz").statusCode());

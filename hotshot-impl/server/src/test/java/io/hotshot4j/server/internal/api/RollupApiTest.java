@@ -66,6 +66,10 @@ class RollupApiTest {
 
   record Note(String name, long length) {}
 
+  sealed interface Result {}
+
+  record Filled(long id) implements Result {}
+
   @AfterAll
   void close() {
     api.close();
@@ -274,6 +278,9 @@ class RollupApiTest {
             Visitor.parse(Bytes.wrap(Json.bytes(NetworkRoutes.Claimable.of(claim))).utf8()));
     assertEquals(claim, Claim.decode(Bytes.ofHex(json.path("encoded").asText())));
     assertEquals("7", json.path("refund_of").asText());
+    assertEquals(
+        "{\"Filled\":{\"id\":\"1\"}}",
+        Bytes.wrap(Json.bytes(Objects.requireNonNull(Responses.result(new Filled(1))))).utf8());
     Object results =
         Objects.requireNonNull(
             Responses.result(List.of(new Note("a", 1), Duration.ZERO, Bytes.ofHex("01"))));
