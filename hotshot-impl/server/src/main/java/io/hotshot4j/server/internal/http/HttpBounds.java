@@ -130,6 +130,7 @@ public final class HttpBounds {
     http.setSendServerVersion(false);
     http.setRequestHeaderSize(HEADER_BYTES);
     http.setInputBufferSize(READ_BYTES);
+    http.setHeaderCacheSize(0); // It would take 100 KB for each connection that is used twice.
     http.setIdleTimeout(STALL_MILLIS);
   }
 

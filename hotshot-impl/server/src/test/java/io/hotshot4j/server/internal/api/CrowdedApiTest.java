@@ -6,6 +6,7 @@ import static io.hotshot4j.server.internal.api.Visitor.message;
 import static io.hotshot4j.server.internal.api.Visitor.next;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,12 +18,14 @@ import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.request.Request;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Scanner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,14 +76,20 @@ class CrowdedApiTest {
     execute(visitor, genesis, "large 1000000");
     String large = "?key=" + Responses.hex(Notes.TEXTS.storeKey("large"));
 
+    // Idle connections that have been used twice.
+    String read = "GET /v0/state?key=0x00";
+    open(visitor, 2_600, read + " HTTP/1.1\r\nHost: localhost:1\r\n\r\n" + read, "\r\n");
+    for (Socket socket : crowd) {
+      Scanner responses = new Scanner(socket.getInputStream(), StandardCharsets.UTF_8);
+      assertNotNull(responses.findWithinHorizon("(?s)HTTP/1.1.*?HTTP/1.1", 0));
+    }
     open(visitor, 1_000, "GET /v0/events", "\r\n");
     Eventually.until("1,000 streams", () -> visitor.metric(STREAMS) == 1_000);
     open(visitor, 600, "GET /v0/state?key=0x00&consistency=at:999999", "\r\n");
     open(visitor, 150, "GET /v0/state" + large, "\r\n");
     open(visitor, 50, "GET /v0/proof" + large, "\r\n");
     open(visitor, 50, "GET /v0/events?from=1", "\r\n");
-    String used = "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n";
-    open(visitor, 2_000, used + "GET /healthz", "\r\n");
+
     open(visitor, 100, "GET /v0/info", "Unfinished: ");
     open(
         visitor,
