@@ -274,7 +274,7 @@ class OperatorCommandsTest {
       last =
           call(
               wallets.get(trader), place(i % 2 == 0 ? "BUY" : "SELL", 1 + i % 3, 10 + 5 * (i % 5)));
-      Eventually.pause(100); // Leaves the processor to the node that starts.
+      Eventually.pause(250); // Leaves the processor to the node that starts.
     }
     return last;
   }
