@@ -2,7 +2,7 @@
 import { connect } from "./hotshot.js";
 
 const FEE = 1n;
-const MAX_ORDERS = 5000;
+const ROWS = 6; // of claims, and of each side of the book
 const STEPS = {
   connecting: "Allow in the wallet",
   signing: "Sign in the wallet",
@@ -72,8 +72,17 @@ async function track(title, steps, action) {
     mark("done");
   } catch (error) {
     mark("failed");
-    const doubt = error.inDoubt ? ". It may still take effect; check before you repeat it." : "";
+    const doubt = error.inDoubt ? ". It may still take effect; do not sign it again." : "";
     entry.append(element("p", [error.message + doubt], { role: "alert" }));
+    if (!error.request) return;
+    const onclick = () => {
+      entry.remove();
+      track(title, ["submitting"], (progress) => {
+        progress("submitting");
+        return rollup.submit(error.request);
+      });
+    };
+    entry.append(element("button", ["Retry"], { onclick }));
   }
 }
 
@@ -119,11 +128,14 @@ $("trade").onsubmit = (event) => {
 async function showOrders({ rows, account }) {
   const levels = { BUY: new Map(), SELL: new Map() };
   const own = [];
-  let count = 0;
+
   for await (const { key, value } of rows("orders", height)) {
-    if (++count > MAX_ORDERS) break;
     const { side, price, rank } = key;
     levels[side].set(price, (levels[side].get(price) ?? 0n) + value.quantity);
+    // Prices ascend, so the worst bid is the first, and the worst ask the last.
+    if (levels[side].size > ROWS) {
+      levels[side].delete(side === "BUY" ? levels.BUY.keys().next().value : price);
+    }
     if (value.owner !== account) continue;
     const text = `${side.toLowerCase()} ${format(value.quantity)} at ${format(price)}`;
     const cancel = (progress) => call("Cancel", { order: key }, progress);
@@ -131,7 +143,7 @@ async function showOrders({ rows, account }) {
     own.push(row([text, button("Cancel", `order-${side}-${rank}`, action)]));
   }
   const side = (name) => [...levels[name]].map(([price, gold]) => ({ name, price, gold }));
-  const best = [...side("BUY").slice(-6), ...side("SELL").slice(0, 6)].reverse();
+  const best = [...side("BUY"), ...side("SELL")].reverse();
   const most = Math.max(...best.map(({ gold }) => Number(gold)));
   const book = best.map(({ name, price, gold }) => {
     const level = row([name.toLowerCase(), format(price), format(gold)], { className: name });
@@ -140,10 +152,10 @@ async function showOrders({ rows, account }) {
   });
   show("book", book);
   show("orders", own);
-  if (count > MAX_ORDERS) throw new Error(`only the first ${format(MAX_ORDERS)} orders are shown`);
 }
 
 async function showBalances({ get, account }) {
+  if (!account) return;
   for (const asset of ["cash", "gold"]) {
     const proven = await get(asset, account, height);
     $(asset).textContent = format(proven.value ?? 0n);
@@ -151,13 +163,15 @@ async function showBalances({ get, account }) {
   }
 }
 
-async function showClaims({ claims, claim }) {
+async function showClaims({ claims, claim, account }) {
+  if (!account) return;
   const rows = [];
   for await (const each of claims()) {
     const gwei = `${format(each.gwei)} gwei`;
     const action = () => track(`Claim ${gwei}`, ["signing", "mining"], (step) => claim(each, step));
     const text = `${gwei} ${each.refundOf === null ? "withdrawn" : "refunded"}`;
     rows.push(row([text, button("Claim", `claim-${each.index}`, action)]));
+    if (rows.length === ROWS) break;
   }
   show("claims", rows);
 }
@@ -190,14 +204,22 @@ $("connect").onclick = () =>
     document.querySelectorAll("fieldset").forEach((fields) => (fields.disabled = false));
   });
 
-for ($("problem").textContent = ""; ; await pause()) {
-  try {
-    rollup ??= await open();
-    $("connect").disabled = false;
-    const views = rollup.account ? [showOrders, showBalances, showClaims] : [showOrders];
-    const results = await Promise.allSettled(views.map((view) => view(rollup)));
-    $("problem").textContent = results.find(({ reason }) => reason)?.reason.message ?? "";
-  } catch (error) {
-    $("problem").textContent = error.message;
-  }
+const problems = new Map();
+
+/** Runs a task, and shows its failure until it succeeds. */
+async function report(task) {
+  await task(rollup).then(
+    () => problems.delete(task),
+    (error) => problems.set(task, error.message),
+  );
+  $("problem").textContent = [...new Set(problems.values())].join("; ");
 }
+
+const start = async () => (rollup = await open());
+$("problem").textContent = "";
+for (await report(start); !rollup; await report(start)) await pause();
+$("connect").disabled = false;
+// Each view has its own loop, so that a slow one does not delay the others.
+[showOrders, showBalances, showClaims].forEach(async (view) => {
+  for (; ; await pause()) await report(view);
+});

@@ -123,6 +123,7 @@ try {
   scripted = { eth_chainId: { result: "0x1" } };
   assert.match(await attempt("Deposit", { gwei: "5" }), /on chain 1; switch it to chain 31337/);
   scripted = { eth_signTypedData_v4: { error: { code: 4001, message: "denied" } } };
+  assert.match(await attempt("Retry"), /fee/, "a retry needs no new signature");
   assert.equal(await attempt("Buy", order), "rejected in the wallet");
   const markup = "<b>bold</b>";
   scripted = { eth_signTypedData_v4: { error: { code: 4100, message: markup } } };

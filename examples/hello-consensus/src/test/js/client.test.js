@@ -11,6 +11,7 @@ import { connect } from "./hotshot.js";
 const vectors = JSON.parse(readFileSync("wallet-vectors.json"));
 const DOWN = undefined;
 const REQUEST = "0x04";
+const INFO = { bridge: uint(2, 20), rules: 3 };
 
 /** Connects to nodes a and b, which give these responses in turn, and are then down. */
 async function script(t, responses, options) {
@@ -102,7 +103,7 @@ function wallet({ chain = "0x1", bytecode = "0x60", code = 4001, ...changes } = 
 
 test("deposits and claims have the calldata of the vectors", async (t) => {
   const options = wallet();
-  const { deposit, claim } = await script(t, [], options);
+  const { deposit, claim } = await script(t, [INFO], options);
   const rejected = { code: "rejected", inDoubt: false };
   await assert.rejects(deposit(2n, undefined, vectors.deposit.data), rejected);
   await assert.rejects(claim(decodeClaim(vectors.claim.encoded)), rejected);
@@ -115,9 +116,9 @@ test("deposits and claims have the calldata of the vectors", async (t) => {
   );
 });
 
-test("claims are listed across pages, without those of others or repeated ones", async (t) => {
+test("claims are listed by amount, without those of others or repeated ones", async (t) => {
   const page = (index, to = 1) => ({
-    claims: [{ encoded: concat([uint(index, 8), uint(to, 20), uint(0, 28)]) }],
+    claims: [{ encoded: concat([uint(index, 8), uint(to, 20), uint(index, 8), uint(0, 20)]) }],
   });
   const { claims } = await script(
     t,
@@ -126,12 +127,12 @@ test("claims are listed across pages, without those of others or repeated ones",
   );
   const indices = [];
   for await (const { index } of claims()) indices.push(index);
-  assert.deepEqual(indices, [3n, 7n]);
+  assert.deepEqual(indices, [7n, 3n]);
 });
 
 test("a deposit that the wallet may have sent is in doubt, and is not repeated", async (t) => {
   const options = wallet({ code: -32603 });
-  await assert.rejects((await script(t, [], options)).deposit(1n), { inDoubt: true });
+  await assert.rejects((await script(t, [INFO], options)).deposit(1n), { inDoubt: true });
   assert.equal(options.sent.length, 1);
 });
 
@@ -145,7 +146,15 @@ for (const [change, code] of [
 ]) {
   test(`no ether is sent with ${JSON.stringify(change)}`, async (t) => {
     const options = wallet(change);
-    await assert.rejects((await script(t, [], options)).deposit(1n), { code, inDoubt: false });
+    await assert.rejects((await script(t, [INFO], options)).deposit(1n), { code, inDoubt: false });
     assert.deepEqual(options.sent, []);
   });
 }
+
+test("no ether is sent unless a node follows the bridge and accepts the account", async (t) => {
+  const infos = [
+    { ...INFO, rules: 2 },
+    { ...INFO, bridge: uint(3, 20) },
+  ];
+  await assert.rejects((await script(t, infos, wallet())).deposit(1n), /rules version 3/);
+});

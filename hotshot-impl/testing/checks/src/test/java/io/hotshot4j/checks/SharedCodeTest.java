@@ -1,7 +1,6 @@
 package io.hotshot4j.checks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +39,8 @@ class SharedCodeTest {
   void aCopyIsFound(SharedCode job, String code) {
     List<Path> copy = job.users(Map.of(Path.of("examples/Copy.java"), code));
     assertEquals(1, job.copies(copy).size());
-    assertFalse(job.staleExceptions(copy).isEmpty());
+    boolean hasNoExceptions = job == SharedCode.LOCK;
+    assertEquals(hasNoExceptions, job.staleExceptions(copy).isEmpty());
     assertEquals(List.of(), job.users(Map.of(Path.of(Part.SUPPORT.directory(), "A.java"), code)));
   }
 }

@@ -1,7 +1,4 @@
 package io.hotshot4j.examples.tutorial.cli;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.function.Consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
@@ -18,16 +15,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Pastes the tutorial's commands into Bash, and checks their output. It changes only the ports and the repository's path, and uses its own class path in place of Maven.
+ * Pastes the tutorial's commands into Bash, and checks their output. It changes only the ports and
+ * the repository's path, and uses its own class path in place of Maven.
  */
 public final class TutorialProgram {
   private static final String HELP =
@@ -81,16 +79,20 @@ public final class TutorialProgram {
     }
   }
 
-/** Follows the page, and passes the project's directory on while the rollup still runs. */
-static void follow(Path root, Path state, int port, Consumer<Path> whileRunning) throws IOException, InterruptedException {
+  /** Follows the page, and passes the project's directory on while the rollup still runs. */
+  static void follow(Path root, Path state, int port, Consumer<Path> whileRunning)
+      throws IOException, InterruptedException {
     if (!areFree(port)) {
       throw new IOException(
           "ports %d to %d are not all free; choose another --port"
               .formatted(port, port + PORTS - 1));
     }
     String text = Files.readString(root.resolve("doc/guide/tutorial.md"));
-text = Pattern.compile(":(854[56])").matcher(text).replaceAll(it -> ":" + (port + Integer.parseInt(it.group(1)) - 8545));
-Page page = Page.parse(text.replace("../hotshot4j", "\"$root\""));
+    text =
+        Pattern.compile(":(854[56])")
+            .matcher(text)
+            .replaceAll(it -> ":" + (port + Integer.parseInt(it.group(1)) - 8545));
+    Page page = Page.parse(text.replace("../hotshot4j", "\"$root\""));
     System.out.println("installing anvil (first run only) ...");
     Path anvil = Tools.anvil(state.resolve("tools"));
     Path work = state.resolve("demo-exchange");
@@ -101,7 +103,11 @@ Page page = Page.parse(text.replace("../hotshot4j", "\"$root\""));
     builder
         .environment()
         .merge("PATH", jdk + ":" + anvil.getParent(), (old, own) -> own + ":" + old);
-    builder.environment().putAll(Map.of("root", "" + root.toAbsolutePath(), "port", "" + port, "CLASSPATH", classPath()));
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "root", "" + root.toAbsolutePath(), "port", "" + port, "CLASSPATH", classPath()));
     Process shell = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(shell)));
     try (Writer input = shell.outputWriter(UTF_8);
@@ -113,9 +119,9 @@ Page page = Page.parse(text.replace("../hotshot4j", "\"$root\""));
         input.flush();
         step.check(read(shell, output));
       }
-whileRunning.accept(work);
-} catch (IllegalStateException e) {
- throw new IllegalStateException(e.getMessage() + "; the logs are in " + work, e);
+      whileRunning.accept(work);
+    } catch (IllegalStateException e) {
+      throw new IllegalStateException(e.getMessage() + "; the logs are in " + work, e);
     } finally {
       stop(shell);
     }
@@ -152,10 +158,13 @@ whileRunning.accept(work);
   private static void stop(Process shell) {
     List<ProcessHandle> all =
         Stream.concat(Stream.of(shell.toHandle()), shell.descendants()).toList();
-shell.children().forEach(ProcessHandle::destroy); // Lets the rollup delete its state.
-shell.toHandle().destroy();
-all.stream().map(it -> it.onExit().completeOnTimeout(it, STOP_SECONDS, TimeUnit.SECONDS)).toList().forEach(CompletableFuture::join);
-all.forEach(ProcessHandle::destroyForcibly);
+    shell.children().forEach(ProcessHandle::destroy); // Lets the rollup delete its state.
+    shell.toHandle().destroy();
+    all.stream()
+        .map(it -> it.onExit().completeOnTimeout(it, STOP_SECONDS, TimeUnit.SECONDS))
+        .toList()
+        .forEach(CompletableFuture::join);
+    all.forEach(ProcessHandle::destroyForcibly);
     shell.onExit().join();
   }
 
@@ -170,10 +179,13 @@ all.forEach(ProcessHandle::destroyForcibly);
     for (var file : page.files().entrySet()) {
       Files.writeString(withParent(work.resolve(file.getKey())), file.getValue());
     }
-}
+  }
 
-private static String classPath() {
-return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(entry -> Path.of(entry).toAbsolutePath().toString()).collect(joining(":", "target/classes:", "")); }
+  private static String classPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .map(entry -> Path.of(entry).toAbsolutePath().toString())
+        .collect(joining(":", "target/classes:", ""));
+  }
 
   private static Path withParent(Path file) throws IOException {
     Path parent = file.resolveSibling("");

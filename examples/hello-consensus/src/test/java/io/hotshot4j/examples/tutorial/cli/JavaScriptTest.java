@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.tutorial.cli;
 
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,8 @@ class JavaScriptTest {
   @Test
   void itsTypesAreConsistent() throws Exception {
     String options = "--allowJs --checkJs --noEmit --strict --skipLibCheck --target es2024";
-    WebScripts.install("types").run((BIN + "tsc hotshot.js --module nodenext " + options).split(" "));
+    WebScripts.install("types")
+        .run((BIN + "tsc hotshot.js --module nodenext " + options).split(" "));
   }
 
   @Test
@@ -28,6 +28,7 @@ class JavaScriptTest {
             "--check",
             "--print-width=100",
             "--end-of-line=auto",
-            "*.js", "../../../tutorial/page/{index,exchange}.*");
+            "*.js",
+            "../../../tutorial/page/{index,exchange}.*");
   }
 }

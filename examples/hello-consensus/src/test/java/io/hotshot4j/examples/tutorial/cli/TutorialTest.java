@@ -1,17 +1,17 @@
 package io.hotshot4j.examples.tutorial.cli;
-import java.util.Map;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.util.stream.Collectors;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.harness.ProcessNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,19 +32,25 @@ class TutorialTest {
     Page page = Page.parse(text);
     assertEquals(
         text.lines().filter("```"::equals).count(), page.files().size() + page.steps().size());
-assertTrue(text.contains("```js\n" + page.files().get("trade.js")));
+    assertTrue(text.contains("```js\n" + page.files().get("trade.js")));
   }
 
-@Test void itTakes160LinesOfPublicApiAndThreeCommands() throws IOException {
-Page page = Page.parse(Files.readString(ROOT.resolve("doc/guide/tutorial.md")));
-String java = page.files().entrySet().stream().filter(file -> file.getKey().endsWith(".java")).map(Map.Entry::getValue).collect(Collectors.joining());
-assertTrue(java.contains("RollupProgram") && java.lines().count() <= 160);
-assertFalse(java.contains(".internal.") || java.contains(".examples."));
-List<String> commands = page.steps().stream().flatMap(step -> step.commands().lines()).toList();
-assertTrue(commands.get(2).endsWith("=dev"), commands::toString);
-}
+  @Test
+  void itTakes160LinesOfPublicApiAndThreeCommands() throws IOException {
+    Page page = Page.parse(Files.readString(ROOT.resolve("doc/guide/tutorial.md")));
+    String java =
+        page.files().entrySet().stream()
+            .filter(file -> file.getKey().endsWith(".java"))
+            .map(Map.Entry::getValue)
+            .collect(Collectors.joining());
+    assertTrue(java.contains("RollupProgram") && java.lines().count() <= 160);
+    assertFalse(java.contains(".internal.") || java.contains(".examples."));
+    List<String> commands = page.steps().stream().flatMap(step -> step.commands().lines()).toList();
+    assertTrue(commands.get(2).endsWith("=dev"), commands::toString);
+  }
 
-@Test void missingAlteredAndReorderedOutputIsFound() {
+  @Test
+  void missingAlteredAndReorderedOutputIsFound() {
     Page.Step step = new Page.Step("", "run\n#> a 1? at ...\n#> b.\n");
     step.check(List.of("noise", "a 12 at x", "b."));
     for (List<String> output :

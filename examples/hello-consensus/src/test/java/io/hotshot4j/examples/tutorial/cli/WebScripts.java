@@ -16,9 +16,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A directory with the JavaScript client and the scripts that test it, below their npm packages. */
+/**
+ * A directory with the JavaScript client and the scripts that test it, below their npm packages.
+ */
 record WebScripts(Path directory) {
-  private static final List<String> SOURCES = List.of("../../hotshot-impl/server/src/main/resources/io/hotshot4j/server/internal/web", "src/test/js");
+  private static final List<String> SOURCES =
+      List.of(
+          "../../hotshot-impl/server/src/main/resources/io/hotshot4j/server/internal/web",
+          "src/test/js");
 
   static WebScripts install(String name) throws IOException, InterruptedException {
     assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
@@ -40,7 +45,8 @@ record WebScripts(Path directory) {
   static void browse(int port) {
     var chromium = Program.find("chromium").or(() -> Program.find("google-chrome"));
     assumeTrue(chromium.isPresent(), "the page is not tested; put chromium on the PATH");
-    assertDoesNotThrow(() -> install("browser").run("node", "browser.js", "" + chromium.orElseThrow(), "" + port));
+    assertDoesNotThrow(
+        () -> install("browser").run("node", "browser.js", "" + chromium.orElseThrow(), "" + port));
   }
 
   /** Prints the command's output, and requires that it succeeds. */

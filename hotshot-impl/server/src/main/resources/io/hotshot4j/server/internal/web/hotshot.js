@@ -29,6 +29,7 @@ export { RollupError, Verifier, encodeRequest, typedData };
 /** Includes the time that the user takes to sign. */
 const LIFETIME_MILLIS = 600_000;
 const POLL_MILLIS = 1000;
+const MAX_CLAIMS = 1000;
 
 /** Gets the genesis from a node, and the account from the wallet. @param {Options} options */
 export async function connect(options) {
@@ -121,6 +122,11 @@ export async function connect(options) {
 
   /** @param {bigint} gwei @param {Progress} progress */
   async function deposit(gwei, progress = () => {}, data = signer().account.address) {
+    const { address } = bridge();
+    await nodes.ask("info", (body) => {
+      check(body.bridge?.toLowerCase() === hex(address), `the node does not follow ${address}`);
+      check(body.rules >= 3, "Ethereum accounts need state rules version 3");
+    });
     const { index, transaction } = await bridge().deposit(gwei, data, progress);
     progress("delivering", transaction);
     // The ether has left the wallet, so an error would only invite a second deposit.
@@ -129,7 +135,9 @@ export async function connect(options) {
     return { index, transaction };
   }
 
+  /** The largest come first, because anybody can send an account many tiny withdrawals. */
   async function* claims(from = 0n) {
+    const largest = [];
     const to = hex(signer().account.address);
 
     for (;;) {
@@ -141,12 +149,14 @@ export async function connect(options) {
         );
         return all;
       });
-      if (page.length === 0) return;
+      if (page.length === 0) break;
       from = page[page.length - 1].index + 1n;
-      for (const each of page.filter(({ index }) => !paid.has(index))) {
-        if (await bridge().isPaid(each.index)) paid.add(each.index);
-        else yield each;
-      }
+      largest.push(...page.filter(({ index }) => !paid.has(index)));
+      largest.sort((a, b) => Number(b.gwei - a.gwei)).splice(MAX_CLAIMS);
+    }
+    for (const each of largest) {
+      if (await bridge().isPaid(each.index)) paid.add(each.index);
+      else yield each;
     }
   }
 
