@@ -53,7 +53,8 @@ public final class Codec<T> {
   }
 
   /**
-   * Returns the value that has this encoding, in any version of the machine.
+   * Returns the value that has this encoding, in any version of the machine. A machine that decodes
+   * outside input itself, such as a message from L1, must use {@link #decode(Bytes, int)}.
    *
    * @throws IllegalArgumentException if there is none. The message says what was expected where
    */
@@ -61,7 +62,12 @@ public final class Codec<T> {
     return decode(json, Integer.MAX_VALUE);
   }
 
-  T decode(Bytes json, int machineVersion) {
+  /**
+   * Like {@link #decode(Bytes)}, but refuses what {@link Since} assigns to a later version.
+   *
+   * @param machineVersion the version in force, which {@code state.machineVersion()} returns
+   */
+  public T decode(Bytes json, int machineVersion) {
     Cursor in = new Cursor(json, machineVersion);
     @SuppressWarnings("unchecked") // The shape is that of T.
     T value = (T) shape.read(in);
