@@ -174,7 +174,7 @@ interface Scalar extends Shape {
       StringBuilder out = new StringBuilder(wellFormed(text).length());
       for (int i = 0; i < text.length(); i++) {
         char c = text.charAt(i);
-        if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+        if (needsEscape(c)) {
           out.append("\\u").append(HexFormat.of().toHexDigits(c));
         } else {
           out.append(c);
@@ -186,14 +186,20 @@ interface Scalar extends Shape {
     private static String unescape(String text) {
       StringBuilder out = new StringBuilder();
       for (int i = 0; i < text.length(); ) {
-        boolean isEscape = text.startsWith("\\u", i) && i + ESCAPE_LENGTH <= text.length();
-        out.append(
-            isEscape
-                ? (char) HexFormat.fromHexDigits(text, i + 2, i + ESCAPE_LENGTH)
-                : text.charAt(i));
-        i += isEscape ? ESCAPE_LENGTH : 1;
+        if (!needsEscape(text.charAt(i))) {
+          out.append(text.charAt(i++));
+        } else if (text.startsWith("\\u", i) && i + ESCAPE_LENGTH <= text.length()) {
+          out.append((char) HexFormat.fromHexDigits(text, i + 2, i + ESCAPE_LENGTH));
+          i += ESCAPE_LENGTH;
+        } else {
+          throw new IllegalArgumentException("a character is not escaped");
+        }
       }
       return out.toString();
+    }
+
+    private static boolean needsEscape(char c) {
+      return c < ' ' || c > '~' || c == '"' || c == '\\';
     }
 
     private static String wellFormed(String text) {
