@@ -41,7 +41,13 @@ class ReleasedTutorialTest {
   void aDepositIsWithdrawnAndClaimed() throws Exception {
     int mesh = FreePorts.next();
     List<String> command =
-        java("Operator", "run", "node", "" + port, "" + mesh, "127.0.0.1:" + mesh);
+        java(
+            "Operator",
+            "run",
+            "" + directory.resolve("node"),
+            "" + port,
+            "" + mesh,
+            "127.0.0.1:" + mesh);
     try (var l1 =
             new Anvil(Tools.anvil(Program.tools()), "--slots-in-an-epoch=1", "--block-time=0.25");
         var node = new Program("node", directory.resolve("node.log"), command)) {
