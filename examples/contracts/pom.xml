@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-api</artifactId>
     </dependency>
     <dependency>

@@ -16,6 +16,7 @@ import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
+import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.json.Json;
