@@ -37,7 +37,7 @@ public final class TutorialProgram {
         --port PORT   First of 9 consecutive ports. [default: 20000, or 20100 ... if one is in use]
         -h, --help    Show this help.""";
   static final int PORTS = 9;
-  private static final int STEP_SECONDS = 180;
+  private static final int STEP_SECONDS = 600;
   private static final int STOP_SECONDS = 20;
   private static final String END = "-- end of step --";
 

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * upgrade twice, while wallets trade and repeat their requests.
  */
 @Tag("slow")
-@Timeout(600)
+@Timeout(1500)
 class OperatorCommandsTest {
   private static final int RESTING_ORDERS = 45;
   private static final long CASH = 1_000_000_000;

@@ -40,14 +40,17 @@ class FullDemoTest {
       demo.start(Map.of("HOTSHOT4J_JAVA_OPTS", Program.JAVA_OPTIONS));
       for (String step :
           List.of(
+              "deployed a light client",
               "4 members run",
               "block 250",
               "block 500",
               "block 750",
+              "block 1000",
               "has set the stakes",
               "posts commitments",
               "member-5 has joined",
               "killed the DA member",
+              "killed rollup-1",
               "forced through L1",
               "has been pruned",
               "verifies a transaction",

@@ -10,6 +10,7 @@ import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.transport.TransportException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -18,7 +19,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -200,5 +203,23 @@ public final class Programs {
 
   private static String worded(CommandLine commandLine, String message) {
     return commandLine.getCommand() instanceof Program program ? program.worded(message) : message;
+  }
+
+  /** Runs the command of a group that the first argument names, or else the group itself. */
+  public static int runNamed(
+      Object group,
+      Function<String, Optional<CommandLine>> commands,
+      List<String> arguments,
+      Map<String, String> environment,
+      UnaryOperator<CommandLine> streams) {
+    Optional<CommandLine> named = arguments.stream().findFirst().flatMap(commands);
+    CommandLine program =
+        named.orElseGet(
+            () ->
+                commandLine(group, Map.of(), environment)
+                    .setUnmatchedOptionsArePositionalParams(true));
+    return streams
+        .apply(program)
+        .execute(arguments.stream().skip(named.isPresent() ? 1 : 0).toArray(String[]::new));
   }
 }

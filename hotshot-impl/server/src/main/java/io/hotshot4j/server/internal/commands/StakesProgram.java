@@ -41,16 +41,12 @@ public final class StakesProgram extends Program {
   /** Runs the command that the first argument names, and returns its exit code. */
   public static int run(
       List<String> arguments, Map<String, String> environment, UnaryOperator<CommandLine> streams) {
-    Optional<CommandLine> named =
-        arguments.stream().findFirst().flatMap(name -> commandLine(name, environment));
-    CommandLine program =
-        named.orElseGet(
-            () ->
-                Programs.commandLine(new StakesProgram(), Map.of(), environment)
-                    .setUnmatchedOptionsArePositionalParams(true));
-    return streams
-        .apply(program)
-        .execute(arguments.stream().skip(named.isPresent() ? 1 : 0).toArray(String[]::new));
+    return Programs.runNamed(
+        new StakesProgram(),
+        name -> commandLine(name, environment),
+        arguments,
+        environment,
+        streams);
   }
 
   public static Optional<CommandLine> commandLine(String name, Map<String, String> environment) {
