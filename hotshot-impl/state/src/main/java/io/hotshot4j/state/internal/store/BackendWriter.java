@@ -28,7 +28,7 @@ final class BackendWriter {
   private Optional<Bytes> stored;
   private volatile Head head;
   private volatile boolean closed;
-  private boolean isRestoring;
+  private volatile boolean isRestoring;
 
   /** Whether an unfinished restore may have left records above those of the state. */
   private boolean mayHaveLeftovers = true;
@@ -55,7 +55,10 @@ final class BackendWriter {
       }
     } catch (RuntimeException e) {
       // Failure policy: what the backend holds is unknown, so nothing more is written.
-      failure = e;
+      // A node outlives a failed restore, which has checked the head, so it tries again.
+      if (!isRestoring) {
+        failure = e;
+      }
       throw e;
     } finally {
       writing.unlock();

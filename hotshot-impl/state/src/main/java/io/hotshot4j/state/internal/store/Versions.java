@@ -380,10 +380,10 @@ public final class Versions {
 
   /** Writes a snapshot beside the current state, and switches to it once it is complete. */
   public void restore(Block at, SnapshotChunks chunks) throws IOException, DecodeException {
-    flush(); // No other thread has anything to write after this.
-    Staging staging = new Staging(at.header().stateCommitment(), head.nextId());
     writer.beginRestore();
     try {
+      flush(); // No other thread has anything to write after this.
+      Staging staging = new Staging(at.header().stateCommitment(), head.nextId());
       while (!staging.fill(chunks)) {
         writer.write(
             head.next(current, head.nextId(), head.firstStale(), head.nextStale()),

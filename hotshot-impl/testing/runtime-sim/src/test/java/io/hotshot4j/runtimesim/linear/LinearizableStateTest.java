@@ -46,6 +46,13 @@ class LinearizableStateTest {
     run(1_321_839_437_006L, 1, false);
   }
 
+  /** The acknowledgement of the checkpoint that precedes a restore is lost. */
+  @Test
+  @Tag("slow")
+  void aFailedCheckpointDoesNotPreventLaterRestores() {
+    run(1_258_550_201_004L, 1);
+  }
+
   /** Both twins stop for good before the change of members, which then waits out its patience. */
   @Test
   @Tag("slow")
