@@ -417,11 +417,17 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         Divergence.check(block, () -> execute(block, decision.payload(), Optional.empty()));
     switches().onDecided(layer);
     decided.remember(layer.executed());
-    receipts.append(
-        decision.payload(),
-        layer,
-        records ->
-            versions.commit(decision, layer.trie(), layer.replaced(), layer.writes(), records));
+    try {
+      receipts.append(
+          decision.payload(),
+          layer,
+          records ->
+              versions.commit(decision, layer.trie(), layer.replaced(), layer.writes(), records));
+    } catch (BackendException e) {
+      // The state in memory may have advanced before its checkpoint failed.
+      regime = decided.height().equals(block.height()) ? layer.regime() : regime;
+      throw e;
+    }
     speculation.prune();
     if (layer.delivery().isPresent() || !layer.regime().equals(regime) || l1().awaitsOperators()) {
       enter(layer.regime());

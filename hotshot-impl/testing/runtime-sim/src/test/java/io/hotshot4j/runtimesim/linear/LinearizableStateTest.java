@@ -53,6 +53,12 @@ class LinearizableStateTest {
     run(1_258_550_201_004L, 1);
   }
 
+  @Test
+  @Tag("slow")
+  void theRegimeMatchesTheStateIfTheCheckpointOfASwitchFails() {
+    run(860_466_141_002L, 1);
+  }
+
   /** Both twins stop for good before the change of members, which then waits out its patience. */
   @Test
   @Tag("slow")
