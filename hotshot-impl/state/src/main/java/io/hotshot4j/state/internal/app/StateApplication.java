@@ -96,10 +96,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
   private final GenesisCheck genesisCheck;
   private final InitialState initial;
+  private final CurrentRegime regime;
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
   private volatile boolean isAhead;
-  private volatile Regime regime;
 
   /**
    * Opens the state in a backend, which may be empty.
@@ -125,7 +125,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     this.nanoTime = nanoTime;
     this.initial =
         new InitialState(machine, signatures.verifier, genesis, versions, InitialState.PART_BYTES);
-    regime = initial.isMissing() ? Regime.of(genesis) : Regime.of(versions.current().trie());
+    regime =
+        new CurrentRegime(
+            versions,
+            initial.isMissing() ? Regime.of(genesis) : Regime.of(versions.current().trie()));
   }
 
   /** Runs {@code genesis} if the state is at height 0. Otherwise the start does, if it must. */
@@ -160,7 +163,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   /** Returns the rules and the version that are in force after the applied block. Any thread. */
   public Regime regime() {
-    return regime;
+    return regime.get();
   }
 
   /** Returns whether this node has the code for the next switch. Any thread. */
@@ -216,7 +219,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Returns why this node cannot execute the next block, if it lacks the code. Any thread. */
   public Optional<OutdatedMachine> outdated() {
     try {
-      regime.requireImplementedBy(machine, decided.height());
+      regime().requireImplementedBy(machine, decided.height());
       return Optional.empty();
     } catch (OutdatedMachine e) {
       return Optional.of(e);
@@ -240,7 +243,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     }
     isAhead = decided.height().isAfter(lastDecided);
     decided.resumeAt(lastDecided);
-    l1().onDecided(versions.current().trie(), regime);
+    l1().onDecided(versions.current().trie(), regime());
     return isAhead ? lastDecided : decided.height();
   }
 
@@ -386,6 +389,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         apply(decision);
       } else if (block.height().equals(decided.height())) {
         confirm(block.commitment());
+        onChanged(regime()); // A restore may have failed after its switch.
       }
       return CompletableFuture.completedStage(null);
     } catch (BackendException e) {
@@ -417,31 +421,26 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         Divergence.check(block, () -> execute(block, decision.payload(), Optional.empty()));
     switches().onDecided(layer);
     decided.remember(layer.executed());
-    try {
-      receipts.append(
-          decision.payload(),
-          layer,
-          records ->
-              versions.commit(decision, layer.trie(), layer.replaced(), layer.writes(), records));
-    } catch (BackendException e) {
-      // The state in memory may have advanced before its checkpoint failed.
-      regime = decided.height().equals(block.height()) ? layer.regime() : regime;
-      throw e;
-    }
+    Regime before = regime();
+    regime.expect(block.height(), layer.regime());
+    receipts.append(
+        decision.payload(),
+        layer,
+        records ->
+            versions.commit(decision, layer.trie(), layer.replaced(), layer.writes(), records));
     speculation.prune();
-    if (layer.delivery().isPresent() || !layer.regime().equals(regime) || l1().awaitsOperators()) {
-      enter(layer.regime());
+    if (layer.delivery().isPresent() || !regime().equals(before) || l1().awaitsOperators()) {
+      onChanged(before);
     }
     onProgress(node -> node.onApplied(block, layer.executed()));
-    regime.requireImplementedBy(machine, block.height());
+    regime().requireImplementedBy(machine, block.height());
   }
 
-  private void enter(Regime next) {
-    if (!next.equals(regime)) {
-      regime = next;
-      LOG.info("in force after height {}: {}", decided.height(), next);
+  private void onChanged(Regime before) {
+    if (!regime().equals(before)) {
+      LOG.info("in force after height {}: {}", decided.height(), regime());
     }
-    l1().onDecided(versions.current().trie(), next);
+    l1().onDecided(versions.current().trie(), regime());
   }
 
   private void onProgress(Consumer<Host<R>> report) {
@@ -472,21 +471,24 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
+    Regime before = regime();
     try {
       if (at.height().isAfter(decided.height())) {
-        versions.restore(at, chunks);
+        regime.expect(at.height(), Regime.FIRST);
+        versions.restore(
+            at, chunks, node -> Regime.in(node).ifPresent(it -> regime.expect(at.height(), it)));
         receipts.skipTo(at.height());
         speculation.clear();
         isAhead = false;
         try {
-          enter(Regime.of(versions.current().trie()));
+          onChanged(before);
         } finally {
           // Even if that read fails, the state has skipped blocks in which waiting requests ran.
           onProgress(node -> node.onRestored(at));
         }
       } else if (at.height().equals(decided.height())) {
         confirm(at.commitment());
-        enter(Regime.of(versions.current().trie()));
+        onChanged(before);
       }
       return CompletableFuture.completedStage(null);
     } catch (IOException | DecodeException | HotShotException e) {

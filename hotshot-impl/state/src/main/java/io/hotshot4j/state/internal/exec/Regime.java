@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.state.internal.trie.Node;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
@@ -31,6 +32,11 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
               .formatted(named.rules(), named.machineVersion()));
     }
     return new Regime(named.rules(), Math.max(1, named.machineVersion()), false);
+  }
+
+  /** Returns the regime that a node of the trie records, if it is that leaf. */
+  public static Optional<Regime> in(Node node) {
+    return node.valueOf(Space.REGIME.prefix()).map(value -> decode(Optional.of(value)));
   }
 
   static Regime decode(Optional<Bytes> stored) {

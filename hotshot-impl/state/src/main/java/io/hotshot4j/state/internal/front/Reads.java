@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.light.CertifiedStateProof;
+import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Reading;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.store.BackendException;
@@ -160,9 +161,16 @@ public final class Reads {
     return reached;
   }
 
-  /** Checks the very version that the query sees, since a migration may begin at any time. */
-  private static <T> Function<StateView, T> migrated(Function<StateView, T> query) {
+  /**
+   * Checks the very version that the query sees, since a migration or a restore may come at any
+   * time.
+   */
+  private <T> Function<StateView, T> migrated(Function<StateView, T> query) {
     return state -> {
+      Optional<OutdatedMachine> outdated = node.application().outdated();
+      if (outdated.isPresent()) {
+        throw unavailable(String.valueOf(outdated.get().getMessage()));
+      }
       if (state instanceof Reading reading && reading.isMigrating()) {
         throw new Migrating(state.height());
       }

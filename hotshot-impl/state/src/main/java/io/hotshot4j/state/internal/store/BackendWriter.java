@@ -48,6 +48,7 @@ final class BackendWriter {
   void writeBegun() {
     writing.lock();
     try {
+      requireNoFailure();
       Checkpoint next = begun;
       if (next != null) {
         write(next);
@@ -55,7 +56,7 @@ final class BackendWriter {
       }
     } catch (RuntimeException e) {
       // Failure policy: what the backend holds is unknown, so nothing more is written.
-      // A node outlives a failed restore, which has checked the head, so it tries again.
+      // During a restore, the write has checked the head itself.
       if (!isRestoring) {
         failure = e;
       }
@@ -69,6 +70,10 @@ final class BackendWriter {
     if (closed) {
       throw new BackendException("cannot write to " + backend + ": the node has been closed");
     }
+    requireNoFailure();
+  }
+
+  private void requireNoFailure() {
     RuntimeException known = failure;
     if (known != null) {
       throw known;
@@ -107,10 +112,11 @@ final class BackendWriter {
               version.trie().commitment(),
               Stale.merge(removed),
               added));
-    } catch (IOException e) {
-      // The node keeps running after a failed restore, so it must know what the backend holds.
-      if (!isRestoring || !isStored(encoded, e)) {
-        throw new BackendException("cannot write to " + backend + ": " + e.getMessage(), e);
+    } catch (IOException | RuntimeException e) {
+      // Failure policy: the node outlives a failed restore only if it knows what the backend holds.
+      var failed = new BackendException("cannot write to " + backend + ": " + e.getMessage(), e);
+      if (!isRestoring || !isStored(encoded, failed)) {
+        throw failed;
       }
     }
     mayHaveLeftovers = false;
@@ -118,14 +124,23 @@ final class BackendWriter {
     head = next;
   }
 
-  /** Returns whether a write that reported a failure took effect nevertheless. */
-  private boolean isStored(Bytes encoded, IOException failure) {
+  /** Returns whether a failed write took effect. If that is unknown, nothing more is written. */
+  private boolean isStored(Bytes encoded, BackendException failed) {
     try {
-      return backend.head().equals(Optional.of(encoded));
-    } catch (IOException e) {
-      failure.addSuppressed(new IOException("cannot read the head either", e));
-      return false;
+      Optional<Bytes> found = backend.head();
+      if (found.equals(stored) || found.equals(Optional.of(encoded))) {
+        return !found.equals(stored);
+      }
+    } catch (IOException | RuntimeException e) {
+      // Failure policy: reported with the write.
+      failed.addSuppressed(new IOException("cannot read the head either", e));
     }
+    failure = failed;
+    return false;
+  }
+
+  boolean hasFailed() {
+    return failure != null;
   }
 
   void beginRestore() {

@@ -10,6 +10,7 @@ import io.hotshot4j.state.internal.trie.Ref;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the chunks of a snapshot into batches of records with unused ids. */
@@ -17,10 +18,12 @@ final class Staging {
   private static final int BATCH_BYTES = 4 << 20;
 
   private final ChunkReader reader;
+  private final Consumer<Node> verified;
   private Map<Long, Bytes> batch = new TreeMap<>();
   private long nextId;
 
-  Staging(Hash commitment, long firstId) {
+  Staging(Hash commitment, long firstId, Consumer<Node> verified) {
+    this.verified = verified;
     this.reader = new ChunkReader(commitment);
     this.nextId = firstId;
   }
@@ -43,6 +46,7 @@ final class Staging {
     }
     node.children().forEach(child -> child.assign(nextId++));
     batch.put(ref.id(), node.record());
+    verified.accept(node);
   }
 
   Map<Long, Bytes> take() {

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.state.internal.trie.Node;
 import io.hotshot4j.state.internal.trie.Ref;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.request.RequestException;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -378,12 +380,17 @@ public final class Versions {
     return changes;
   }
 
-  /** Writes a snapshot beside the current state, and switches to it once it is complete. */
-  public void restore(Block at, SnapshotChunks chunks) throws IOException, DecodeException {
+  /**
+   * Writes a snapshot beside the current state, and switches to it once it is complete.
+   *
+   * @param verified sees each node before the switch
+   */
+  public void restore(Block at, SnapshotChunks chunks, Consumer<Node> verified)
+      throws IOException, DecodeException {
     writer.beginRestore();
     try {
       flush(); // No other thread has anything to write after this.
-      Staging staging = new Staging(at.header().stateCommitment(), head.nextId());
+      Staging staging = new Staging(at.header().stateCommitment(), head.nextId(), verified);
       while (!staging.fill(chunks)) {
         writer.write(
             head.next(current, head.nextId(), head.firstStale(), head.nextStale()),
@@ -399,6 +406,9 @@ public final class Versions {
           changes);
     } finally {
       writer.endRestore();
+      if (writer.hasFailed()) {
+        onWork.run(); // The thread for checkpoints stops the node.
+      }
     }
   }
 

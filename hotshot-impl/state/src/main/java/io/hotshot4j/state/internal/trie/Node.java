@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,11 @@ public final class Node {
 
   boolean isLeaf() {
     return slots == 0;
+  }
+
+  /** Returns the value, if this is the leaf of that key. */
+  public Optional<Bytes> valueOf(Bytes key) {
+    return isLeaf() && path.equals(key) ? Optional.of(value) : Optional.empty();
   }
 
   /** Returns the children in the order of their keys. */

@@ -19,6 +19,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * When checkpoints are written. The rest of the node runs, in ticks of 100 ms, while their thread
@@ -95,6 +97,28 @@ class CheckpointerTest implements Scheduler {
     node.backend.writesLeft = 0;
     run(120, now -> node.next());
     Driver.mentions(failures, "disk full");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestoreThatFailsLateSucceedsOrStopsTheNode(boolean isHeadReadable) {
+    Driver source = new Driver(1);
+    source.next(source.request("add a 1"));
+    Runnable failure =
+        () -> {
+          throw new IllegalStateException("the pool is closed");
+        };
+    node.backend.afterWrite = failure;
+    node.backend.onHead = isHeadReadable ? () -> {} : failure;
+    run(
+        5,
+        now -> {
+          if (now == 0) {
+            node.restore(source);
+          }
+        });
+    assertEquals(isHeadReadable ? 1 : 0, versions.storedHeight().value());
+    assertEquals(isHeadReadable ? 0 : 1, failures.size());
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class Driver {
 
   public final Script machine;
   public final StateApplication<String> application;
-  final TestBackend backend;
+  public final TestBackend backend;
 
   /** The timestamp of the next block. */
   public long millis = 1_000;

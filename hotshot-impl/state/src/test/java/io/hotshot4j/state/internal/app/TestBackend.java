@@ -22,10 +22,13 @@ public final class TestBackend implements StateBackend {
   public int writesLeft = Integer.MAX_VALUE;
   public long corrupt = Long.MAX_VALUE;
   Predicate<Bytes> unreadable = record -> false;
-  Runnable onRead = () -> {};
+  public Runnable onRead = () -> {};
+  Runnable onHead = () -> {};
+  public Runnable afterWrite = () -> {};
 
   @Override
   public Optional<Bytes> head() {
+    onHead.run();
     return head;
   }
 
@@ -53,6 +56,7 @@ public final class TestBackend implements StateBackend {
     update.removed().forEach(ids -> records.subMap(ids.first(), true, ids.last(), true).clear());
     update.added().forEach((id, record) -> assertNull(records.put(id, record), "id " + id));
     head = Optional.of(update.head());
+    afterWrite.run();
   }
 
   @Override

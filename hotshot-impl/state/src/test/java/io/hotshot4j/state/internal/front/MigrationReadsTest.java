@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -83,15 +84,34 @@ class MigrationReadsTest {
     assertEquals(3, read.getNow(0L));
   }
 
-  @Test
-  void aSnapshotOfALaterVersionIsNotRead() {
+  private static Driver migratedNode() {
     Driver newer = new Driver(1);
     newer.machine.version = 2;
     while (newer.application.regime().machineVersion() < 2
         || newer.application.regime().isMigrating()) {
       newer.next(newer.application.regime().isMigrating() ? new Transaction[0] : approvals(newer));
     }
-    node.restore(newer);
+    return newer;
+  }
+
+  @Test
+  void aSnapshotOfALaterVersionIsNotRead() {
+    node.restore(migratedNode());
+    var read = reads.atLeast(BlockHeight.GENESIS, state -> 0);
+    engine.advance(0);
+    Driver.failure(read, "version 2");
+  }
+
+  @Test
+  void norIsItReadIfTheBackendFailsRightAfterTheSwitch() {
+    node.backend.afterWrite =
+        () ->
+            node.backend.onRead =
+                () -> {
+                  throw new HotShotException("connection lost");
+                };
+    Driver.failure(node.restore(migratedNode()), "connection lost");
+    node.backend.onRead = () -> {};
     var read = reads.atLeast(BlockHeight.GENESIS, state -> 0);
     engine.advance(0);
     Driver.failure(read, "version 2");
