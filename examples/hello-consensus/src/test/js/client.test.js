@@ -19,7 +19,7 @@ async function script(t, responses, options) {
   const asked = [];
   responses.unshift({
     genesis,
-    tables: { t: { key: { type: "string" }, value: { type: "integer" } } },
+    tables: { t: { key: { type: "string" }, value: { type: "integer", min: "0", max: "9" } } },
   });
   t.mock.method(Date, "now", () => now);
   t.mock.method(globalThis, "setTimeout", (run, millis) => ((now += millis), setImmediate(run)));

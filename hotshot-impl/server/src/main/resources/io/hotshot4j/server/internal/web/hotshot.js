@@ -7,7 +7,7 @@ import { RollupError, walletFailure } from "./errors.js";
 import { Nodes, sleep } from "./nodes.js";
 import { Verifier } from "./proofs.js";
 import { encodeRequest, typedData } from "./requests.js";
-import { decode, encode, storeKey } from "./typed.js";
+import { checkSchema, decode, encode, storeKey } from "./typed.js";
 
 export { privateKeyToAccount } from "viem/accounts";
 export { RollupError, Verifier, encodeRequest, typedData };
@@ -37,10 +37,12 @@ export async function connect(options) {
   check(/^0x[0-9a-f]{64}$/i.test(options.genesisHash), "genesisHash must be 0x and 64 hex digits");
   const genesisHash = hex(options.genesisHash);
   const nodes = new Nodes(options.nodes, timeout);
-  const { info, verifier } = await nodes.ask("info", (info) => ({
-    info,
-    verifier: new Verifier(info.genesis, genesisHash),
-  }));
+  const { info, verifier } = await nodes.ask("info", (info) => {
+    const verifier = new Verifier(info.genesis, genesisHash);
+    if (info.calls) checkSchema(info.calls);
+    for (const { key, value } of Object.values(info.tables)) [key, value].forEach(checkSchema);
+    return { info, verifier };
+  });
   const client = wallet && (await openWallet(wallet, l1?.url));
   let provenHeight = 1n;
   /** Spares L1 the question about every old claim when a page polls. */
@@ -114,9 +116,12 @@ export async function connect(options) {
     const read = (row) => ({ key: decode(key, row.key), value: decode(value, row.value) });
     for (let query = `consistency=at_least:${atLeast}`; query;) {
       const path = `tables/${encodeURIComponent(name)}?limit=1000&${query}`;
-      const page = await nodes.ask(path, (body) => ({ ...body, rows: body.rows.map(read) }));
+      const page = await nodes.ask(path, ({ rows, height, next }) => ({
+        rows: rows.map(read),
+        query: next && `consistency=at:${BigInt(height)}&from=${hex(next)}`,
+      }));
       yield* page.rows;
-      query = page.next && `consistency=at:${page.height}&from=${encodeURIComponent(page.next)}`;
+      query = page.query;
     }
   }
 

@@ -48,7 +48,9 @@ export class Nodes {
             continue;
           }
         }
-        const { code = "unavailable", message = `${url}: status ${status}` } = body;
+        const code = typeof body.code === "string" ? body.code : "unavailable";
+        const message =
+          typeof body.message === "string" ? body.message : `${url}: status ${status}`;
         const retry = status >= 500 || status === 408 || status === 429;
         if (request && !retry && body.in_doubt === false) throw new RollupError(code, message);
         failures.push({ code, message, retry });

@@ -8,8 +8,29 @@ import { check } from "./bytes.js";
  *   item: Schema, fields: Schema[], cases: Schema[] }} Schema
  */
 
+/** @param {Schema} schema */
+const partsOf = ({ type, fields, cases }) =>
+  type === "record" ? fields : type === "union" || type === "enum" ? cases : [];
+
 /** @param {Schema[]} parts */
 const names = (parts) => parts.map((part) => part.name);
+
+/** @type {(text: unknown, pattern: RegExp) => boolean} */
+const matches = (text, pattern) => typeof text === "string" && pattern.test(text);
+
+/** @param {unknown} text */
+const isDecimal = (text) => matches(text, /^(0|-?[1-9]\d{0,18})$/);
+
+/** Throws if a node's schema is malformed. Types of later releases pass. @param {Schema} schema */
+export function checkSchema(schema) {
+  const { type, min, max, item } = schema;
+  check(typeof type === "string", "a schema has no type");
+  check(type !== "integer" || [min, max].every(isDecimal), "an integer has no limits");
+  if (type === "list") checkSchema(item);
+  const parts = partsOf(schema);
+  for (const name of names(parts)) check(typeof name === "string", "a part has no name");
+  if (type !== "enum") parts.forEach(checkSchema);
+}
 
 /** @param {string} unit */
 const escapeUnit = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
@@ -37,10 +58,13 @@ export function encode({ type, min, max, item, fields, cases }, value, name) {
       expect(typeof value === "string" && value.isWellFormed(), "well-formed text");
       return quote(value);
     case "bytes":
-      expect(/^0x[0-9a-f]*$/i.test(value) && value.length % 2 === 0, "0x and pairs of hex digits");
+      expect(
+        matches(value, /^0x[0-9a-f]*$/i) && value.length % 2 === 0,
+        "0x and pairs of hex digits",
+      );
       return quote(value.toLowerCase());
     case "account":
-      expect(/^0x([0-9a-f]{40}|[0-9a-f]{64})$/i.test(value), "0x and 40 or 64 hex digits");
+      expect(matches(value, /^0x([0-9a-f]{40}|[0-9a-f]{64})$/i), "0x and 40 or 64 hex digits");
       return quote(value.toLowerCase());
     case "enum":
       expect(names(cases).includes(value), `one of ${names(cases).join(", ")}`);
@@ -60,13 +84,21 @@ export function encode({ type, min, max, item, fields, cases }, value, name) {
   throw new Error(`${name} has the type ${type}, which needs a newer client`);
 }
 
-/** Turns the integers of parsed JSON into bigints. @type {(schema: Schema | undefined, json: any) => any} */
+/** Returns the value of parsed JSON, or throws. @type {(schema: Schema, json: any) => any} */
 export function decode(schema, json) {
-  if (Array.isArray(json)) return json.map((each) => decode(schema?.item, each));
-  if (typeof json !== "object") return schema?.type === "integer" ? BigInt(json) : json;
-  const parts = new Map((schema?.fields ?? schema?.cases)?.map((part) => [part.name, part]));
+  const value = withBigints(schema, json);
+  encode(schema, value, "the value");
+  return value;
+}
+
+/** @type {(schema: Schema | undefined, json: any) => any} */
+function withBigints(schema, json) {
+  if (schema?.type === "integer") return isDecimal(json) ? BigInt(json) : json;
+  if (!schema || !json || typeof json !== "object") return json;
+  if (Array.isArray(json)) return json.map((each) => withBigints(schema.item, each));
+  const parts = new Map(partsOf(schema).map((part) => [part.name, part]));
   return Object.fromEntries(
-    Object.keys(json).map((key) => [key, decode(parts.get(key), json[key])]),
+    Object.keys(json).map((key) => [key, withBigints(parts.get(key), json[key])]),
   );
 }
 
@@ -78,7 +110,7 @@ export function decode(schema, json) {
 export function storeKey(table, schema, key) {
   encode(schema, key, "the key");
   const isRecord = typeof key === "object";
-  const order = names(schema.fields ?? []).join(", ");
+  const order = names(partsOf(schema)).join(", ");
   check(!isRecord || Object.keys(key).join(", ") === order, `the key's order must be ${order}`);
   const parts = (isRecord ? Object.values(key) : [key]).map((part) => {
     if (typeof part === "bigint") {
