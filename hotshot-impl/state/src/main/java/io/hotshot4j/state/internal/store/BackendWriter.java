@@ -112,12 +112,17 @@ final class BackendWriter {
               version.trie().commitment(),
               Stale.merge(removed),
               added));
-    } catch (IOException | RuntimeException e) {
-      // Failure policy: the node outlives a failed restore only if it knows what the backend holds.
+    } catch (IOException e) {
+      // The node outlives a failed restore only if it knows what the backend holds.
       var failed = new BackendException("cannot write to " + backend + ": " + e.getMessage(), e);
       if (!isRestoring || !isStored(encoded, failed)) {
         throw failed;
       }
+    } catch (RuntimeException e) {
+      // Failure policy: the write may still take effect, so nothing more is written.
+      var failed = new BackendException("cannot write to " + backend + ": " + e, e);
+      failure = failed;
+      throw failed;
     }
     mayHaveLeftovers = false;
     stored = Optional.of(encoded);

@@ -20,7 +20,7 @@ import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * When checkpoints are written. The rest of the node runs, in ticks of 100 ms, while their thread
@@ -100,25 +100,26 @@ class CheckpointerTest implements Scheduler {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aRestoreThatFailsLateSucceedsOrStopsTheNode(boolean isHeadReadable) {
+  @CsvSource({"0,true,0", "0,false,1", "1,true,1"})
+  void aFailedRestoreStopsTheNodeIfItsOutcomeIsUnknown(
+      int writes, boolean isHeadReadable, int stops) {
     Driver source = new Driver(1);
     source.next(source.request("add a 1"));
     Runnable failure =
         () -> {
           throw new IllegalStateException("the pool is closed");
         };
+    node.backend.writesLeft = writes;
     node.backend.afterWrite = failure;
     node.backend.onHead = isHeadReadable ? () -> {} : failure;
     run(
         5,
         now -> {
           if (now == 0) {
-            node.restore(source);
+            Driver.failure(node.restore(source), "cannot write");
           }
         });
-    assertEquals(isHeadReadable ? 1 : 0, versions.storedHeight().value());
-    assertEquals(isHeadReadable ? 0 : 1, failures.size());
+    assertEquals(stops, failures.size(), failures::toString);
   }
 
   @Override
