@@ -99,6 +99,18 @@ class CheckpointerTest implements Scheduler {
     Driver.mentions(failures, "disk full");
   }
 
+  @Test
+  void aRestoreIsRepeatedAfterTheCheckpointBeforeItHasFailed() {
+    versions.writeBehind(Batching.SMALL, () -> {});
+    Driver source = new Driver(1);
+    node.decide(source.next(source.request("add a 1")));
+    source.next(source.request("add a 1"));
+    node.backend.writesLeft = 0;
+    Driver.failure(node.restore(source), "disk full");
+    Driver.join(node.restore(source));
+    assertEquals(2, node.get("a"));
+  }
+
   @ParameterizedTest
   @CsvSource({"0,true,0", "0,false,1", "1,true,1"})
   void aFailedRestoreStopsTheNodeIfItsOutcomeIsUnknown(

@@ -59,6 +59,13 @@ class LinearizableStateTest {
     run(860_466_141_002L, 1);
   }
 
+  /** The node has fallen behind, so no further block would stop it. */
+  @Test
+  @Tag("slow")
+  void aFailedCheckpointStopsTheNode() {
+    run(5_000_205L, 1);
+  }
+
   /** Both twins stop for good before the change of members, which then waits out its patience. */
   @Test
   @Tag("slow")

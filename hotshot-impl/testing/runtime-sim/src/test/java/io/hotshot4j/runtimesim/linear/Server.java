@@ -154,11 +154,13 @@ final class Server {
     }
   }
 
+  /** Stands in for the thread that writes checkpoints, whose failure stops the node. */
   private void write(Versions versions) {
     try {
       versions.writeCheckpoint();
     } catch (BackendException e) {
-      log(() -> "will stop at its next block: " + e.getMessage());
+      log(() -> "cannot write a checkpoint: " + e.getMessage());
+      close();
     }
   }
 
