@@ -42,9 +42,14 @@ final class Heights {
   private final AtomicLong head = new AtomicLong();
   private volatile long risenNanos;
   private volatile @Nullable Receipt newest;
+  private volatile boolean isMonotonic;
 
   Heights(Scheduler time) {
     this.time = time;
+  }
+
+  void makeMonotonic() {
+    isMonotonic = true;
   }
 
   Json call(Endpoint provider, Duration retryTime, String method, @Nullable Object... given)
@@ -55,7 +60,7 @@ final class Heights {
       }
       List<@Nullable Object> parameters = new ArrayList<>(Arrays.asList(given));
       int latest = parameters.indexOf("latest");
-      if (latest >= 0 && followsReceipt()) {
+      if (latest >= 0 && ((isMonotonic && method.equals("eth_call")) || followsReceipt())) {
         parameters.set(latest, Json.quantity(head(provider, retryTime)));
       }
       int attempts = attemptsIfEmpty(method, parameters, latest >= 0);

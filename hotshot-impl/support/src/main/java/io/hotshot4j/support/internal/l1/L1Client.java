@@ -140,6 +140,11 @@ public final class L1Client implements Rpc, AutoCloseable {
     providers.prefer(index);
   }
 
+  /** Makes reads of contracts at {@code latest} monotonic, at a second request for each. */
+  void readMonotonically() {
+    heights.makeMonotonic();
+  }
+
   void endPreference() {
     providers.endPreference();
   }

@@ -92,6 +92,8 @@ public final class Sender {
    * Returns a sender for {@link #pay} that reports each hash, and each wait for others, as a line.
    */
   public static Sender wallet(L1Client l1, Payer payer, Consumer<String> notices) {
+    // A wallet acts once on what it has read, whereas a writer has a next round.
+    l1.readMonotonically();
     return new Sender(
         l1,
         payer,

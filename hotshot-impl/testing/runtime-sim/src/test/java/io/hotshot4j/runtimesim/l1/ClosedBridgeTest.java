@@ -43,7 +43,10 @@ class ClosedBridgeTest {
   }
 
   private static Callable<?> deposit(Kind kind, ScriptedChain chain) {
-    List<URI> l1 = chain.l1.provider.urls(chain.time);
+    return deposit(kind, chain, chain.l1.provider.urls(chain.time));
+  }
+
+  private static Callable<?> deposit(Kind kind, ScriptedChain chain, List<URI> l1) {
     String bridge = chain.l1.bridge.toString();
     L1Wallet wallet = L1Wallet.connect(l1, bridge, USER);
     L1Contracts contracts = L1Contracts.connect(l1, USER, line -> {});
@@ -90,6 +93,32 @@ class ClosedBridgeTest {
       chain.time.sleep(WINDOW.plusMinutes(1));
       chain.postAsThirdParty(chain.height());
       assertFalse(isOpen(kind, chain), "the deposit is overdue");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aLaggingProviderDoesNotCloseABridgeThatAWalletHasSeenOpen(Kind kind) throws Exception {
+    for (int seed = 0; seed < 8; seed++) {
+      System.out.println("seed " + seed);
+      try (ScriptedChain chain = new ScriptedChain(kind, 1, WINDOW)) {
+        ModelProvider provider = new ModelProvider(chain.l1.model, chain.time, "late", seed);
+        List<URI> l1 = provider.urls(chain.time);
+        String bridge = chain.l1.bridge.toString();
+        L1Wallet wallet = L1Wallet.connect(l1, bridge, USER);
+        L1Contracts contracts = L1Contracts.connect(l1, USER, line -> {});
+        Callable<Boolean> isOpen =
+            kind == Kind.EVM ? () -> contracts.whyClosed(bridge).isEmpty() : wallet::isOpen;
+        chain.time.sleep(ScriptedChain.MINUTE);
+        chain.payer(1, Optional.empty());
+        chain.secondsUntil(chain.l1::isOpen);
+        assertTrue(isOpen.call());
+
+        provider.fail(ModelProvider.Fault.LAGGING, WINDOW);
+        assertTrue(isOpen.call());
+        deposit(kind, chain, l1).call();
+        assertEquals(2, chain.l1.messages());
+      }
     }
   }
 
