@@ -16,6 +16,8 @@ import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.l1.Contract;
 import io.hotshot4j.support.internal.l1.FinalizedValue;
 import io.hotshot4j.support.internal.l1.L1Client;
+import io.hotshot4j.support.internal.l1.Payer;
+import io.hotshot4j.support.internal.l1.Sender;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -209,6 +211,14 @@ class L1ClientTest {
     second.otherwise = failing(RpcException.Kind.TIMEOUT);
     assertTrue(
         assertThrows(RpcException.class, () -> read(both)).toString().contains("ID 5, not 1"));
+  }
+
+  @Test
+  void aWalletFindsANewContractAlthoughItsFirstAnswersLag() throws IOException {
+    Sender.wallet(one, Payer.of("11".repeat(32)));
+    first.deployedIn = first.head();
+    first.lag = () -> first.requests <= 2 ? 1 : 0;
+    assertEquals(first.head(), read(one));
   }
 
   @Test

@@ -37,6 +37,7 @@ final class TimedProvider {
   LongSupplier lag = () -> 0;
   long finalityDelay = 64;
   long messageIn = Long.MAX_VALUE;
+  long deployedIn;
   long chain = 1;
   long fork;
   Hash genesis = Samples.GENESIS.hash();
@@ -88,7 +89,9 @@ final class TimedProvider {
             case "eth_getTransactionReceipt" -> Map.of("blockNumber", Json.quantity(head()));
             case "eth_getBlockByNumber" -> block(number(parameters.get(0), head), head);
             case "eth_call" ->
-                chain == 1 ? call(parameters.get(0).field("data").bytes(), block).toBytes() : "0x";
+                chain == 1 && block >= deployedIn
+                    ? call(parameters.get(0).field("data").bytes(), block).toBytes()
+                    : "0x";
             default -> Json.quantity(head);
           });
       return new Http.Response(200, Json.write(response));

@@ -78,7 +78,7 @@ class HostedRollupTest {
                   .start();
           L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, USER);
           L1Wallet direct = L1Wallet.connect(l1.anvil().url(), bridge, USER)) {
-        l1.await("the bridge opens", direct::isOpen);
+        l1.await("the bridge opens", () -> direct.isOpen() && wallet.isOpen());
         assertEquals(0, wallet.deposit(1_000, Bytes.ofUtf8("alice")));
         l1.await(
             "the deposit arrives",

@@ -68,7 +68,7 @@ final class Heights {
       Json answer = provider.call(retryTime, method, parameters.toArray());
       while (--attempts > 0 && (answer.isNull() || "0x".equals(answer.plain()))) {
         provider.backOff(pauses);
-        answer = provider.call(retryTime, method, parameters.toArray());
+        answer = provider.call(retryTime, method, given); // The head itself may have been late.
       }
       if (method.equals("eth_getTransactionReceipt")
           && answer.isObject()
