@@ -68,7 +68,8 @@ final class Heights {
       Json answer = provider.call(retryTime, method, parameters.toArray());
       while (--attempts > 0 && (answer.isNull() || "0x".equals(answer.plain()))) {
         provider.backOff(pauses);
-        answer = provider.call(retryTime, method, given); // The head itself may have been late.
+        // A missing contract may be newer than the head that this client knows.
+        answer = provider.call(retryTime, method, answer.isNull() ? parameters.toArray() : given);
       }
       if (method.equals("eth_getTransactionReceipt")
           && answer.isObject()
