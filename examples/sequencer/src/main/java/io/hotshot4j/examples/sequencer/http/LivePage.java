@@ -11,6 +11,7 @@ import io.hotshot4j.examples.sequencer.live.MemberActivity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.live.RecentBlock;
 import io.hotshot4j.examples.sequencer.live.Second;
+import io.hotshot4j.server.internal.api.L1Report;
 import io.hotshot4j.server.internal.http.Json;
 import io.hotshot4j.server.internal.http.WebServer;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
@@ -201,7 +202,7 @@ final class LivePage implements AutoCloseable {
         activity.seconds(),
         genesis.filter(known -> known.availability().isDispersed()).isPresent(),
         epoch.map(now -> EpochReport.of(node, now)).orElse(null),
-        L1Report.of(node));
+        node.l1Report());
   }
 
   private static int index(Membership membership, PublicKey key) {

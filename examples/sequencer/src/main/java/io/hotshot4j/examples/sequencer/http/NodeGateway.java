@@ -16,6 +16,7 @@ import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.server.internal.api.L1Report;
 import io.hotshot4j.server.internal.http.ApiError;
 import io.hotshot4j.server.internal.members.MemberGateway;
 import io.hotshot4j.settlement.EthereumStatus;
@@ -23,7 +24,9 @@ import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.SettlementTree;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** The node as the API sees it, from before the network starts until after it has ended. */
@@ -158,4 +161,24 @@ public interface NodeGateway extends MemberGateway {
    * @param detail what it does or what it waits for, in words
    */
   record Readiness(boolean ready, String detail) {}
+
+  /** Returns the node's status, which is blank if it has no connection to Ethereum. */
+  default EthereumStatus ethereumStatusOrBlank() {
+    return ethereumStatus()
+        .orElseGet(
+            () ->
+                new EthereumStatus(
+                    Map.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    OptionalLong.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()));
+  }
+
+  /** Returns the report for the status route and the page. */
+  default L1Report l1Report() {
+    return L1Report.of(l1Position(), ethereumStatusOrBlank());
+  }
 }

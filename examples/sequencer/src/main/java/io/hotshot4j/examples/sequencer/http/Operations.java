@@ -37,7 +37,7 @@ record Operations(NodeGateway node, String version) {
     for (String path : List.of("/metrics", base + "/status/metrics")) {
       routes.get(path, c -> c.contentType(Meters.TYPE).result(node.meters()));
     }
-    routes.get(base + "/status/l1", c -> Json.write(c, L1Report.of(node)));
+    routes.get(base + "/status/l1", c -> Json.write(c, node.l1Report()));
     byte[] description = WebServer.resource(Operations.class, "/openapi.json");
     routes.get("/openapi.json", c -> c.contentType("application/json").result(description));
     routes.get("/version", c -> Json.write(c, new Version("hotshot4j-sequencer", version)));

@@ -18,6 +18,7 @@ import io.hotshot4j.light.NamespaceEntry;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.server.internal.api.L1PositionBody;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;

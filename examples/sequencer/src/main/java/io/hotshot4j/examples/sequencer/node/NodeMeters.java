@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.examples.sequencer.http.L1Report;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.live.MemberActivity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
@@ -34,7 +33,7 @@ final class NodeMeters {
     engine = new HotShotMeters(node::status, () -> node.readiness().ready(), node::epochStatus);
     engine.bindTo(meters.registry());
     HotShotMeters.ofEthereum(
-            () -> L1Meters.of(node.l1Position(), L1Report.statusOf(node), Instant.now()))
+            () -> L1Meters.of(node.l1Position(), node.ethereumStatusOrBlank(), Instant.now()))
         .bindTo(meters.registry());
     Gauge.builder(
             "hotshot.members",

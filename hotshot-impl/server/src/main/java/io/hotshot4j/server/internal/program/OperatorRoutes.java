@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.server.internal.api.L1Report;
 import io.hotshot4j.server.internal.cli.Version;
 import io.hotshot4j.server.internal.http.Access;
 import io.hotshot4j.server.internal.http.ApiError;
@@ -36,7 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The routes that the operator's commands use. They have their own port on loopback. Reaching it
+ * The routes for operators and their commands. They have their own port on loopback. Reaching it
  * gives no power: a change carries its approvals, and a consent needs the node's key.
  *
  * @param nonce differs for each start, so that nobody can repeat a consent that a restart has ended
@@ -69,8 +71,14 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
         BASE + "/config/genesis",
         context -> context.contentType("application/json").result(GenesisFile.format(genesis())));
     routes.get(BASE + "/state-signature/epoch/{epoch}", this::committee);
+    routes.get(BASE + "/status/l1", this::l1);
     routes.get(BASE + "/consent/nonce", context -> Json.write(context, nonce));
     routes.post(BASE + "/consent/{what}/{number}", this::consent);
+  }
+
+  private void l1(Context context) throws IOException {
+    EthereumStatus status = rollup.status();
+    Json.write(context, L1Report.of(status.follower().flatMap(L1Status::position), status));
   }
 
   /** The part of a sequencer's answer that stakers read. */

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.sequencer.http;
+package io.hotshot4j.server.internal.api;
 
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Status;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,30 +75,13 @@ public record L1Report(
     }
   }
 
-  /** Returns a node's status, which is blank if it has no connection to Ethereum. */
-  public static EthereumStatus statusOf(NodeGateway node) {
-    return node.ethereumStatus()
-        .orElseGet(
-            () ->
-                new EthereumStatus(
-                    Map.of(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    OptionalLong.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty()));
-  }
-
   /** Returns the age of a position's L1 block; 0 if the clock is behind it. */
   public static long ageSeconds(L1Position position, Instant now) {
     return Math.max(0, now.getEpochSecond() - position.block().timeSeconds());
   }
 
   /** Returns the current report of a node. */
-  public static L1Report of(NodeGateway node) {
-    Optional<L1Position> position = node.l1Position();
-    EthereumStatus status = statusOf(node);
+  public static L1Report of(Optional<L1Position> position, EthereumStatus status) {
     Optional<L1Status> follower = status.follower();
     Long stateAge = status.stateAge().map(Duration::toSeconds).orElse(null);
     String balance = status.payerBalance().map(BigInteger::toString).orElse(null);
