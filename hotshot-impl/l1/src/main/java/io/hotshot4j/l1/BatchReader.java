@@ -93,7 +93,7 @@ final class BatchReader {
     }
     if (terms.bridge().isEmpty() && needsBridge) {
       throw new WrongInbox(
-          "the inbox %s is not a bridge; use the address that Rollup.deploy returns"
+          "the inbox %s is not a bridge; use the address that Rollup.deploy returns or 'deploy' prints"
               .formatted(name));
     }
     if (known.equals(Optional.of(terms))) {

@@ -49,7 +49,7 @@ public class EthereumFields implements Extension {
                 : Optional.of(MemberAddress.decode(Bytes.ofHex(text))));
       } catch (DecodeException | IllegalArgumentException e) {
         throw new IllegalArgumentException(
-            "member %s, 'ethereum' is '%s', not a value printed by keygen --member: %s"
+            "member %s, 'ethereum' is '%s', not a value printed by 'keygen --member': %s"
                 .formatted(addresses.size(), text, e.getMessage()),
             e);
       }

@@ -302,7 +302,7 @@ public final class ChangeFile {
                 text.length(),
                 text.length() == 64
                     ? "a digit is wrong, so copy the key again"
-                    : "expected the 64 hex digits that keygen prints"));
+                    : "expected the 64 hex digits that 'keygen --member' prints"));
   }
 
   private static List<?> list(JsonObject parent, String field) {

@@ -30,8 +30,8 @@ public record BridgeKind(
     return new BridgeKind(
         "StateBridge",
         OptionalLong.of(chainId),
-        "Rollup.deploy",
-        "Rollup.Builder.trustedEpoch(new Epoch(%d))");
+        "the command 'deploy', or one that Rollup.deploy returns",
+        "--l1-trusted-epoch %1$d, or Rollup.Builder.trustedEpoch(new Epoch(%1$d))");
   }
 
   /** Returns the contract's creation code with its arguments. */

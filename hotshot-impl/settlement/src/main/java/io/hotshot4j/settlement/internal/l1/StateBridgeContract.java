@@ -34,7 +34,7 @@ public final class StateBridgeContract extends MessageQueue {
           Kind.CONTRACT,
           ("the contract at %s is not a StateBridge that was created with this release's code for"
                   + " this L1, so its deployer may be able to take the funds; use the address that"
-                  + " Rollup.deploy returns")
+                  + " Rollup.deploy returns or 'deploy' prints")
               .formatted(address));
     }
   }

@@ -30,7 +30,7 @@ public final class GenesisCheck {
         ? Optional.of(
             ("this node cannot begin a new chain: it has version %d of the machine, but the genesis names"
                     + " none, so the initial state would be migrated from version 1. For a new chain, create"
-                    + " the genesis with Rollup.genesis(members, machine) or StateRules.third")
+                    + " the genesis with Rollup.genesis(members, machine) or StateRules.third (command: 'genesis')")
                 .formatted(machineVersion))
         : Optional.empty();
   }

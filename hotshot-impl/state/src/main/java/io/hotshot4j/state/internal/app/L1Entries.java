@@ -40,7 +40,7 @@ public final class L1Entries {
 
   private static final String NEEDS_SECOND_RULES =
       "following L1 needs the second state rules or later; create the genesis with StateRules.third,"
-          + " or call approveRules(3) on the members";
+          + " or call approveRules(3) on the members (command: 'approve rules 3')";
 
   private final LongSupplier nanoTime;
   private L1Source source = L1Source.NONE;
@@ -242,8 +242,12 @@ public final class L1Entries {
   }
 
   private String remedy(String index) {
-    return "a quorum of operators calls %sfailL1Message(%s), which refunds that message"
-        .formatted(hasThirdRules ? "" : "approveRules(3) and then ", index);
+    return ("a quorum of operators calls %sfailL1Message(%s), which refunds that message"
+            + " (command: %s'approve refund %2$s')")
+        .formatted(
+            hasThirdRules ? "" : "approveRules(3) and then ",
+            index,
+            hasThirdRules ? "" : "'approve rules 3', then ");
   }
 
   /** Notes that this node cannot put the next entry into a block. */

@@ -117,7 +117,7 @@ public final class Switches {
     long count = counts.merge(what, times, Long::sum);
     if (Long.highestOneBit(count) > count - times) {
       LOG.warn(
-          "state rules version 3 would refuse {} (at height {}, {} so far); switch with approveRules(3)",
+          "state rules version 3 would refuse {} (at height {}, {} so far); switch with approveRules(3) (command: 'approve rules 3')",
           what,
           height,
           count);

@@ -81,8 +81,8 @@ public final class Declarations {
     requireMember("fail a message");
     if (!node.application().regime().hasThirdRules()) {
       throw new IllegalStateException(
-          "failing a message needs state rules version 3; call approveRules(3) on the members, and"
-              + " wait until summary().rules() shows the switch");
+          "failing a message needs state rules version 3; call approveRules(3) on the members"
+              + " (command: 'approve rules 3'), and wait until summary().rules() or /v0/info shows the switch");
     }
     node.application().l1().consentToFail(index, members());
   }

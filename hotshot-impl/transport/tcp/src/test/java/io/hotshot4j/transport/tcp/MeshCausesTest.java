@@ -41,7 +41,7 @@ class MeshCausesTest {
       dialed.awaitProblem("dialed from 127.0.0.1: the two nodes have " + OTHER_GENESIS);
       assertEquals(1, mesh.failures().size(), mesh.failures().toString());
       for (MeshTransport each : List.of(mesh, wrong)) {
-        assertOptions(each, "--genesis", "--key", "--storage", "--peer-observers");
+        assertOptions(each, "--genesis", "--key", "--storage", "--home", "--peer-observers");
       }
     }
     Inbox.of(network.open(network.options(1).withPort(port)));

@@ -21,7 +21,7 @@ final class Failures {
   /** A peer gives its reason only as text, so this covers all refusals. */
   private static final String IF_REFUSED =
       " (compare --genesis and --key on both nodes: a node with the wrong genesis also needs an"
-          + " empty --storage, and a non-member needs --peer-observers on the other node)";
+          + " empty --storage or --home, and a non-member needs --peer-observers on the other node)";
 
   private Optional<String> inbound = Optional.empty();
   private long inboundNanos;
