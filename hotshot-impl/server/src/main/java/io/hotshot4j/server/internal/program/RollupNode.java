@@ -34,7 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +54,13 @@ final class RollupNode implements AutoCloseable {
     ApiSettings api = given.api.at(Optional.of(given.host), given.port);
     // The servers start last, but a wrong file or port must not use up a first start.
     Guards.open(api.access()).close();
+    List<Integer> ports =
+        Stream.of(given.port, given.operatorPort, given.mesh.get().port())
+            .filter(it -> it != 0)
+            .toList();
+    if (Set.copyOf(ports).size() < ports.size()) {
+      throw new ProgramException("--port, --operator-port and --peer-port need different ports");
+    }
     requireFree(given.host, given.port, "--host and --port");
     requireFree(LOOPBACK, given.operatorPort, "--operator-port");
     if (given.page != null && !Files.isDirectory(given.page)) {

@@ -114,6 +114,10 @@ final class RunArguments {
               + " have changed before the chain first followed the bridge. [default: none]")
   @Nullable Epoch trustedEpoch;
 
+  /** Changes nothing, but messages of the library advise it. */
+  @Option(names = "--existing-network", hidden = true)
+  boolean existingNetwork;
+
   @Mixin GasArguments gas = new GasArguments();
   @Mixin ApiArguments api = new ApiArguments();
   @Mixin MeshArguments mesh = new MeshArguments();
