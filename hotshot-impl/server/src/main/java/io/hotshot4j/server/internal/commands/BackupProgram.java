@@ -16,11 +16,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "sequencer backup",
     description =
-        "Writes the chain, and the files that cannot be rebuilt, to a checksummed file. The sequencer"
+        "Writes the chain, and the files that cannot be rebuilt, to a checksummed file. The node"
             + " may be running. The safety record is not included, so a restored member rejoins: it"
             + " asks the other members for their progress before it signs.")
 public final class BackupProgram extends ChainProgram {
-  @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a sequencer.")
+  @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a node.")
   private @Nullable Path directory;
 
   @Parameters(

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
             + " members, certificates, parent links, payloads and the snapshot. The node may be running."
             + " Exits with 0 if all is valid; otherwise prints the first error and exits with 1.")
 public class CheckProgram extends ChainProgram {
-  @Parameters(paramLabel = "DIR", description = "State directory of a sequencer.")
+  @Parameters(paramLabel = "DIR", description = "State directory of a node.")
   private @Nullable Path directory;
 
   public CheckProgram(Function<Path, ChainTools> tools) {

@@ -117,8 +117,9 @@ public final class KeyProgram extends Program {
 
   private void warn() {
     tell(
-        "keygen: the password begins or ends with white space, which is part of the password:"
-            + " remove it, or give the sequencer exactly the same password");
+        program().getCommandName()
+            + ": the password begins or ends with white space, which is part of the password:"
+            + " remove it, or give the node exactly the same password");
   }
 
   private Optional<char[]> password() {

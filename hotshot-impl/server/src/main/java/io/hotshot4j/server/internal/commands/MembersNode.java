@@ -58,7 +58,7 @@ public final class MembersNode {
   public MembersStatus status() {
     JsonNode body = send(request("members/status"));
     if (!Stream.of("genesis", "members", "node").allMatch(body::hasNonNull)) {
-      throw notASequencer();
+      throw wrongApi();
     }
     if (body.get("node") instanceof ObjectNode self && !self.has("up_to_date")) {
       // Release 3 presents its own state as the network's, however old it is.
@@ -157,7 +157,7 @@ public final class MembersNode {
           "the node at %s is not available: %s".formatted(this, message));
     }
     if (answer.status() == 404 && !body.path("code").asText().equals("unknown_epoch")) {
-      throw notASequencer();
+      throw wrongApi();
     }
     if (answer.status() != 200) {
       throw new ProgramException(
@@ -170,7 +170,7 @@ public final class MembersNode {
 
   private static String why(RpcException failure) {
     if (failure.kind() == RpcException.Kind.NOT_HTTP) {
-      return "the answer is not HTTP; --url needs the --port of a sequencer, not of the CDN server";
+      return "the answer is not HTTP; --url needs the port of a node's API, not of the CDN server or the mesh";
     }
     return failure.kind() == RpcException.Kind.UNREACHABLE
         ? "the connection failed"
@@ -188,10 +188,11 @@ public final class MembersNode {
     }
   }
 
-  private ProgramException notASequencer() {
+  private ProgramException wrongApi() {
     return new ProgramException(
         this
-            + " is not the HTTP API of a sequencer that can change members: check --url, or upgrade that node");
+            + " is not the HTTP API of a node that can change members: check --url, or upgrade"
+            + " that node. With a rollup's program, start the node with --operator-port, and use that port");
   }
 
   @Override

@@ -15,7 +15,9 @@ public final class NodeUrl {
       required = true,
       paramLabel = "URL",
       converter = Http.class,
-      description = "HTTP API of a node, such as http://localhost:50000. Required.")
+      description =
+          "HTTP API of a node, such as http://localhost:50000. If the node's program has"
+              + " --operator-port, use that port. Required.")
   private @Nullable URI url;
 
   public MembersNode node() {

@@ -59,7 +59,7 @@ public final class RestoreProgram extends ChainProgram {
       say("copy the key of " + whose + " to key.pem in that directory, or specify it with --key");
     }
     say(
-        "make sure that no other process uses that key, then start the sequencer "
+        "make sure that no other process uses that key, then start the node "
             + (restored[0].needsForce()
                 ? "as usual if the members have changed since the backup. Otherwise start it"
                     + " once with --force-rejoin, because the other members are not a quorum. Blocks"

@@ -46,8 +46,8 @@ final class StakerFiles {
       paramLabel = "URL",
       converter = NodeUrl.Http.class,
       description =
-          "API of a sequencer or EVM node that you trust, for the members of epochs after the"
-              + " first.")
+          "HTTP API of a node that you trust, for the members of epochs after the first."
+              + " If the node's program has --operator-port, use that port.")
   private List<URI> nodes = new ArrayList<>();
 
   StakeTable.Builder addTo(StakeTable.Builder table) {

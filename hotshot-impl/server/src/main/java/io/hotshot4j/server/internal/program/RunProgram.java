@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.CommandSpec;
             + " An option overrides its environment variable.")
 final class RunProgram extends Program {
   /** Shared options whose help for a sequencer would be wrong here. */
-  private static final Map<String, String> DESCRIPTIONS =
+  static final Map<String, String> DESCRIPTIONS =
       Map.of(
           "--peers",
               "Mesh addresses of other nodes; the list may include this one. The remaining addresses"

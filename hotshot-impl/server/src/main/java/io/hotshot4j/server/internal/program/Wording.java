@@ -3,7 +3,6 @@ package io.hotshot4j.server.internal.program;
 import io.hotshot4j.server.internal.cli.HelpText;
 import io.hotshot4j.server.internal.cli.Program;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -11,12 +10,13 @@ import picocli.CommandLine;
 
 /**
  * Commands are written with the names of the sequencer and its variables, which scripts depend on.
- * This gives them those of a rollup's program.
+ * This gives them those of a rollup's program. It replaces only these names: write all other text
+ * so that it is right for every program.
  */
 record Wording(String name) {
   static final String PREFIX = "ROLLUP_";
 
-  private static final Map<String, String> PREFIXES =
+  static final Map<String, String> PREFIXES =
       Map.of(
           "ESPRESSO_SEQUENCER_",
           PREFIX,
@@ -25,17 +25,14 @@ record Wording(String name) {
           "ESPRESSO_STAKE_",
           PREFIX + "STAKE_");
 
-  private static final Map<String, String> DESCRIPTIONS =
-      Map.of(
-          "--node",
-          "Operators' port of a node that you trust, for the members of epochs after the first.");
+  /** The released programs, and what follows the name of a rollup's program in their place. */
+  static final Map<String, String> PROGRAMS =
+      Map.of("sequencer", "", "keygen", " keys", "stake", " stakes");
 
-  private static final Map<String, String> PHRASES =
-      Map.of(
-          "HTTP API of a node,", "URL of a node's --operator-port,",
-          "the HTTP API of a sequencer that can change members: check --url, or upgrade that node",
-              "the operators' port of a node: start the node with --operator-port, and use that in --url",
-          "--port of a sequencer, not of the CDN server", "--operator-port of a node");
+  private static final Pattern FIRST_WORD = Pattern.compile("^[a-z]+(?= |$)");
+
+  /** Text names a command in quotes, with a subcommand or an option. */
+  private static final Pattern QUOTED_COMMAND = Pattern.compile("(?<=')[a-z]+(?= [a-z-])");
 
   /** Returns the environment under the names that the commands read, without a sequencer's own. */
   static Map<String, String> forSharedCommands(Map<String, String> environment) {
@@ -55,30 +52,25 @@ record Wording(String name) {
   /** Rewrites the name, help and messages of a command. */
   CommandLine adapt(CommandLine command) {
     command.<Program>getCommand().reword(this::message);
-    return new HelpText(line -> command("^", message(line)), DESCRIPTIONS, Set.of()).adapt(command);
+    return new HelpText(line -> rename(FIRST_WORD, message(line)), Map.of(), Set.of())
+        .adapt(command);
   }
 
   private String message(String text) {
-    String result = text;
-    for (Map<String, String> table : List.of(PHRASES, PREFIXES)) {
-      for (Map.Entry<String, String> entry : table.entrySet()) {
-        result = result.replace(entry.getKey(), entry.getValue());
-      }
+    String result = rename(QUOTED_COMMAND, text);
+    for (Map.Entry<String, String> prefix : PREFIXES.entrySet()) {
+      result = result.replace(" " + prefix.getKey(), " " + prefix.getValue());
     }
-    return command("(?<=')", result.replaceAll("\\b(a|[Tt]he) sequencer(?=[ .])", "$1 node"))
-        .replaceFirst("^keygen:", name + " keys:");
+    return result;
   }
 
-  /** Replaces the names of programs that follow a pattern. */
-  private String command(String before, String text) {
-    return Pattern.compile(before + "(sequencer|keygen|stake)(?= |$)")
+  private String rename(Pattern words, String text) {
+    return words
         .matcher(text)
         .replaceAll(
-            found ->
-                switch (found.group(1)) {
-                  case "keygen" -> name + " keys";
-                  case "stake" -> name + " stakes";
-                  default -> name;
-                });
+            word ->
+                PROGRAMS.containsKey(word.group())
+                    ? name + PROGRAMS.get(word.group())
+                    : word.group());
   }
 }

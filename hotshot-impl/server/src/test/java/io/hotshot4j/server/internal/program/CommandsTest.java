@@ -15,6 +15,9 @@ import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.server.RollupProgram;
+import io.hotshot4j.server.internal.commands.KeyProgram;
+import io.hotshot4j.server.internal.commands.MembersProgram;
+import io.hotshot4j.server.internal.commands.StakesProgram;
 import io.hotshot4j.server.internal.members.GenesisFile;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -35,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,6 +48,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
@@ -107,6 +112,49 @@ class CommandsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "the+sequencer+files",
+        "a+sequencer.old",
+        "ESPRESSO_STAKE_PAYER",
+        "stake",
+        "stake+1",
+        "sequencer+2"
+      })
+  void theUsersOwnTextIsNotReworded(String text) {
+    refused(1, text.replace('+', ' '), "check ~/" + text);
+    refused(2, "'" + text.replace('+', ' ') + "'", "dev --port " + text);
+  }
+
+  @Test
+  void messagesOfTheLibraryNameTheProgramsCommands() throws IOException {
+    Files.writeString(directory.resolve("b.json"), "{\"key\": \"zz\", \"stake\": 1}");
+    refused(1, "that 'bank keys --member' prints", "genesis ~/b.json --out ~/other.json");
+    environment.put("ROLLUP_KEY_PASSWORD", SECRET + " ");
+    String warning = run("keys ~/key.pem").err();
+    assertTrue(warning.startsWith("bank keys: the password"), warning);
+  }
+
+  @Test
+  void everyReplacementStillHasItsOriginal() {
+    StringWriter help = new StringWriter();
+    UnaryOperator<CommandLine> capture = it -> it.setOut(new PrintWriter(help));
+    capture.apply(KeyProgram.commandLine(Map.of())).execute("--help");
+    MembersProgram.run(List.of("approve", "--help"), Map.of(), capture);
+    StakesProgram.run(List.of("register", "--help"), Map.of(), capture);
+    for (String program : Wording.PROGRAMS.keySet()) {
+      assertTrue(help.toString().contains("Usage: " + program + " "), program);
+    }
+    for (String prefix : Wording.PREFIXES.keySet()) {
+      assertTrue(help.toString().contains(" " + prefix), prefix);
+    }
+    CommandLine run = RunProgram.commandLine(BANK, Map.of());
+    for (String option : RunProgram.DESCRIPTIONS.keySet()) {
+      assertTrue(run.getCommandSpec().optionsMap().containsKey(option), option);
+    }
+  }
+
   @Test
   void aGenesisIsNeverOverwritten() throws IOException {
     String hash = setUp("a");
@@ -126,6 +174,9 @@ class CommandsTest {
         "2 | missing --home (or ROLLUP_HOME) | run",
         "1 | create one with 'bank keys --member' | run --home ~/b",
         "1 | needs --genesis | run --home ~/a",
+        "1 | needs --genesis | run --home ~/a --existing-network",
+        "1 | need different ports | run --home ~/a --genesis ~/genesis.json --operator-port PORT",
+        "1 | need different ports | run --home ~/a --genesis ~/genesis.json --peer-port PORT",
         "2 | use only one | run --home ~/a --genesis ~/genesis.json --first-start --rejoin",
         "2 | needs --tls-certificate | run --home ~/a --tls-key ~/a.json",
         "1 | is not a directory | run --home ~/a --page ~/none",
@@ -138,7 +189,10 @@ class CommandsTest {
   void badInputGetsOneLineAndStartsNothing(int status, String message, String command)
       throws IOException {
     setUp("a");
-    refused(status, message, command.replace("SECRET", SECRET).replace("URL", url(port)));
+    refused(
+        status,
+        message,
+        command.replace("SECRET", SECRET).replace("URL", url(port)).replace("PORT", "" + port));
     assertFalse(NodeHome.of(directory.resolve("a")).hasRun());
     assertFalse(Files.exists(directory.resolve("b")));
   }
@@ -191,6 +245,8 @@ class CommandsTest {
           ChangeFile.readEntry(directory.resolve("a?b.json")).address().orElseThrow(),
           seat.field("address").bytes());
       assertEquals(1, seat.field("stake").integer());
+      Json l1 = http.getJson(URI.create(url(operator)), "/v0/status/l1", Eventually.LIMIT);
+      assertEquals(0, l1.field("undelivered").integer());
       assertTrue(Files.exists(directory.resolve("a?b/machine-state.db")));
     }
   }
@@ -275,7 +331,9 @@ class CommandsTest {
   }
 
   private List<String> words(String command) {
-    return Stream.of(command.split(" ")).map(it -> it.replace("~", "" + directory)).toList();
+    return Stream.of(command.split(" "))
+        .map(it -> it.replace('+', ' ').replace("~", "" + directory))
+        .toList();
   }
 
   /** Commands set the log level of the whole JVM. */
