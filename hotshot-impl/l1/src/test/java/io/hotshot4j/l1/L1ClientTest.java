@@ -222,6 +222,14 @@ class L1ClientTest {
   }
 
   @Test
+  void oneFalseHeadFailsNoReadOfAWallet() throws IOException {
+    Sender.wallet(one, Payer.of("11".repeat(32)));
+    first.lag = () -> first.requests == 1 ? -1_000_000 : 0;
+    long block = read(one);
+    assertEquals(first.head(), block);
+  }
+
+  @Test
   void oneFalseChainIdKeepsNoProviderOut() throws IOException {
     first.next.add(
         body -> {

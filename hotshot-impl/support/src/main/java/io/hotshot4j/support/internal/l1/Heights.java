@@ -60,12 +60,26 @@ final class Heights {
       }
       List<@Nullable Object> parameters = new ArrayList<>(Arrays.asList(given));
       int latest = parameters.indexOf("latest");
-      if (latest >= 0 && ((isMonotonic && method.equals("eth_call")) || followsReceipt())) {
+      boolean isAtHead =
+          latest >= 0 && ((isMonotonic && method.equals("eth_call")) || followsReceipt());
+      if (isAtHead) {
         parameters.set(latest, Json.quantity(head(provider, retryTime)));
       }
       int attempts = attemptsIfEmpty(method, parameters, latest >= 0);
       Backoff pauses = Endpoint.pauses();
-      Json answer = provider.call(retryTime, method, parameters.toArray());
+      Json answer;
+      try {
+        answer = provider.call(retryTime, method, parameters.toArray());
+      } catch (RpcException e) {
+        if (!isAtHead
+            || retryTime.equals(L1Client.BRIEF_RETRIES)
+            || Failure.of(method, e) != Failure.LAGGING) {
+          throw e;
+        }
+        // The head was false, or has been reorganized away.
+        parameters.set(latest, Json.quantity(head(provider, retryTime)));
+        answer = provider.call(retryTime, method, parameters.toArray());
+      }
       while (--attempts > 0 && (answer.isNull() || "0x".equals(answer.plain()))) {
         provider.backOff(pauses);
         // A missing contract may be newer than the head that this client knows.
