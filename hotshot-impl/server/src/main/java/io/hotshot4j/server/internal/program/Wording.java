@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
@@ -51,9 +52,17 @@ record Wording(String name) {
 
   /** Rewrites the name, help and messages of a command. */
   CommandLine adapt(CommandLine command) {
-    command.<Program>getCommand().reword(this::message);
+    command.<Program>getCommand().reword(text -> quotesUser(command, text) ? text : message(text));
     return new HelpText(line -> rename(FIRST_WORD, message(line)), Map.of(), Set.of())
         .adapt(command);
+  }
+
+  /** Returns whether a message repeats an argument that would be mistaken for a name. */
+  private boolean quotesUser(CommandLine command, String text) {
+    return Stream.ofNullable(command.getParseResult())
+        .flatMap(it -> it.originalArgs().stream())
+        .map(argument -> "'" + argument.replaceFirst("^--[^=]*=", "") + "'")
+        .anyMatch(quoted -> text.contains(quoted) && !message(quoted).equals(quoted));
   }
 
   private String message(String text) {

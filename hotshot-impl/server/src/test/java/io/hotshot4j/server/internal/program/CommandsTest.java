@@ -120,6 +120,7 @@ class CommandsTest {
         "ESPRESSO_STAKE_PAYER",
         "stake",
         "stake+1",
+        "stake+foo",
         "sequencer+2"
       })
   void theUsersOwnTextIsNotReworded(String text) {
