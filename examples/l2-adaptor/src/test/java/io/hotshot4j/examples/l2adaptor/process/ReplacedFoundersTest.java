@@ -126,8 +126,17 @@ class ReplacedFoundersTest {
     load.close();
     long accepted = sent.get();
     await("every transfer is executed", late, () -> executed() >= accepted);
-    JsonNode report = late.api.required("/v0/status/l1").path("stake_table");
-    assertEquals("[\"0x" + absent.key.publicKey() + "\"]", report.path("not_ready").toString());
+    // Each epoch begins with no key known to be ready.
+    String missing = "[\"0x" + absent.key.publicKey() + "\"]";
+    await(
+        "only the absent key is not ready",
+        late,
+        () ->
+            late.api
+                .required("/v0/status/l1")
+                .at("/stake_table/not_ready")
+                .toString()
+                .equals(missing));
 
     claim(absent, late);
     step(accepted + " transfers executed, stakes claimed");
