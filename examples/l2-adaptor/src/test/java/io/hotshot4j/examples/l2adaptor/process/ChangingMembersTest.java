@@ -141,6 +141,16 @@ class ChangingMembersTest {
         leaver.close();
       }
     }
+    // Leavers wait only for a quorum, so one member may still be in the earlier epoch.
+    long epoch = current.epoch().next().value();
+    for (int index : to) {
+      SequencerGateway successor = hotshot.node(index).gateway();
+      Eventually.retryUntil(
+          "node " + index + " is in epoch " + epoch,
+          () ->
+              successor.epochStatus().orElseThrow().membership().epoch().value() == epoch
+                  && successor.membersStatus().orElseThrow().epoch() == epoch);
+    }
   }
 
   private static Adaptor adaptor(

@@ -141,7 +141,8 @@ class SameStateTest {
           "both have the same block " + last, () -> first.block(last).equals(second.block(last)));
       assertTrue(last > LONG_CHAIN, last + " blocks only");
       assertTrue(faulty.faults() >= 10, faulty.faults() + " faults only");
-      assertEquals("", feed.problem());
+      // The head moves with each block, but the feed's height only after a whole range.
+      Eventually.until("the feed has caught up", () -> feed.problem().isEmpty(), feed::problem);
 
       first.restart();
       Eventually.retryUntil("the restart is noticed", () -> feed.stage().isEmpty());
