@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.BlockHeight;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SnapshotNetworkTest {
   private static final int OBSERVER = 4;
   private static final int HEIGHT = 190;
+  private static final int STEP = 50;
 
   @TempDir Path directory;
   private final Map<Integer, Tally> tallies = new TreeMap<>();
@@ -56,8 +58,15 @@ class SnapshotNetworkTest {
     return java.util.Objects.requireNonNull(tallies.get(index));
   }
 
-  /** Submits until the node is at a height. */
+  /** Submits until the node is at a height. Each step has its own deadline, for slow machines. */
   private void driveTo(TestNetwork network, int index, long height) {
+    for (long step = tally(index).height + STEP; step < height; step += STEP) {
+      submitUntil(network, index, step);
+    }
+    submitUntil(network, index, height);
+  }
+
+  private void submitUntil(TestNetwork network, int index, long height) {
     int[] submitted = {0};
     long[] before = {-1};
     Await.until(
@@ -99,7 +108,10 @@ class SnapshotNetworkTest {
       driveTo(network, 0, HEIGHT);
       assertTrue(network.node(0).decided(new BlockHeight(1)).isEmpty(), "it has forgotten");
 
-      start(network, OBSERVER, newTally());
+      // Empty blocks may reach the next snapshot, after which it would prune what is compared.
+      NodeOptions pruning = network.options;
+      start(network.with(pruning.withRetainedBlocks(10_000)), OBSERVER, newTally());
+      network.with(pruning);
       long anchor = tally(OBSERVER).restoredAt;
       assertTrue(anchor >= 100, "it began at " + anchor);
       driveTo(network, OBSERVER, HEIGHT + 5);

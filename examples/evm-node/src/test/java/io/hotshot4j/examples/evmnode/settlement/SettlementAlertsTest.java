@@ -2,7 +2,6 @@ package io.hotshot4j.examples.evmnode.settlement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -82,7 +81,11 @@ class SettlementAlertsTest {
           "HotShotSettlementStale");
       JsonNode status = node.get("/v0/status/l1");
       assertEquals("1", status.at("/payer/balance_wei").textValue());
-      assertTrue(status.findValuesAsText("cause").contains("writer_failing"), status::toString);
+      // The status names a failure only after 5 s, and the accelerated alert needs less.
+      Eventually.until(
+          "the status names the writer",
+          () -> node.get("/v0/status/l1").findValuesAsText("cause").contains("writer_failing"),
+          () -> node.ask("/v0/status/l1"));
 
       // Only these reads fail, so that the chain's position moves and the table must be read again.
       provider.set(
