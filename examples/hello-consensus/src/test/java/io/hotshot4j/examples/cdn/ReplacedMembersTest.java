@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
@@ -54,7 +55,7 @@ class ReplacedMembersTest {
   private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
   private final Set<String> decided = ConcurrentHashMap.newKeySet();
   private final ExecutorService starter = Executors.newCachedThreadPool();
-  private CdnServer server = startServer(0);
+  private CdnServer server = startServer(FreePorts.next());
 
   ReplacedMembersTest() throws IOException {}
 

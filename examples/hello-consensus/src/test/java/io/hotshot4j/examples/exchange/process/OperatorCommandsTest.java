@@ -186,7 +186,9 @@ class OperatorCommandsTest {
     operators.awaitReady(4);
   }
 
-  private void restoreNode2() throws IOException {
+  private void restoreNode2() throws IOException, InterruptedException {
+    // The others can begin epoch 2 without this node. A linearizable read waits for it.
+    wallets.get(2).prove(Bytes.ofUtf8("fees"));
     Path backup = operators.file("backup");
     String saved = operators.command("backup --with-key", operators.home(2), backup);
     assertFalse(saved.contains("omits"), saved);

@@ -358,7 +358,9 @@ class RollupApiTest {
       throws IOException {
     var node = Notes.node(Backend.memory(), retained);
     try (node;
-        RollupApi served = Notes.api(node).start(Notes.settings(Access.OPEN))) {
+        RollupApi served = Notes.api(node).start(Notes.settings(Access.OPEN));
+        RollupApi silent =
+            Notes.api(node).heartbeat(Duration.ofHours(1)).start(Notes.settings(Access.OPEN))) {
       Visitor client = new Visitor(served.port());
       Eventually.retryUntil(
           "pruning",
@@ -368,7 +370,8 @@ class RollupApiTest {
               return !stream.readLine().contains("200");
             }
           });
-      assertError(status, code, client.get("/v0/events?from=1"));
+      // A heartbeat before the first page would begin the stream with status 200.
+      assertError(status, code, new Visitor(silent.port()).get("/v0/events?from=1"));
       Request late = node.prepare(Transaction.ofUtf8("late 0"));
       try (var stream = client.events("?from=1000000", "")) {
         next(stream, "id: ");
