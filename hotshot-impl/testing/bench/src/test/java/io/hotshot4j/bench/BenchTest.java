@@ -95,6 +95,7 @@ class BenchTest {
   @Test
   @Tag("slow")
   void measuresDurableProcessesOverTheCdnAtAGivenRate() {
+    // After a slow start, the window also counts all transactions of the warm-up.
     Outcome outcome =
         run(
             "--processes",
@@ -103,7 +104,7 @@ class BenchTest {
             "--warmup",
             "2",
             "--seconds",
-            "2",
+            "3",
             "--rate",
             "40",
             "--payload",

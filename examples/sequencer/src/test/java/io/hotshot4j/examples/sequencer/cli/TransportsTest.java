@@ -97,7 +97,8 @@ class TransportsTest {
     second.close();
     Eventually.until(
         "unreachable", () -> pathMetrics(first).equals(List.of(line.formatted("none"))));
-    assertEquals(503, get(first, "/readyz").status());
+    // The metric learns of a lost peer before the engine does.
+    Eventually.until("it is not ready", () -> get(first, "/readyz").status() == 503);
     assertTrue(lacks(first, "[1]"));
     assertTrue(first.gateway().readiness().detail().contains("waiting for the CDN server"));
     first.close();

@@ -20,12 +20,11 @@ import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.query.store.SequencerApplication;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.storage.FileStorage;
+import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import io.hotshot4j.transport.memory.MemoryNetwork;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -76,10 +75,7 @@ class LeavingSequencerTest {
       leaveRecord(directory);
     }
     FullOnce disk = new FullOnce(() -> {});
-    int port;
-    try (ServerSocket nobody = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = nobody.getLocalPort();
-    }
+    int port = FreePorts.next();
     try (Sequencer sequencer =
         Sequencer.start(settings(path, port, true, Retention.ALL), directory -> disk)) {
       assertTrue(disk.roomy.await(60, TimeUnit.SECONDS));

@@ -51,14 +51,16 @@ class AwayMemberTest {
       network.awaitHeight(1, 2); // The other three may have begun without it.
       network.sequencer(AWAY).kill();
       long left = network.api(1).height().orElse(0);
-      for (long height = left; height < HEIGHT; height += 50) {
+      // The others may have decided many empty blocks while the slowest member started.
+      long target = Math.max(HEIGHT, left + 1_200);
+      for (long height = left; height < target; height += 50) {
         network.awaitHeight(1, height);
       }
       assertEquals(404, status(network, 1, left + 10));
 
       int before = network.sequencer(AWAY).log().length();
       network.start(AWAY, "--retain=1000");
-      network.awaitHeight(AWAY, HEIGHT);
+      network.awaitHeight(AWAY, target);
       network.awaitReady(AWAY);
       String log = network.sequencer(AWAY).log().substring(before);
       assertTrue(log.contains("continuing from the snapshot at height"), log);
