@@ -1,6 +1,8 @@
 package io.hotshot4j.runtimesim.linear;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Transaction;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,10 +57,14 @@ class OverloadTest extends TimedNetwork {
     assertEquals(Map.of("done", 10 * CAPACITY), answers, "a burst, seed " + SEED);
   }
 
-  @Test
-  void theCallsOfABurstThatCannotRunInTimeAreBusy() {
-    start(1, 2);
-    var calls = IntStream.range(0, 45 * CAPACITY).mapToObj(i -> call(0, CALL)).toList();
+  @ParameterizedTest
+  @CsvSource({"0, false", "0, true", "4, false", "4, true"})
+  void theCallsOfABurstThatCannotRunInTimeAreBusy(int entry, boolean isSignedByCaller) {
+    startWith(entry);
+    var calls =
+        IntStream.range(0, 55 * CAPACITY)
+            .mapToObj(i -> isSignedByCaller ? callAsWallet(entry, CALL) : call(entry, CALL))
+            .toList();
     pass(45_000);
     for (var each : calls) {
       String answer =
@@ -67,7 +74,45 @@ class OverloadTest extends TimedNetwork {
       answers.merge(answer, 1, Integer::sum);
     }
     assertEquals(
-        Set.of("done", "BUSY, in doubt: false"), answers.keySet(), "seed " + SEED + ": " + answers);
+        Set.of("done", "BUSY, in doubt: " + isSignedByCaller),
+        answers.keySet(),
+        "seed " + SEED + ": " + answers);
+    // The rest of an observer's batch needs a round trip after each block.
+    double share = entry == 4 && !isSignedByCaller ? 0.5 : 0.8;
+    assertTrue(
+        answers.getOrDefault("done", 0) > share * 25 * CAPACITY, "seed " + SEED + ": " + answers);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "0, true", "4, false", "4, true"})
+  void aCallThatUrgentOnesKeepOutOfAllBlocksIsBusy(int entry, boolean isSignedByCaller) {
+    hasPriorities = true;
+    startWith(entry);
+    floodWithUrgentCalls(5);
+    var waiting = isSignedByCaller ? callAsWallet(entry, CALL) : call(entry, CALL);
+    floodWithUrgentCalls(42);
+    var failure = assertThrows(CompletionException.class, () -> waiting.getNow(null)).getCause();
+    assertEquals(
+        RequestException.Reason.BUSY,
+        assertInstanceOf(RequestException.class, failure).reason(),
+        "seed " + SEED);
+  }
+
+  private void floodWithUrgentCalls(int seconds) {
+    for (int i = 0; i < seconds * 2 * CAPACITY; i++) {
+      wallet = newWallet(6 + (int) sequence);
+      var unused = callAsWallet(i % 4, CALL + " urgent");
+      pass(500 / CAPACITY);
+    }
+  }
+
+  /** Node 4 is an observer. */
+  private void startWith(int entry) {
+    if (entry == keys.size()) {
+      keys.add(wallet.publicKey());
+      wallet = newWallet(5);
+    }
+    start(1, 2);
   }
 
   @Test

@@ -36,10 +36,11 @@ abstract class TimedNetwork {
   final FakeCrypto crypto = new FakeCrypto();
   final List<TimedNode> nodes = new ArrayList<>();
   final List<PublicKey> keys =
-      IntStream.range(0, 4).mapToObj(i -> crypto.createKey(i, dice)).toList();
+      new ArrayList<>(IntStream.range(0, 4).mapToObj(i -> crypto.createKey(i, dice)).toList());
   Genesis genesis = Genesis.of(Committee.ofEqualStake(keys));
   Signer wallet = newWallet(4);
   long sequence;
+  boolean hasPriorities;
 
   Signer newWallet(int index) {
     return new FakeSigner(crypto, crypto.createKey(index, dice));
@@ -52,7 +53,8 @@ abstract class TimedNetwork {
         new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
     for (PublicKey key : keys) {
       CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);
-      nodes.add(new TimedNode(universe, dice.split(), net, nodes.size(), genesis, suite));
+      nodes.add(
+          new TimedNode(universe, dice.split(), net, nodes.size(), genesis, suite, hasPriorities));
     }
     pass(3_000);
   }

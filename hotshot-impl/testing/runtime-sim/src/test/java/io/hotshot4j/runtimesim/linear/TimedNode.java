@@ -11,6 +11,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.disk.Platter;
@@ -25,9 +26,11 @@ import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.FrontendContext;
+import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.machine.WorkLimits;
 import java.lang.reflect.InvocationHandler;
@@ -62,7 +65,13 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
   boolean isVoting = true;
 
   TimedNode(
-      Universe universe, Dice dice, SimNet net, int index, Genesis genesis, CryptoSuite crypto) {
+      Universe universe,
+      Dice dice,
+      SimNet net,
+      int index,
+      Genesis genesis,
+      CryptoSuite crypto,
+      boolean hasPriorities) {
     this.index = index;
     this.time = universe.time;
     process =
@@ -74,7 +83,14 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
             new NodeClock(universe, dice.split()),
             new Platter(),
             () -> {});
-    real = new StateApplication<>(this, Backend.memory(), genesis, crypto, 1 << 20, this::nanoTime);
+    real =
+        new StateApplication<>(
+            hasPriorities ? new Prioritizing() : this,
+            Backend.memory(),
+            genesis,
+            crypto,
+            1 << 20,
+            this::nanoTime);
     Class<?>[] kinds = {StreamingSnapshotApplication.class};
     var application = (Application) Proxy.newProxyInstance(kinds[0].getClassLoader(), kinds, this);
     var scheduler =
@@ -99,6 +115,19 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
                       Duration.ofSeconds(30),
                       options.pool()));
         });
+  }
+
+  /** Ranks a call that ends with "urgent" above the others. */
+  private final class Prioritizing implements StateMachine<Long> {
+    @Override
+    public Admission check(StateView state, Transaction call, PublicKey client) {
+      return Admission.accept(call.utf8().endsWith("urgent") ? 1 : 0);
+    }
+
+    @Override
+    public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
+      return TimedNode.this.execute(state, call, block);
+    }
   }
 
   private long nanoTime() {

@@ -54,6 +54,9 @@ public final class Admissions implements Screening {
   /** The height below which blocks are taken to be full. */
   private volatile long fullBelow;
 
+  /** The height below which this node goes by its own last draft. */
+  private long leadsBelow;
+
   private volatile Recipients recipients = Recipients.WITHOUT_L1;
 
   /** The admission state of a request. {@link Signatures} caches one for each valid signature. */
@@ -136,10 +139,18 @@ public final class Admissions implements Screening {
 
   /** Notes that this node has chosen the calls of a block. */
   void onDrafted(BlockHeight height, boolean isFull) {
-    fullBelow = isFull ? height.value() + FULL_BLOCKS : 0;
+    leadsBelow = height.value() + FULL_BLOCKS;
+    fullBelow = isFull ? leadsBelow : 0;
   }
 
-  /** Returns whether this node's last draft was full, and is recent. Only a leader can tell. */
+  /** Notes another leader's block with calls, which counts only for a node that does not lead. */
+  void onExecuted(BlockHeight height, boolean seemsFull) {
+    if (height.value() >= leadsBelow) {
+      fullBelow = seemsFull ? height.value() + FULL_BLOCKS : 0;
+    }
+  }
+
+  /** Returns whether the last block that counts was full, and is recent. */
   public boolean areBlocksFull(BlockHeight applied) {
     return applied.value() < fullBelow;
   }

@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.app;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
@@ -113,6 +114,29 @@ final class BlockAssembler<R> {
     return new Draft<>(payload, Bytes.wrap(job.skipped.toByteArray()), layer);
   }
 
+  /**
+   * Estimates whether another leader had to leave calls out, from the time that its calls took
+   * here.
+   */
+  void onExecuted(Slot slot, BlockRun<R> run, List<Envelope> requests, long nanos) {
+    if (requests.stream().anyMatch(request -> !request.calls().isEmpty())) {
+      Genesis limits = slot.epoch().genesis();
+      admissions.onExecuted(
+          slot.height(),
+          nanos > BUILD_NANOS / 2
+              || run.isOverLimit()
+              || !run.hasRoomFor(requests.get(requests.size() - 1))
+              || isLarge(requests, limits.maxTransactions(), limits.maxBlockBytes()));
+    }
+  }
+
+  /** The engine offers only what fits, so a block of half the size may lack space for more. */
+  private static boolean isLarge(List<Envelope> requests, int maxTransactions, int maxBytes) {
+    return requests.size() >= Math.min(maxTransactions - 1, Quarantine.MAX_REQUESTS)
+        || requests.stream().mapToLong(it -> Payload.encodedLength(it.encoded())).sum()
+            > maxBytes / 2;
+  }
+
   /** Returns the requests in order of preference, which also holds within each group. */
   private List<Envelope> inOrder(List<Transaction> pending) throws DecodeException {
     List<Envelope> requests = new ArrayList<>(pending.size());
@@ -138,7 +162,7 @@ final class BlockAssembler<R> {
     int transactionsLeft;
 
     long bytesLeft;
-    long takenBytes;
+
     int weightLeft = MAX_WEIGHT;
     boolean hasCalled;
     boolean hasLackedRoom;
@@ -211,13 +235,11 @@ final class BlockAssembler<R> {
       return !skipped.isEmpty() || run.isOverLimit() || isTimeUp(nanoTime.getAsLong());
     }
 
-    /** The engine offers only what fits, so a block of half the size may lack space for more. */
     boolean isAtLimit(BuildContext context) {
       return hasLackedRoom
           || isTimeUp(nanoTime.getAsLong())
           || run.isOverLimit()
-          || taken.size() >= Math.min(context.maxTransactions() - 1, Quarantine.MAX_REQUESTS)
-          || takenBytes > context.maxPayloadBytes() / 2;
+          || isLarge(taken, context.maxTransactions(), context.maxPayloadBytes());
     }
 
     private boolean isTimeUp(long now) {
@@ -234,7 +256,7 @@ final class BlockAssembler<R> {
         transactionsLeft--;
         weightLeft -= EthereumForm.weight(request.encoded());
         bytesLeft -= Payload.encodedLength(request.encoded());
-        takenBytes += Payload.encodedLength(request.encoded());
+
       } else {
         skipped.clear();
         admissions.onPostponed(request);

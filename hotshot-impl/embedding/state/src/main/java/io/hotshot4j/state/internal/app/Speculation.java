@@ -54,6 +54,7 @@ final class Speculation<R> {
   private final Signatures signatures;
   private final BlockAssembler<R> assembler;
   private final KeyChanges changes;
+  private final LongSupplier nanoTime;
   private final Map<Hash, Layer<R>> byLeaf = new HashMap<>();
 
   /** This node's latest draft, which comes back as a proposal. */
@@ -75,6 +76,7 @@ final class Speculation<R> {
     this.l1 = l1;
     this.switches = switches;
     this.changes = admissions.changes();
+    this.nanoTime = nanoTime;
     this.assembler = new BlockAssembler<>(signatures, admissions, quarantine, l1, nanoTime);
   }
 
@@ -226,6 +228,7 @@ final class Speculation<R> {
     if (invalid.isPresent()) {
       throw new DecodeException(invalid.get());
     }
+    long startNanos = nanoTime.getAsLong();
     for (int i = 0; i < requests.size(); i++) {
       Envelope request = requests.get(i);
       IntPredicate skips = i == requests.size() - 1 ? skippedOfLast::get : call -> false;
@@ -237,6 +240,7 @@ final class Speculation<R> {
         throw new DecodeException(why);
       }
     }
+    assembler.onExecuted(slot, run, requests, nanoTime.getAsLong() - startNanos);
     return run.finish();
   }
 

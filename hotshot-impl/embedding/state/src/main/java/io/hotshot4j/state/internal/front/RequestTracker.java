@@ -48,6 +48,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   /** After this time without a block, a barrier makes the leaders try the waiting calls again. */
   private static final long IDLE_NANOS = 1_000_000_000L;
 
+  /** A caller gets BUSY for its own request while it has this much time to try another node. */
+  private static final long RETRY_NANOS = 5_000_000_000L;
+
   private static final long RESUBMIT_MILLIS = 50;
 
   private final FrontendContext<R> node;
@@ -408,7 +411,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
       boolean isLookedUp = !pending.isShared() || pending.request() != null;
       if (isLookedUp && seen.header().timestampMillis() >= pending.expiry()) {
         expire(pending);
-      } else if (checker.isCrowdedOut(pending)) {
+      } else if (checker.isCrowdedOut(pending) || shouldTryElsewhere(pending, now)) {
         fail(pending, QueueDelay.busy(pending.isShared()));
       } else if (now - pending.dueNanos() >= GRACE_NANOS) {
         String why = obstacle(pending).orElseGet(() -> node.engine().readiness().detail());
@@ -418,12 +421,20 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
         demote(pending, pending.request(), now);
       }
     }
+
     checker.recheck(open, seen.height());
     remind(now);
     if (!open.isEmpty()) {
       // A request may wait for block time, which stands still on an idle network.
       node.engine().requestBlock();
     }
+  }
+
+  private boolean shouldTryElsewhere(PendingRequest<R> pending, long now) {
+    return pending.isShared()
+        && pending.dueNanos() - now <= RETRY_NANOS
+        && admitted.isCrowdedOut(pending)
+        && quarantined(pending).isEmpty();
   }
 
   /** An observer never tries a request itself, so it goes by the time. */

@@ -411,8 +411,8 @@ class AdmissionTest {
     assertFalse(own.isDone(), "a leader may still run it");
     leadOthersCalls(12, 250);
     requireFailed(own, Reason.BUSY, false, "overloaded");
-    requireFailed(expiring, Reason.EXPIRED, false, "overloaded");
-    requireFailed(lasting, Reason.UNAVAILABLE, true, "overloaded");
+    requireFailed(expiring, Reason.BUSY, true, "overloaded");
+    requireFailed(lasting, Reason.BUSY, true, "overloaded");
   }
 
   @Test
