@@ -6,8 +6,10 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.node.internal.ProviderWait;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -40,7 +42,8 @@ public interface NodeExtension {
       @Override
       public void attach(NodeRun run, HotShotNode engine) {
         try {
-          run.own(follower.start(engine, run.crypto()));
+          Duration wait = ProviderWait.limit(run, Duration.ofSeconds(10));
+          run.own(follower.start(engine, run.crypto(), wait));
         } catch (IllegalStateException e) {
           throw new NodeException(String.valueOf(e.getMessage()), e);
         }

@@ -13,11 +13,13 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.internal.Platform;
+import io.hotshot4j.node.internal.ProviderWait;
 import io.hotshot4j.node.internal.TimingFile;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NodeBuilder;
@@ -85,6 +87,7 @@ final class Run implements NodeRun, AutoCloseable {
 
   private volatile Optional<Genesis> genesis;
   private volatile Optional<Timing> suggested = Optional.empty();
+  private volatile Optional<ProviderWait> providerWait = Optional.empty();
   private volatile @Nullable ConsensusStorage storage;
   private volatile @Nullable NodeOptions engineOptions;
 
@@ -159,6 +162,7 @@ final class Run implements NodeRun, AutoCloseable {
 
   private void startEngine(
       Genesis network, Transport connected, boolean isRestart, boolean isNewHome) {
+    boolean mayHaveChain = plan.home().map(NodeHome::hasRun).orElse(true);
     ConsensusStorage stored = openStorage(isNewHome ? this::observed : UnaryOperator.identity());
     for (NodeExtension extension : plan.extensions()) {
       stored = replace(stored, extension.wrapStorage(this, stored));
@@ -196,7 +200,11 @@ final class Run implements NodeRun, AutoCloseable {
     plan.home().ifPresent(home -> home.store(network));
     managed.ifPresent(it -> it.attach(engine));
     managed.ifPresent(it -> it.failure().whenComplete((nothing, failure) -> fail(failure)));
+    if (mayHaveChain && engine.status().decidedHeight().isAfter(BlockHeight.GENESIS)) {
+      providerWait = Optional.of(new ProviderWait(plan.time()::nanoTime));
+    }
     plan.extensions().forEach(extension -> extension.attach(this, engine));
+
     engine.termination().thenAccept(this::terminated);
   }
 
@@ -367,7 +375,10 @@ final class Run implements NodeRun, AutoCloseable {
 
   @Override
   public <T> Optional<T> find(Class<T> type) {
-    return plan.extensions().stream().flatMap(it -> it.find(type).stream()).findFirst();
+    return plan.extensions().stream()
+        .flatMap(it -> it.find(type).stream())
+        .findFirst()
+        .or(() -> providerWait.filter(type::isInstance).map(type::cast));
   }
 
   @Override

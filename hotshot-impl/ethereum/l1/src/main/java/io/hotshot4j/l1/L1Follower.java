@@ -117,6 +117,13 @@ public final class L1Follower implements L1Source {
    *     chain can follow
    */
   public AutoCloseable start(HotShotNode engine, CryptoSuite crypto) {
+    return start(engine, crypto, CHECK_LIMIT);
+  }
+
+  /**
+   * Like {@link #start(HotShotNode, CryptoSuite)}, with another limit on the wait for the provider.
+   */
+  public AutoCloseable start(HotShotNode engine, CryptoSuite crypto, Duration limit) {
     Channel wrapped = channel;
     if (wrapped == null) {
       throw new IllegalStateException("wrap the engine's transport before starting the follower");
@@ -128,7 +135,7 @@ public final class L1Follower implements L1Source {
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge, needsBridge);
     try {
       if (signing == null) {
-        checkAtStart(l1, reader);
+        checkAtStart(l1, reader, limit);
       }
     } catch (BatchReader.WrongInbox e) {
       l1.close();
@@ -156,12 +163,12 @@ public final class L1Follower implements L1Source {
     };
   }
 
-  private void checkAtStart(L1Client l1, BatchReader reader) throws IOException {
+  private void checkAtStart(L1Client l1, BatchReader reader, Duration limit) throws IOException {
     Optional<L1Position> position = decided;
     if (position.isPresent()) {
       reader.checkAtStart(position); // This needs no provider.
     } else {
-      l1.within(CHECK_LIMIT, provider -> reader.poll(position, List.of(), false, false));
+      l1.within(limit, provider -> reader.poll(position, List.of(), false, false));
     }
   }
 

@@ -9,6 +9,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.internal.ProviderWait;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Settling implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Settling.class);
+  private static final Duration CHECK_LIMIT = Duration.ofSeconds(5);
 
   private final LightClient.Settings settings;
   private final Duration round;
@@ -59,7 +61,7 @@ final class Settling implements NodeExtension {
     Rounds rounds = run.own(new Rounds(run));
     // Once the chain follows the bridge, a provider that contradicts it must not stop a start.
     if (!hasStarted && !isFollowed()) {
-      rounds.kind.ifPresent(ChainKind::checkAtStart);
+      rounds.kind.ifPresent(kind -> kind.checkAtStart(ProviderWait.limit(run, CHECK_LIMIT)));
     }
     hasStarted = true;
     monitor.watch(run);

@@ -3,7 +3,6 @@ package io.hotshot4j.settlement;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
@@ -16,6 +15,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.internal.ProviderWait;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
@@ -59,8 +59,8 @@ import org.slf4j.LoggerFactory;
 public final class StakedMembers implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(StakedMembers.class);
   private static final Duration LONGEST_ROUND = Duration.ofSeconds(1);
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
   private static final Duration LOG_PAUSE = Duration.ofSeconds(5);
 
   private final EthereumAddress table;
@@ -123,7 +123,7 @@ public final class StakedMembers implements NodeExtension {
     TableReader.Source source = sources.apply(l1);
     Hash genesis = run.genesis().hash();
     if (!hasStarted) {
-      checkAtStart(l1, source, genesis, isEstablished(engine) ? RESTART_TIMEOUT : TIMEOUT);
+      checkAtStart(l1, source, genesis, ProviderWait.limit(run, TIMEOUT));
       hasStarted = true;
     }
     LOG.info("taking the members from the stake table {}", table);
@@ -148,15 +148,15 @@ public final class StakedMembers implements NodeExtension {
     run.own(new Worker(l1.scheduler(), "hotshot-stake-rounds", rounds, rounds::failed)).start();
   }
 
-  private boolean isEstablished(HotShotNode engine) {
-    return follower.status().position().isPresent()
-        && engine.status().decidedHeight().isAfter(BlockHeight.GENESIS);
-  }
-
   private void checkAtStart(L1Client l1, TableReader.Source source, Hash genesis, Duration limit) {
     try {
-      l1.within(limit, one -> reader.terms(source, genesis));
-      Optional<String> objection = follower.readBridge().flatMap(reader::objectionTo);
+      Optional<String> objection =
+          l1.within(
+              limit,
+              one -> {
+                reader.terms(source, genesis);
+                return follower.readBridge().flatMap(reader::objectionTo);
+              });
       if (objection.isPresent()) {
         throw new NodeException(objection.get());
       }

@@ -353,11 +353,9 @@ class StakedMembersTest {
   }
 
   @Test
-  void aStoredChainThatFollowsL1WaitsOnlyBrieflyForItsProvider() {
+  void aStoredChainWaitsOnlyBrieflyForItsProvider() {
     genesis = founders(1);
     table.isDown = true;
-    L1Block at = new L1Block(1, Hash.ZERO, 1);
-    restored = Optional.of(new L1Position(EthereumAddress.ZERO.bytes(), at, 0));
     List<Object> limits = new CopyOnWriteArrayList<>();
     InvocationHandler recording =
         (self, method, arguments) -> {

@@ -6,6 +6,7 @@ import io.hotshot4j.ethereum.internal.l1.BatchWriter;
 import io.hotshot4j.ethereum.internal.l1.Destination;
 import io.hotshot4j.l1.L1Bridge;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -23,7 +24,7 @@ public interface ChainKind {
   Optional<String> objectionTo(L1Bridge bridge, Optional<Epoch> trusted);
 
   /** Throws if L1 shows that the chain can never follow the bridge. Waits a few seconds at most. */
-  default void checkAtStart() {}
+  default void checkAtStart(Duration limit) {}
 
   /** Returns a writer that posts these updates and proves them with {@code confirm}. */
   BatchWriter writer(Hash genesis, StateUpdates updates, Function<Destination, BatchWriter> create);

@@ -55,9 +55,9 @@ public final class StateKind implements ChainKind {
   }
 
   @Override
-  public void checkAtStart() {
+  public void checkAtStart(Duration limit) {
     try {
-      l1.within(TIMEOUT, one -> contract.terms());
+      l1.within(limit, one -> contract.terms());
     } catch (StateBridgeContract.NotGenuineException e) {
       throw new HotShotException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
