@@ -15,7 +15,7 @@ public interface SigningHold {
    * Returns why the node starts held, or empty. Called once, before the node signs anything.
    *
    * @param isForced whether the member has not voted since a forced rejoin, in any earlier start
-   *     too
+   *     too, or takes part in a recovery from backups
    * @param decided the height of the stored chain
    */
   Optional<String> atStart(boolean isForced, BlockHeight decided);

@@ -241,6 +241,7 @@ final class Retransmitter {
     stored
         .lastVote()
         .filter(choice -> choice.view().equals(state.view()) && isKept(choice))
+        .filter(choice -> choice.view().isAfter(stored.floor())) // Not that of a reset (B3).
         .ifPresent(
             choice ->
                 attestAgain(

@@ -230,12 +230,33 @@ public final class NodeBuilder {
    * @param absent the members that cannot take part, usually none
    */
   public NodeBuilder recoverJointly(BlockHeight height, Hash leaf, Collection<PublicKey> absent) {
+    return recover(height, leaf, absent, false);
+  }
+
+  /**
+   * Like {@link #recoverJointly}, if the members with intact records have less than a third of the
+   * stake, as after the loss of all disks. The chain continues from the given block, which at least
+   * one member must have, for example from a backup. <b>All later blocks are lost</b>, so stop
+   * every node that has one. Anyone who has a signed state of them can post it to a contract until
+   * that passes its height.
+   *
+   * <p>The member takes part only once its {@link #hold} has ended. Its clock must be correct.
+   * Remove the setting once it is ready.
+   */
+  public NodeBuilder recoverFromBackups(
+      BlockHeight height, Hash leaf, Collection<PublicKey> absent) {
+    return recover(height, leaf, absent, true);
+  }
+
+  private NodeBuilder recover(
+      BlockHeight height, Hash leaf, Collection<PublicKey> absent, boolean isFromBackups) {
     recovery =
         Optional.of(
             new RecoveryPlan(
                 Objects.requireNonNull(height, "height"),
                 Objects.requireNonNull(leaf, "leaf"),
-                List.copyOf(absent)));
+                List.copyOf(absent),
+                isFromBackups));
     return this;
   }
 

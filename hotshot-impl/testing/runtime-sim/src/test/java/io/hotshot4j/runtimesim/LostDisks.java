@@ -8,12 +8,15 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.context.RecoveryPlan;
 import io.hotshot4j.runtimesim.disk.Platter;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A network whose members lose their disks, with its operators and the checks of J2, J3 and T1. */
 final class LostDisks implements AutoCloseable {
@@ -35,6 +39,9 @@ final class LostDisks implements AutoCloseable {
   private final List<QuietNetwork.Ledger> ledgers = new ArrayList<>();
   private final List<Signed> signed = new ArrayList<>();
   private final int[] disks;
+
+  /** The leaves that a recovery from backups certifies again, and the views that it gives up. */
+  private final Map<Bytes, LostViews> restored = new HashMap<>();
 
   private record Signed(int node, int disk, Statement statement) {}
 
@@ -46,11 +53,34 @@ final class LostDisks implements AutoCloseable {
     for (int node : all) {
       network.machine(node).onSigned =
           statement -> {
-            if (statement.view().value() > 0) {
+            if (statement.view().value() > 0 && !isResetVote(statement)) {
               signed.add(new Signed(node, disks[node], statement));
             }
           };
     }
+  }
+
+  private boolean isResetVote(Statement statement) {
+    LostViews lost = restored.get(statement.body());
+    return statement.type() == StatementType.VOTE
+        && lost != null
+        && lost.block().equals(statement.view());
+  }
+
+  /** Returns a plan from backups. Only blocks that are above its block now may be replaced. */
+  RecoveryPlan planFromBackups(int... absent) {
+    RecoveryPlan plan = plan(absent);
+    long height = plan.height().value();
+    View view =
+        ledgers.stream()
+            .flatMap(it -> Stream.ofNullable(it.blocks.get(height)))
+            .map(Block::view)
+            .findFirst()
+            .orElse(View.GENESIS);
+    View last = signed.stream().map(it -> it.statement.view()).reduce(view, View::max);
+    restored.put(Bytes.wrap(plan.leaf().toByteArray()), new LostViews(view, last));
+    ledgers.forEach(it -> it.blocks.tailMap(height, false).clear());
+    return new RecoveryPlan(plan.height(), plan.leaf(), plan.absent(), true);
   }
 
   LostDisks begin() {
@@ -206,6 +236,7 @@ final class LostDisks implements AutoCloseable {
     certified.stream()
         .filter(view -> certified.contains(view + 1) && !failed.contains(view))
         .forEach(decided::add);
+    restored.values().forEach(lost -> decided.removeIf(view -> lost.contain(new View(view))));
     for (Signed each : ofEpoch) {
       Statement timeout = each.statement;
       assertFalse(

@@ -151,7 +151,8 @@ final class HotshotNetwork implements AutoCloseable {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            List.of()),
+            List.of(),
+            false),
         follower);
   }
 

@@ -44,6 +44,8 @@ class OptionVariablesTest {
           Map.entry("--checkpoint", List.of("7:0x" + "7".repeat(64), "8:0x" + "8".repeat(64))),
           Map.entry("--allow-uncertified-end", List.of("7", "8")),
           Map.entry("--recover-from", List.of("7:0x" + "7".repeat(64), "8:0x" + "8".repeat(64))),
+          Map.entry(
+              "--recover-from-backups", List.of("7:0x" + "7".repeat(64), "8:0x" + "8".repeat(64))),
           Map.entry("--recover-without", List.of("7".repeat(64), "8".repeat(64))),
           Map.entry("--change-patience", List.of("7s", "8d")),
           Map.entry("--protocol-version", List.of("2", "1")),

@@ -53,6 +53,7 @@ class VariablesTest {
         --protocol-version=ESPRESSO_SEQUENCER_PROTOCOL_VERSION
         --query-db=ESPRESSO_SEQUENCER_QUERY_DB
         --recover-from=ESPRESSO_SEQUENCER_RECOVER_FROM
+        --recover-from-backups=ESPRESSO_SEQUENCER_RECOVER_FROM_BACKUPS
         --recover-without=ESPRESSO_SEQUENCER_RECOVER_WITHOUT
         --rejoin=ESPRESSO_SEQUENCER_REJOIN
         --retain=ESPRESSO_SEQUENCER_RETAIN

@@ -103,7 +103,8 @@ public final class SampleSettings {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            List.of()),
+            List.of(),
+            false),
         l1);
   }
 }

@@ -17,6 +17,7 @@ import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Protects the signing key independently of the replica. From the last safety record and the next
@@ -119,20 +120,39 @@ public final class SafetyGuard {
 
   /**
    * Returns the reason why a joint recovery must not store this record. Apart from certificates, it
-   * may only give a floor to a member without a record, or add a pause to a record. If the result
-   * is empty, {@code next} becomes the guard's last record.
+   * may only give a floor to a member without a record, or add a pause to a record. A recovery from
+   * backups may also replace the record by one that has only a floor above it, and a vote below
+   * that floor. If the result is empty, {@code next} becomes the guard's last record.
    */
   public Optional<String> objectionToRecovery(SafetyRecord next) {
     SafetyRecord known = last.learning(next.highQc());
     known = next.highTc().map(known::learning).orElse(known);
     SafetyRecord allowed =
         recordLost ? known.withFloor(next.floor()) : known.withPause(next.lastTimeoutView());
-    if (!next.equals(allowed) || last.lastTimeoutView().isAfter(next.lastTimeoutView())) {
+    if (!isReset(next)
+        && (!next.equals(allowed) || last.lastTimeoutView().isAfter(next.lastTimeoutView()))) {
       return Optional.of("the record must add only a " + (recordLost ? "floor" : "later pause"));
     }
     last = next;
     recordLost = false;
     return Optional.empty();
+  }
+
+  private boolean isReset(SafetyRecord next) {
+    SafetyRecord blank = SafetyRecord.initial(next.highQc()).withFloor(next.floor());
+    return next.epoch().equals(last.epoch())
+        && next.lastVote()
+            .filter(vote -> next.equals(blank.withVote(vote.view(), vote.leaf())))
+            .isPresent()
+        && Stream.of(
+                next.lastVotedView(),
+                last.floor(),
+                last.lastVotedView(),
+                last.lastTimeoutView(),
+                last.lastProposedView(),
+                last.lastDaVotedView(),
+                last.highQc().view())
+            .allMatch(next.floor()::isAfter);
   }
 
   /**

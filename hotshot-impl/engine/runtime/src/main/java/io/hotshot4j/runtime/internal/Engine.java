@@ -4,7 +4,9 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.commit.Decisions;
+import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.Backpressure;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
@@ -144,7 +146,15 @@ final class Engine implements ReplicaLoop.Handler {
 
   @Override
   public boolean intercepts(Input input) {
-    return consensus.repair.takes(input);
+    return consensus.repair.takes(input)
+        || input instanceof Input.Received received && isForRecovery(received.message().message());
+  }
+
+  private boolean isForRecovery(Message message) {
+    Optional<LostViews> lost = LostViews.of(loop.status().record(), node.components().recovery());
+    return lost.isPresent()
+        && (lost.get().appearIn(message)
+            || consensus.recovery.filter(it -> it.takes(message)).isPresent());
   }
 
   @Override

@@ -38,6 +38,7 @@ import io.hotshot4j.runtime.internal.health.StallDetector;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.joint.JointRecovery;
+import io.hotshot4j.runtime.internal.joint.RestoredBlock;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.Forwarder;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
@@ -229,6 +230,7 @@ final class Parts {
     final PeerRepair repair;
     final EffectRunner effects;
 
+    final Optional<JointRecovery> recovery;
     final Arrivals arrivals;
 
     Consensus(NodeContext node, Base base, Applying applying) {
@@ -273,10 +275,10 @@ final class Parts {
               mode.disseminator(),
               base.attestations,
               snapshotSync);
-      EpochSink epochs =
+      recovery =
           node.components()
               .recovery()
-              .<EpochSink>map(
+              .map(
                   plan ->
                       new JointRecovery(
                           node,
@@ -286,8 +288,10 @@ final class Parts {
                           base.attestations,
                           applying.change,
                           applying.readiness,
-                          epochSwitch))
-              .orElse(epochSwitch);
+                          new RestoredBlock(
+                              node, loop, base.log, base.attestations, mode.inventory()),
+                          epochSwitch));
+      EpochSink epochs = recovery.isPresent() ? recovery.get() : epochSwitch;
       arrivals =
           newArrivals(
               node, base, mode.retrieval(), newRequests(node, base, applying.positions), epochs);

@@ -1,12 +1,15 @@
 package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.SigningHold;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.start.ForcedRejoin;
+import java.util.List;
 import java.util.Optional;
 
 /** Applies the host's {@link SigningHold} to the replica. */
@@ -14,12 +17,20 @@ final class SigningHoldPoller {
   private static final long TICK_NANOS = 200_000_000L;
 
   private final ReplicaLoop loop;
+  private final boolean isFromBackups;
   private volatile Optional<String> reason;
 
   /** Must be created before the replica starts. */
   SigningHoldPoller(NodeContext node, Parts.Base base, Optional<SigningHold> hold) {
     loop = base.loop;
-    reason = hold.flatMap(it -> it.atStart(isForced(node, base.guard), base.log.last().height()));
+    BlockHeight decided = base.log.last().height();
+    isFromBackups =
+        LostViews.of(base.guard.record(), Optional.empty()).isPresent()
+            || node.components()
+                .recovery()
+                .filter(plan -> plan.isFromBackups() && !decided.isAfter(plan.height()))
+                .isPresent();
+    reason = hold.flatMap(it -> it.atStart(isFromBackups || isForced(node, base.guard), decided));
     if (reason.isPresent()) {
       loop.hold();
       loop.execute(() -> poll(hold.orElseThrow()));
@@ -42,7 +53,8 @@ final class SigningHoldPoller {
   }
 
   private void poll(SigningHold hold) {
-    Optional<String> now = hold.reason(loop.lockedBlocks());
+    // A recovery from backups gives up the undecided blocks.
+    Optional<String> now = hold.reason(isFromBackups ? List.of() : loop.lockedBlocks());
     if (now.isPresent()) {
       loop.after(TICK_NANOS, () -> poll(hold));
     } else {

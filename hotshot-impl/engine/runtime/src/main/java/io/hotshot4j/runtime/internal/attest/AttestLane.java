@@ -5,6 +5,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
@@ -14,10 +15,12 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
+import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import java.util.ArrayDeque;
@@ -113,6 +116,24 @@ public final class AttestLane {
     if (statement.type() != StatementType.READY) {
       throw new IllegalArgumentException("a " + statement.type() + " needs the safety guard");
     }
+    sign(statement, signed, unsigned);
+  }
+
+  /** Signs the vote of a reset, if the durable record has one (B3). */
+  public void signResetVote(int self, Consumer<Vote> signed, Consumer<Throwable> unsigned) {
+    Epoch epoch = guard.record().epoch();
+    LostViews.resetVote(guard.record())
+        .filter(any -> !failed && !rejoining)
+        .ifPresent(
+            vote ->
+                sign(
+                    Statement.vote(domain, epoch, vote.view(), vote.leaf()),
+                    signature ->
+                        signed.accept(new Vote(vote.view(), epoch, vote.leaf(), self, signature)),
+                    unsigned));
+  }
+
+  private void sign(Statement statement, Consumer<Signature> signed, Consumer<Throwable> unsigned) {
     Stages.then(
         Stages.called(() -> signer.sign(statement)),
         replicaThread,
@@ -163,7 +184,7 @@ public final class AttestLane {
         true);
   }
 
-  /** Takes the record with the floor or pause of a joint recovery. */
+  /** Takes the record with the floor, pause or reset of a joint recovery. */
   public void recover(SafetyRecord record) {
     boolean returns = !guard.hasRecord();
     store(record, guard.objectionToRecovery(record), returns);

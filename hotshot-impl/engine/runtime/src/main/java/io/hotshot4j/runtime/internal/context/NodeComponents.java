@@ -212,7 +212,7 @@ public record NodeComponents(
           ("A joint recovery (%s) needs the safety records as they are, so it cannot be combined"
                   + " with %s, %s or %s. Use %s, or remove %1$s if the recovery is over")
               .formatted(
-                  Setting.RECOVER_FROM,
+                  recovery.get().setting(),
                   Setting.REJOIN,
                   Setting.FORCE_REJOIN,
                   Setting.FIRST_START,

@@ -13,11 +13,23 @@ import java.util.List;
  * @param height that of the last decided block
  * @param leaf the commitment of that block
  * @param absent the members that do not take part
+ * @param isFromBackups whether the operator gives up all blocks above that one
  */
-public record RecoveryPlan(BlockHeight height, Hash leaf, List<PublicKey> absent) {
+public record RecoveryPlan(
+    BlockHeight height, Hash leaf, List<PublicKey> absent, boolean isFromBackups) {
   /** Copies the list. */
   public RecoveryPlan {
     absent = List.copyOf(absent);
+  }
+
+  /** Creates a plan that loses no decided block. */
+  public RecoveryPlan(BlockHeight height, Hash leaf, List<PublicKey> absent) {
+    this(height, leaf, absent, false);
+  }
+
+  /** Returns the setting by which the operator has given this plan. */
+  public Setting setting() {
+    return isFromBackups ? Setting.RECOVER_FROM_BACKUPS : Setting.RECOVER_FROM;
   }
 
   /** Returns a block as operators name it. */

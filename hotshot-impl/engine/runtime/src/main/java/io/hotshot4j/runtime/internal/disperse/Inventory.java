@@ -59,6 +59,11 @@ public final class Inventory {
         });
   }
 
+  /** Finds the first retained payload up to {@code last} that is missing, and retrieves it. */
+  public void findMissing(long from, long last, Consumer<Found> then) {
+    retrieval.execute(() -> then.accept(skipStored(from, last, true)));
+  }
+
   private Found skipStored(long from, long last, boolean fetch) {
     long keptFrom = firstKept(from, last);
     boolean known = completeFrom <= keptFrom && keptFrom <= completeUntil;

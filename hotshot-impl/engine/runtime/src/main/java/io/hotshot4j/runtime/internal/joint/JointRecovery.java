@@ -10,11 +10,14 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.boundary.DueChange;
+import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.context.RecoveryPlan;
@@ -51,6 +54,7 @@ public final class JointRecovery implements EpochSink {
   private final Attestations attestations;
   private final DueChange change;
   private final ReadinessTracker readiness;
+  private final RestoredBlock restored;
   private final EpochSink others;
   private final WaitLog log;
   private final Hash start;
@@ -75,6 +79,7 @@ public final class JointRecovery implements EpochSink {
       Attestations attestations,
       DueChange change,
       ReadinessTracker readiness,
+      RestoredBlock restored,
       EpochSink others) {
     this.node = node;
     this.plan = plan;
@@ -83,11 +88,19 @@ public final class JointRecovery implements EpochSink {
     this.attestations = attestations;
     this.change = change;
     this.readiness = readiness;
+    this.restored = restored;
     this.others = others;
     log = new WaitLog(node::nanoTime, node.reports()::info, node.reports()::warn);
     start = node.scheduling().nonce();
     nonce = node.scheduling().nonce();
     startNanos = node.nanoTime();
+    if (plan.isFromBackups() && !isOver()) {
+      node.reports()
+          .warn(
+              ("%s gives up all blocks above height %s. Anyone who has a signed state of them can post it"
+                      + " until L1 passes its height")
+                  .formatted(plan.setting(), plan.height()));
+    }
     loop.execute(this::tick);
   }
 
@@ -101,7 +114,7 @@ public final class JointRecovery implements EpochSink {
       node.reports()
           .info(
               "%s has no more effect, because the later block %s is decided"
-                  .formatted(Setting.RECOVER_FROM, RecoveryPlan.name(loop.status().decided())));
+                  .formatted(plan.setting(), RecoveryPlan.name(loop.status().decided())));
       return;
     }
     answered.clear();
@@ -122,12 +135,18 @@ public final class JointRecovery implements EpochSink {
   /** Returns why this member neither asks nor answers (R1, and the quorum of R3). */
   private Optional<String> obstacle() {
     Block decided = loop.status().decided();
+    if (LostViews.of(loop.status().record(), Optional.empty()).isPresent()
+        && !(plan.isFromBackups() && decided.commitment().equals(plan.leaf()))) {
+      return Optional.of(
+          "refused: this member has begun to recover with %s. To give that up, start it once with %s"
+              .formatted(
+                  Setting.RECOVER_FROM_BACKUPS.with(RecoveryPlan.name(decided)), Setting.REJOIN));
+    }
     if (!decided.height().equals(plan.height()) || !decided.commitment().equals(plan.leaf())) {
       return Optional.of(
           ("waiting for block %s:%s, but the last decided block is %s. If this lasts, check"
                   + " %s and the connections")
-              .formatted(
-                  plan.height(), plan.leaf(), RecoveryPlan.name(decided), Setting.RECOVER_FROM));
+              .formatted(plan.height(), plan.leaf(), RecoveryPlan.name(decided), plan.setting()));
     }
     Epoch epoch = membership().epoch();
     if (membership().isEndedBy(decided)
@@ -143,21 +162,32 @@ public final class JointRecovery implements EpochSink {
             key ->
                 "the absent key %s is not that of another member of epoch %s".formatted(key, epoch))
         .or(() -> RecoveryRule.objection(committee, participants()))
-        .map(why -> "refused: " + why + " (" + Setting.RECOVER_WITHOUT + ")");
+        .map(why -> "refused: " + why + " (" + Setting.RECOVER_WITHOUT + ")")
+        .or(() -> plan.isFromBackups() ? restored.obstacle(decided) : Optional.empty());
   }
 
   /** Takes the next step if the round is complete, sends the requests, and returns the progress. */
   private String continueRound() {
     SafetyRecord record = loop.status().record();
     Duration running = Duration.ofNanos(node.nanoTime() - startNanos);
-    round.values().removeIf(standing -> !RecoveryRule.counts(standing, record, running));
+    round
+        .values()
+        .removeIf(
+            standing ->
+                !RecoveryRule.counts(standing, record, running)
+                    && !(plan.isFromBackups()
+                        && RecoveryRule.countsUpTo(standing, record, clock())));
+    restored.sign(this::onSignerFailed);
     if (missing().isEmpty()) {
       roundResult = finishRound(record);
       roundTicks = 0;
     } else if (++roundTicks > USUAL_TICKS) {
       roundResult =
           "waiting for %s to run with the same %s and %s"
-              .formatted(names(missing()), Setting.RECOVER_FROM, Setting.RECOVER_WITHOUT);
+                  .formatted(names(missing()), plan.setting(), Setting.RECOVER_WITHOUT)
+              + (plan.isFromBackups()
+                  ? ". If they do, read their readiness, and compare the clocks"
+                  : "");
     }
     var request = new RecoveryMessage(planHash(), nonce, Optional.empty());
     for (int member : missing()) {
@@ -170,7 +200,11 @@ public final class JointRecovery implements EpochSink {
   private String finishRound(SafetyRecord record) {
     Standing own = standing();
     round.put(self(), own);
-    var step = RecoveryRule.next(membership().committee(), record, own, previous, round);
+    var step =
+        plan.isFromBackups()
+            ? RecoveryRule.nextFromBackups(
+                membership(), loop.status().decided(), clock(), record, own, previous, round)
+            : RecoveryRule.next(membership().committee(), record, own, previous, round);
     previous = round;
     round = new TreeMap<>();
     nonce = node.scheduling().nonce();
@@ -188,6 +222,19 @@ public final class JointRecovery implements EpochSink {
     return step instanceof RecoveryRule.Wait wait && !wait.members().isEmpty()
         ? "waiting for %s to stop signing in earlier views".formatted(names(wait.members()))
         : "all participants have answered; waiting for the next block";
+  }
+
+  private long clock() {
+    return 1000 * node.scheduling().wallMillis();
+  }
+
+  /** Returns whether a verified message is for the recovery instead of the replica. */
+  public boolean takes(Message message) {
+    return message instanceof Vote vote && restored.count(vote);
+  }
+
+  private void onSignerFailed(Throwable cause) {
+    log.warn("joint recovery: the signer failed: " + Problems.describe(cause));
   }
 
   private String names(List<Integer> members) {
@@ -236,13 +283,14 @@ public final class JointRecovery implements EpochSink {
     } else if (obstacle().isEmpty() && isDurable()) {
       SafetyRecord record = loop.status().record();
       node.net().outbound().send(peer, new Certificates(record.highQc(), record.highTc()));
+      restored.ownVote().ifPresent(vote -> node.net().outbound().send(peer, vote));
       var answer = new RecoveryMessage(request.plan(), request.nonce(), Optional.of(standing()));
       attestations
           .lane()
           .signReady(
               answer.statement(membership().domain()),
               signature -> send(peer, answer, signature),
-              cause -> log.warn("joint recovery: the signer failed: " + Problems.describe(cause)));
+              this::onSignerFailed);
     }
   }
 
@@ -257,7 +305,9 @@ public final class JointRecovery implements EpochSink {
   }
 
   private Hash planHash() {
-    var content = CanonicalWriter.tagged("hotshot4j/recovery-plan", 256).hash(plan.leaf());
+    String tag =
+        plan.isFromBackups() ? "hotshot4j/backup-recovery-plan" : "hotshot4j/recovery-plan";
+    var content = CanonicalWriter.tagged(tag, 256).hash(plan.leaf());
     participants().forEach(content::i32);
     return content.sha256();
   }

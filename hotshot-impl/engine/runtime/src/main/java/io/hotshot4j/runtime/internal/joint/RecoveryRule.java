@@ -1,21 +1,31 @@
 package io.hotshot4j.runtime.internal.joint;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.joint.Standing.Kind;
+import io.hotshot4j.support.internal.text.Setting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Rules R2 to R6. A round maps the index of each participant to its standing. */
+/**
+ * Rules R2 to R6, and B2 and B5 of a recovery from backups. A round maps the index of each
+ * participant to its standing.
+ */
 final class RecoveryRule {
   /** Each attempt at a recovery takes honest members two views further at most. */
   private static final long VIEWS_AHEAD = 1000;
+
+  /** A reset moves a record at least this far beyond its block, which failed views never do. */
+  private static final long JUMP = 1_000_000;
 
   /** The result of a round. */
   sealed interface Step {}
@@ -36,10 +46,14 @@ final class RecoveryRule {
    * that a liar cannot push honest members beyond it for good.
    */
   static boolean counts(Standing other, SafetyRecord own, Duration sinceStart) {
-    long ahead =
-        View.max(other.reached(), other.awaited()).value() - Standing.certified(own).value();
+    return countsUpTo(
+        other, own, Standing.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
+  }
+
+  /** The same with any limit on views. */
+  static boolean countsUpTo(Standing other, SafetyRecord own, long highestView) {
     return !other.highQc().isAfter(own.highQc().view())
-        && ahead <= VIEWS_AHEAD + sinceStart.toMillis();
+        && View.max(other.reached(), other.awaited()).value() <= highestView;
   }
 
   /** Returns why these members cannot recover, whatever their records. */
@@ -59,26 +73,71 @@ final class RecoveryRule {
       Standing own,
       Map<Integer, Standing> previous,
       Map<Integer, Standing> round) {
-    var survivors =
-        round.entrySet().stream().filter(each -> each.getValue().kind() == Kind.INTACT).toList();
-    long intact = stake(committee, survivors.stream().map(Map.Entry::getKey));
-    long blocking = committee.totalStake() - committee.quorum() + 1;
+    long intact = intactStake(committee, round);
+    long blocking = blockingStake(committee);
     if (intact < blocking) {
       return new Refuse(
           ("the members with intact safety records have a stake of %d, but %d is needed to rule out"
-                  + " a fork; another member must take part with its original storage")
-              .formatted(intact, blocking));
+                  + " a fork; another member must take part with its original storage. If none has it, only"
+                  + " %s continues the chain, and may lose decided blocks")
+              .formatted(intact, blocking, Setting.RECOVER_FROM_BACKUPS));
     }
     if (own.kind() == Kind.LOST) {
-      View reached = highest(survivors.stream().map(each -> each.getValue().reached()));
+      View reached =
+          highest(
+              round.values().stream()
+                  .filter(it -> it.kind() == Kind.INTACT)
+                  .map(Standing::reached));
       return new Store(record.withFloor(reached.next()));
     }
+    return stopAndSkip(record, own, previous, round, it -> it.kind() == Kind.LOST);
+  }
+
+  /**
+   * Like {@link #next}, for a recovery from backups.
+   *
+   * @param clock the time in microseconds since 1970
+   */
+  static Step nextFromBackups(
+      Membership epoch,
+      Block block,
+      long clock,
+      SafetyRecord record,
+      Standing own,
+      Map<Integer, Standing> previous,
+      Map<Integer, Standing> round) {
+    Predicate<Standing> needsReset =
+        it -> it.kind() == Kind.LOST || it.reached().value() - block.view().value() <= JUMP;
+    if (!needsReset.test(own)) {
+      Step step = stopAndSkip(record, own, previous, round, needsReset);
+      return step instanceof Skip && block.view().isAfter(own.highQc())
+          ? new Wait(List.of())
+          : step;
+    }
+    if (intactStake(epoch.committee(), round) >= blockingStake(epoch.committee())) {
+      return new Refuse(
+          "members with a third of the stake have their safety records, so no block need be lost; use %s instead"
+              .formatted(Setting.RECOVER_FROM));
+    }
+    if (clock - View.max(block.view(), own.reached()).value() <= JUMP) {
+      return new Refuse(
+          "the clock is behind the time of an earlier recovery or forced rejoin; correct it, or wait");
+    }
+    return new Store(
+        SafetyRecord.initial(epoch.rootCertificate())
+            .withFloor(new View(clock))
+            .withVote(block.view(), block.commitment()));
+  }
+
+  /** R5 and R6. */
+  private static Step stopAndSkip(
+      SafetyRecord record,
+      Standing own,
+      Map<Integer, Standing> previous,
+      Map<Integer, Standing> round,
+      Predicate<Standing> lacksFloor) {
     View pause = highest(round.values().stream().map(Standing::awaited));
-    List<Integer> lost =
-        round.entrySet().stream()
-            .filter(each -> each.getValue().kind() == Kind.LOST)
-            .map(Map.Entry::getKey)
-            .toList();
+    List<Integer> lost = members(round, lacksFloor).toList();
     if (!lost.isEmpty() || !pause.isAfter(Standing.certified(record))) {
       return new Wait(lost);
     }
@@ -97,6 +156,21 @@ final class RecoveryRule {
       }
     }
     return open.isEmpty() ? new Skip(pause.next()) : new Wait(open);
+  }
+
+  private static Stream<Integer> members(
+      Map<Integer, Standing> round, Predicate<Standing> condition) {
+    return round.entrySet().stream()
+        .filter(each -> condition.test(each.getValue()))
+        .map(Map.Entry::getKey);
+  }
+
+  private static long intactStake(Committee committee, Map<Integer, Standing> round) {
+    return stake(committee, members(round, it -> it.kind() == Kind.INTACT));
+  }
+
+  private static long blockingStake(Committee committee) {
+    return committee.totalStake() - committee.quorum() + 1;
   }
 
   private static View highest(Stream<View> views) {

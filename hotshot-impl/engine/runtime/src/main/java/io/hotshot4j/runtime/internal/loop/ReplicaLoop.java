@@ -113,6 +113,11 @@ public final class ReplicaLoop implements Executor {
     publish();
   }
 
+  /** On the replica thread. */
+  public boolean isHeld() {
+    return isHeld;
+  }
+
   /** Ends the hold. Not within a step. */
   public void release() {
     isHeld = false;

@@ -19,6 +19,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
@@ -196,12 +197,15 @@ public final class Recovery {
         .flatMap(CommitProof::commitCertificate)
         .ifPresent(commits -> rollback(guard, commits.epoch()).ifPresent(it -> it.check(commits)));
     SafetyRecord record = guard.record();
+    Optional<LostViews> lost = LostViews.of(record, components.recovery());
     return new Resume(
         guard,
         new Recovered(
             record,
             decided,
-            proof.filter(last -> !ForcedRejoin.abandonsChild(components, membership, record, last)),
+            proof
+                .filter(last -> !ForcedRejoin.abandonsChild(components, membership, record, last))
+                .filter(last -> lost.stream().noneMatch(it -> it.contain(last.childQc().view()))),
             undecided,
             Optional.empty()),
         log);

@@ -11,6 +11,7 @@ public enum Setting {
   REJOIN("StartMode.REJOINING"),
   FORCE_REJOIN("NodeBuilder.forceRejoin"),
   RECOVER_FROM("NodeBuilder.recoverJointly", " at the block %s"),
+  RECOVER_FROM_BACKUPS("NodeBuilder.recoverFromBackups", " at the block %s"),
   RECOVER_WITHOUT("absent members in recoverJointly"),
   CHECKPOINT("NodeBuilder.checkpoint"),
   PROTOCOL_VERSION("NodeBuilder.protocolVersion"),

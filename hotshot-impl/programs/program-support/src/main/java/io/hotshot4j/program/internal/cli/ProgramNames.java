@@ -59,6 +59,7 @@ public record ProgramNames(
       case REJOIN -> "--rejoin";
       case FORCE_REJOIN -> "--force-rejoin";
       case RECOVER_FROM -> "--recover-from";
+      case RECOVER_FROM_BACKUPS -> "--recover-from-backups";
       case RECOVER_WITHOUT -> "--recover-without";
       case CHECKPOINT, IMPORT_CHECKPOINT -> "--checkpoint";
       case PROTOCOL_VERSION -> "--protocol-version";

@@ -72,6 +72,7 @@ public final class EpochArguments {
         Optional.ofNullable(checkpoint),
         Optional.ofNullable(uncertifiedEnd),
         start.recoverFrom(),
-        start.absent());
+        start.absent(),
+        start.isFromBackups());
   }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param uncertifiedEnd the epoch that may end even if too few members can sign for L1
  * @param recoverFrom the block from which a joint recovery continues
  * @param absent the members that take no part in that recovery
+ * @param isFromBackups whether that recovery gives up all later blocks
  */
 public record EpochOptions(
     int protocolVersion,
@@ -26,11 +27,16 @@ public record EpochOptions(
     Optional<Checkpoint> checkpoint,
     Optional<Epoch> uncertifiedEnd,
     Optional<Checkpoint> recoverFrom,
-    List<PublicKey> absent) {
+    List<PublicKey> absent,
+    boolean isFromBackups) {
 
   public NodeBuilder applyTo(NodeBuilder node) {
     checkpoint.ifPresent(block -> node.checkpoint(block.height(), block.leaf()));
-    recoverFrom.ifPresent(block -> node.recoverJointly(block.height(), block.leaf(), absent));
+    if (isFromBackups) {
+      recoverFrom.ifPresent(block -> node.recoverFromBackups(block.height(), block.leaf(), absent));
+    } else {
+      recoverFrom.ifPresent(block -> node.recoverJointly(block.height(), block.leaf(), absent));
+    }
     commitVotes.ifPresent(node::commitVotes);
     return node.protocolVersion(protocolVersion).changePatience(changePatience);
   }

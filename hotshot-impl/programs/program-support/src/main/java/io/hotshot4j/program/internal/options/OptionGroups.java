@@ -35,7 +35,7 @@ public final class OptionGroups {
               "Key and storage", "home|key|key-password-file|storage|retain|retrieval|query-db"),
           new Group(
               "First start and recovery",
-              "existing-network|first-start|rejoin|force-rejoin|recover-from|recover-without"),
+              "existing-network|first-start|rejoin|force-rejoin|recover-from|recover-from-backups|recover-without"),
           new Group("Mesh", "peers|peer-.*"),
           new Group("NATS", "nats-.*"),
           new Group("Timing", String.join("|", TimingArguments.NAMES).replace("--", "")),

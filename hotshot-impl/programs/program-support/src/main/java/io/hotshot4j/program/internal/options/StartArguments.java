@@ -62,6 +62,18 @@ public final class StartArguments extends Arguments {
   private @Nullable Checkpoint recoverFrom;
 
   @Option(
+      names = "--recover-from-backups",
+      paramLabel = "HEIGHT:LEAF",
+      converter = NodeConverters.ToCheckpoint.class,
+      description =
+          "Like --recover-from, after so many members have lost their disks that the others have"
+              + " less than a third of the stake. Give every member the highest block that any node or"
+              + " backup has. ALL LATER BLOCKS ARE LOST, and anyone who has a signed state of them can"
+              + " post it until L1 passes its height. Remove it once the members are ready."
+              + " [default: none]")
+  private @Nullable Checkpoint recoverFromBackups;
+
+  @Option(
       names = "--recover-without",
       paramLabel = "KEY,...",
       description =
@@ -89,13 +101,21 @@ public final class StartArguments extends Arguments {
   }
 
   Optional<Checkpoint> recoverFrom() {
-    return Optional.ofNullable(recoverFrom);
+    if (recoverFrom != null && isFromBackups()) {
+      throw wrong(
+          "--recover-from loses no block, and --recover-from-backups may; use only one of them");
+    }
+    return Optional.ofNullable(isFromBackups() ? recoverFromBackups : recoverFrom);
+  }
+
+  boolean isFromBackups() {
+    return recoverFromBackups != null;
   }
 
   List<PublicKey> absent() {
     List<PublicKey> keys = keys("--recover-without", recoverWithout);
-    if (!keys.isEmpty() && recoverFrom == null) {
-      throw wrong("--recover-without requires --recover-from");
+    if (!keys.isEmpty() && recoverFrom().isEmpty()) {
+      throw wrong("--recover-without requires --recover-from or --recover-from-backups");
     }
     return keys;
   }

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -69,6 +70,10 @@ final class Audit {
 
   long height() {
     return chain.isEmpty() ? 0 : chain.lastKey();
+  }
+
+  Block block(long height) {
+    return Objects.requireNonNull(chain.get(height)).block();
   }
 
   void onSigned(Site site, Statement it) {

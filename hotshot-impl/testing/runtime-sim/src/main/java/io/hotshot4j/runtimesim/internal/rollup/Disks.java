@@ -141,9 +141,6 @@ final class Disks {
   void loseAll() throws IOException, InterruptedException {
     List<Site> members = world.members();
     world.await("the members to be ready", () -> members.stream().allMatch(Site::isReady));
-    if (!members.stream().allMatch(it -> it.isInEveryQuorum(world.audit.committee()))) {
-      return;
-    }
     Path backup = backUp(world.dice.pick(members));
     long height = world.audit.height();
     world.sleep(0, world.dice.pick(List.of(5, 150)));
@@ -158,7 +155,7 @@ final class Disks {
             .map(this::backUp);
     // A backup may also have the next two blocks, undecided.
     if (fresh.isPresent() && world.anyShows(it -> it.settledHeight() > height + 2)) {
-      forceAll(backup);
+      startAllFrom(backup);
       world.await(
           "the members to be held",
           () -> members.stream().allMatch(it -> it.reports(Cause.SIGNING_HELD)));
@@ -169,26 +166,39 @@ final class Disks {
   }
 
   /** Returns the restored height. */
-  private long forceAll(Path backup) throws IOException, InterruptedException {
+  private long startAllFrom(Path backup) throws IOException, InterruptedException {
     bounds.impaired.addAll(world.inService());
     for (Site site : world.inService()) {
       wipe(site);
     }
+    List<Site> members = world.shuffled(world.members());
+    boolean isForced =
+        members.stream().allMatch(it -> it.isInEveryQuorum(world.audit.committee()))
+            && world.dice.chance(0.5);
+    // In a joint recovery, the others can catch up from one restored member.
     long height = 0;
-    for (Site site : world.members()) {
+    for (Site site :
+        members.subList(0, isForced ? members.size() : 1 + world.dice.below(members.size()))) {
       height = restoreOfAnyNode(site, backup);
-      operator.force(site);
+    }
+    for (Site site : members) {
+      if (isForced) {
+        operator.force(site);
+      } else {
+        operator.recoverFromBackups(site, world.audit.block(height));
+      }
     }
     return height;
   }
 
   void restoreAll(Path backup) throws IOException, InterruptedException {
     List<Site> all = world.inService();
-    world.audit.onDestroyedAbove(forceAll(backup));
+    world.audit.onDestroyedAbove(startAllFrom(backup));
     world.count(Event.ALL_DISKS_LOST);
     for (Site site : all) {
       operator.rejoin(site);
     }
+    all.forEach(it -> it.restoredBlock = Optional.empty());
     all.forEach(bounds.impaired::remove);
   }
 }

@@ -14,7 +14,7 @@ enum Event {
   ROLLED_BACK_DISK,
   /** Members with a third of the stake or more lose their disks, and all recover jointly. */
   JOINT_RECOVERY,
-  /** All of one to three members lose their disks, and are forced to rejoin from a backup. */
+  /** All nodes lose their disks, and the members recover from a backup, jointly or by force. */
   ALL_DISKS_LOST,
   /** A new observer starts, from a snapshot if the others have pruned. */
   JOIN,

@@ -4,6 +4,7 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.rollup.Rollup;
@@ -136,6 +137,15 @@ final class Operator {
   void force(Site site) {
     site.mode = StartMode.REJOINING;
     site.isForced = true;
+    site.restoredBlock = Optional.empty();
+  }
+
+  /** Has a member's next starts take part in a recovery from backups. */
+  void recoverFromBackups(Site site, Block last) {
+    site.mode = StartMode.EXISTING;
+    site.isForced = false;
+    site.restoredBlock = Optional.of(last);
+    world.count("recoveries from backups");
   }
 
   /** Waits until a node without a safety record is ready, and forces its rejoin if it must. */
@@ -153,6 +163,7 @@ final class Operator {
 
   private boolean needsForce(Site site) {
     return !site.isForced
+        && site.restoredBlock.isEmpty()
         && site.shows(
             it ->
                 site.isInEveryQuorum(membership(it).committee())

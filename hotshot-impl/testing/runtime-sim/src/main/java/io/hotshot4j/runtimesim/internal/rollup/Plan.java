@@ -27,7 +27,7 @@ record Plan(long seed, List<Long> stakes, boolean isStaked, List<Event> events) 
       possible.removeAll(List.of(Event.LOST_MEMBER, Event.LOST_ETHEREUM_KEY));
       possible.add(Event.ALL_DISKS_LOST);
     } else {
-      Collections.replaceAll(possible, Event.ALL_DISKS_LOST, Event.JOINT_RECOVERY);
+      possible.add(Event.JOINT_RECOVERY);
     }
     if (workload.badDeposit().isEmpty()) {
       possible.remove(Event.BAD_MESSAGE);

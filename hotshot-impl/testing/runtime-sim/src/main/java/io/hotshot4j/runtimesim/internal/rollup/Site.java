@@ -4,6 +4,7 @@ import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
@@ -38,6 +39,7 @@ final class Site {
   int version = 1;
   Optional<Membership> checkpoint = Optional.empty();
   Consumer<NodeBuilder> recovery = engine -> {};
+  Optional<Block> restoredBlock = Optional.empty();
   Optional<NodeExtension> extension = Optional.empty();
   Optional<Liar> liar = Optional.empty();
 
@@ -166,6 +168,9 @@ final class Site {
     state.engine(it -> it.forceRejoin(isForced).changePatience(CHANGE_PATIENCE));
     state.engine(it -> it.commitVotes(world.plan.hasCommitVotes()));
     state.engine(recovery);
+    restoredBlock.ifPresent(
+        last ->
+            state.engine(it -> it.recoverFromBackups(last.height(), last.commitment(), List.of())));
     checkpoint
         .map(Membership::root)
         .ifPresent(root -> state.engine(it -> it.checkpoint(root.height(), root.commitment())));

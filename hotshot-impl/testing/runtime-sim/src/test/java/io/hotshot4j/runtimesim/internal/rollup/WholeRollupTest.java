@@ -48,6 +48,16 @@ class WholeRollupTest {
 
   @Test
   void aBackupFromBeforeAPaymentHaltsTheRollup() {
+    assertOldBackupHalts(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void aBackupFromBeforeAPaymentHaltsFourMembers() {
+    assertOldBackupHalts(4);
+  }
+
+  private static void assertOldBackupHalts(int members) {
     Story.Scene scene =
         story -> {
           World world = story.world;
@@ -55,7 +65,7 @@ class WholeRollupTest {
           world.await("a payment", () -> world.audit.paid(world.l1.latest(), any -> true) > 0);
           story.disks.restoreAll(backup);
         };
-    assertEquals(1L, Scenes.play(1, new Bank(), scene).counts().get("halts"));
+    assertEquals(1L, Scenes.play(members, new Bank(), scene).counts().get("halts"));
   }
 
   @ParameterizedTest(name = "outdated: {0}")
