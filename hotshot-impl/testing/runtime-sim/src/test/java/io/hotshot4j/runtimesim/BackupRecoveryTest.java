@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeStatus;
@@ -48,6 +49,7 @@ class BackupRecoveryTest {
     run.network.decide(0);
     run.network.decide(0);
     run.network.kill(run.all);
+    run.network.run(Duration.ofSeconds(1));
     run.restore(backups);
     run.lose(Arrays.stream(run.all).filter(node -> !backups.containsKey(node)).toArray());
     run.network.run(Duration.ofSeconds(20));
@@ -191,8 +193,9 @@ class BackupRecoveryTest {
   /**
    * The proof of the last block has the certificate of its child, which the other members ignore.
    */
-  @Test
-  void aPowerLossAtTheFirstNewVoteDoesNotBringALostCertificateBack() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFailureAtTheFirstNewVoteDoesNotBringALostCertificateBack(boolean losesDisks) {
     try (LostDisks run = four()) {
       loseAllBut(run, backUp(run, 0));
       run.recover(run.planFromBackups(), run.all);
@@ -204,8 +207,78 @@ class BackupRecoveryTest {
                       node ->
                           hasReset(run, node)
                               && run.hasVoted(node, run.network.node(node).status().view())));
+      if (losesDisks) {
+        run.lose(1, 2, 3);
+      }
       run.restart(run.all);
       assertTrue(run.decides(0, 20), run::toString);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4})
+  void aLostEndOfTheEpochStopsNobodyLater(int members) {
+    try (LostDisks run = new LostDisks(1, members + 1, members, Availability.ALL, 1).begin()) {
+      QuietNetwork network = run.network;
+      int[] founders = IntStream.range(0, members).toArray();
+      var backups = backUp(run, founders);
+      network.name(network.committee(1, 0));
+      network.require("the change", () -> network.epoch(members) == 2);
+      network.kill(run.all);
+      network.run(Duration.ofSeconds(1)); // The frames in transit are lost.
+      network.name(network.committee(founders));
+      run.restore(backups);
+      network.run(Duration.ofSeconds(20));
+      assertRecovers(run, run.planFromBackups());
+      showLostBlocks(run, members);
+    }
+  }
+
+  @Test
+  void anAbsentMemberWithLostBlocksStopsNobodyLater() {
+    try (LostDisks run = four()) {
+      var backups = backUp(run, 0, 1, 2);
+      IntStream.range(0, 30).forEach(block -> run.network.decide(3));
+      run.network.kill(run.all);
+      run.restore(backups);
+      run.network.run(Duration.ofSeconds(20));
+      assertRecovers(run, run.planFromBackups(3));
+      showLostBlocks(run, 3);
+    }
+  }
+
+  /** Each recovered member restarts without the plan, and finds only the stale node at first. */
+  private static void showLostBlocks(LostDisks run, int stale) {
+    int[] recovered = run.running().toArray();
+    run.network.run(Duration.ofSeconds(1));
+    for (int node : recovered) {
+      run.network.kill(run.all);
+      run.network.machine(node).recovery = Optional.empty();
+      run.network.start(stale, node);
+      run.network.run(Duration.ofSeconds(5));
+      assertEquals(null, run.network.machine(node).failure);
+    }
+    run.network.kill(run.all);
+    run.network.machine(stale).ledger.blocks.clear();
+    run.network.start(recovered);
+    assertTrue(run.decides(0, 20), run::toString);
+  }
+
+  @Test
+  void aMemberThatWasForcedFirstIsToldWhatToDo() {
+    try (LostDisks run = new LostDisks(1, 3, 3, Availability.ALL, 1).begin()) {
+      loseAllBut(run, backUp(run, run.all));
+      run.network.machine(0).isForced = true;
+      run.restart(0);
+      run.network.machine(0).isForced = false;
+      RecoveryPlan plan = run.planFromBackups();
+      run.recover(plan, run.all);
+      run.network.run(Duration.ofSeconds(10));
+      assertTrue(run.detail(0).contains("once with StartMode.REJOINING alone"), run::toString);
+
+      run.network.machine(0).recovery = Optional.empty();
+      run.restore(backUp(run, 0));
+      assertRecovers(run, plan);
     }
   }
 

@@ -4,7 +4,9 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.commit.Decisions;
 import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -151,7 +153,18 @@ final class Engine implements ReplicaLoop.Handler {
   }
 
   private boolean isForRecovery(Message message) {
-    Optional<LostViews> lost = LostViews.of(loop.status().record(), node.components().recovery());
+    ReplicaStatus status = loop.status();
+    if (message instanceof RangeResponse range) {
+      return range
+          .proof()
+          .filter(
+              proof ->
+                  !status.decided().height().isAfter(proof.subject().height())
+                      && LostViews.isGivenUp(proof.childQc().view(), node, status))
+          .isPresent();
+    }
+    Optional<LostViews> lost =
+        LostViews.of(status.record(), status.decided(), node.components().recovery());
     return lost.isPresent()
         && (lost.get().appearIn(message)
             || consensus.recovery.filter(it -> it.takes(message)).isPresent());

@@ -24,6 +24,7 @@ import io.hotshot4j.runtime.internal.commit.PeerRepair;
 import io.hotshot4j.runtime.internal.commit.RecentDecisionLoader;
 import io.hotshot4j.runtime.internal.commit.RepairRequests;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
+import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.context.Networking;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -105,6 +106,7 @@ final class Parts {
       guard = resume.guard();
       log = resume.log();
       loop = new ReplicaLoop(node, EpochSwitch.newReplica(node, guard, resume.stored()));
+      node.epochs().ignore(view -> LostViews.isGivenUp(view, node, loop.status()));
       attestations = new Attestations(node, loop, guard);
       repairRequests = new RepairRequests(loop, node.reports());
 

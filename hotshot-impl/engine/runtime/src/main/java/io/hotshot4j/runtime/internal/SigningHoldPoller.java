@@ -25,7 +25,7 @@ final class SigningHoldPoller {
     loop = base.loop;
     BlockHeight decided = base.log.last().height();
     isFromBackups =
-        LostViews.of(base.guard.record(), Optional.empty()).isPresent()
+        LostViews.of(base.guard.record(), base.log.last(), Optional.empty()).isPresent()
             || node.components()
                 .recovery()
                 .filter(plan -> plan.isFromBackups() && !decided.isAfter(plan.height()))
@@ -34,6 +34,10 @@ final class SigningHoldPoller {
     if (reason.isPresent()) {
       loop.hold();
       loop.execute(() -> poll(hold.orElseThrow()));
+    } else if (isFromBackups) {
+      node.reports()
+          .warn(
+              "this node knows no contract, so it does not check that the restored chain has all settled blocks");
     }
   }
 

@@ -1,13 +1,15 @@
 package io.hotshot4j.runtime.internal.context;
 
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
-import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.ViewMessage;
@@ -22,36 +24,66 @@ import java.util.Optional;
  * @param block the view of the block from which the chain continues
  */
 public record LostViews(View block, View floor) {
+  /** A reset moves a record at least this far beyond its block, which failed views never do. */
+  private static final long JUMP = 1_000_000;
+
+  /** The last digits of a reset's floor. Those of a forced rejoin are zeros. */
+  private static final int RESET_MICROS = 999;
+
+  /** Only a floor from a clock takes a chain to the views of such a time. */
+  private static final long YEAR_2001_MILLIS = 1_000_000_000_000L;
+
+  /** Returns the floor of a reset at this time. */
+  public static View floorAt(long wallMillis) {
+    return new View(1000 * wallMillis + RESET_MICROS);
+  }
+
+  public static boolean isJump(View from, View to) {
+    return to.value() - from.value() > JUMP;
+  }
+
   /** Returns the vote of a reset, which is the only one that is not above the floor. */
   public static Optional<LeafChoice> resetVote(SafetyRecord record) {
     return record.lastVote().filter(vote -> !vote.view().isAfter(record.floor()));
   }
 
-  /** Returns the views that a member ignores, from its reset until a new block is certified. */
-  public static Optional<LostViews> of(SafetyRecord record, Optional<RecoveryPlan> plan) {
-    QuorumCertificate lock = record.highQc();
-    if (!record.floor().isAfter(lock.view())) {
-      return Optional.empty();
-    }
+  /** Returns the views that a member ignores, from its reset until it decides a new block. */
+  public static Optional<LostViews> of(
+      SafetyRecord record, Block decided, Optional<RecoveryPlan> plan) {
     // The first new vote replaces that of the reset, and only the plan names the block then.
-    return resetVote(record)
-        .map(LeafChoice::view)
-        .or(
-            () ->
-                plan.filter(
-                        it ->
-                            it.isFromBackups()
-                                && it.leaf().equals(lock.leaf())
-                                && record.lastVote().isPresent())
-                    .map(it -> lock.view()))
-        .map(view -> new LostViews(view, record.floor()));
+    return isJump(decided.view(), record.floor())
+            && record.lastVote().isPresent()
+            && (resetVote(record).isPresent()
+                || plan.filter(it -> it.isFromBackups() && it.leaf().equals(decided.commitment()))
+                    .isPresent())
+        ? Optional.of(new LostViews(decided.view(), record.floor()))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether a final block of this view, which the node's chain lacks, has been given up
+   * (B6). A forced member takes it as evidence of a second chain instead, because no quorum has
+   * agreed to that loss.
+   */
+  public static boolean isGivenUp(View view, NodeContext node, ReplicaStatus status) {
+    View decided = status.decided().view();
+    Committee committee = node.epochs().current().membership().committee();
+    boolean mayBeForced =
+        status.record().floor().value() % 1000 != RESET_MICROS
+            && committee.indexOf(node.components().self()).stream()
+                .anyMatch(committee::isInEveryQuorum);
+    boolean hasJumped = decided.isAfter(floorAt(YEAR_2001_MILLIS));
+    return hasJumped && !mayBeForced && isJump(view, decided)
+        || of(status.record(), status.decided(), node.components().recovery())
+            .filter(lost -> lost.contain(view))
+            .isPresent();
   }
 
   public boolean contain(View view) {
     return view.isAfter(block) && !view.isAfter(floor);
   }
 
-  /** Returns whether a message is of such a view, or has a block or certificate of one. */
+  /** Returns whether a message is of such a view, or has an undecided block or a QC of one. */
   public boolean appearIn(Message message) {
     if (message instanceof ViewMessage own && contain(own.view())) {
       return true;
@@ -64,11 +96,9 @@ public record LostViews(View block, View floor) {
       return appearIn(pair.highQc(), pair.highTc());
     } else if (message instanceof Report report) {
       return appearIn(report.highQc(), report.highTc());
-    } else if (message instanceof BlockResponse response) {
-      return contain(response.block().view()) || contain(response.justify().view());
     }
-    return message instanceof RangeResponse range
-        && range.proof().filter(proof -> contain(proof.childQc().view())).isPresent();
+    return message instanceof BlockResponse response
+        && (contain(response.block().view()) || contain(response.justify().view()));
   }
 
   private boolean appearIn(QuorumCertificate qc, Optional<TimeoutCertificate> tc) {

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A node's chain of ends. An end is verified and durable before anything depends on it. Any thread
@@ -43,6 +44,7 @@ public final class EpochTable implements KnownEpochs {
   private final Epochs epochs;
   private final QuorumScheme quorums;
   private final ConsensusStorage storage;
+  private volatile Predicate<View> isGivenUp = view -> false;
   private final Custody firstCustody;
   private final Optional<Checkpoint> checkpoint;
   private final List<Consumer<EpochEnd>> listeners = new CopyOnWriteArrayList<>();
@@ -121,6 +123,9 @@ public final class EpochTable implements KnownEpochs {
     if (checkpoint.filter(trusted -> trusted.excludes(end.block())).isPresent()) {
       return Optional.of("it contradicts the checkpoint");
     }
+    if (isGivenUp.test(end.block().view())) {
+      return Optional.of("a recovery has given up its block");
+    }
     Optional<String> objection = epochs.objectionTo(end);
     if (objection.isEmpty()) {
       try {
@@ -152,6 +157,11 @@ public final class EpochTable implements KnownEpochs {
     }
   }
 
+  /** From now on, takes no end or snapshot whose block has such a view. */
+  public void ignore(Predicate<View> givenUp) {
+    isGivenUp = givenUp;
+  }
+
   private void publish(EpochEnd end) {
     epochs.addVerified(end);
     listeners.forEach(listener -> listener.accept(end));
@@ -175,6 +185,7 @@ public final class EpochTable implements KnownEpochs {
     Leaf subject = proof.subject();
     return (storage.keepsEnds() || subject.epoch().equals(Epoch.FIRST))
         && checkpoint.filter(trusted -> !isMetAfter(trusted, subject)).isEmpty()
+        && !isGivenUp.test(subject.view())
         && epochs.objectionTo(proof).isEmpty()
         && epochs.membership(subject.epoch()).filter(Membership::supportsSettlement).isPresent();
   }

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -97,8 +98,8 @@ public final class JointRecovery implements EpochSink {
     if (plan.isFromBackups() && !isOver()) {
       node.reports()
           .warn(
-              ("%s gives up all blocks above height %s. Anyone who has a signed state of them can post it"
-                      + " until L1 passes its height")
+              ("%s gives up all blocks above height %s, and their changes of members. Anyone who has a signed"
+                      + " state of such a block can post it until L1 passes that block's height")
                   .formatted(plan.setting(), plan.height()));
     }
     loop.execute(this::tick);
@@ -135,7 +136,7 @@ public final class JointRecovery implements EpochSink {
   /** Returns why this member neither asks nor answers (R1, and the quorum of R3). */
   private Optional<String> obstacle() {
     Block decided = loop.status().decided();
-    if (LostViews.of(loop.status().record(), Optional.empty()).isPresent()
+    if (LostViews.of(loop.status().record(), decided, Optional.empty()).isPresent()
         && !(plan.isFromBackups() && decided.commitment().equals(plan.leaf()))) {
       return Optional.of(
           "refused: this member has begun to recover with %s. To give that up, start it once with %s"
@@ -163,7 +164,11 @@ public final class JointRecovery implements EpochSink {
                 "the absent key %s is not that of another member of epoch %s".formatted(key, epoch))
         .or(() -> RecoveryRule.objection(committee, participants()))
         .map(why -> "refused: " + why + " (" + Setting.RECOVER_WITHOUT + ")")
-        .or(() -> plan.isFromBackups() ? restored.obstacle(decided) : Optional.empty());
+        .or(
+            () ->
+                plan.isFromBackups()
+                    ? restored.obstacle(decided, participants())
+                    : Optional.empty());
   }
 
   /** Takes the next step if the round is complete, sends the requests, and returns the progress. */
@@ -176,7 +181,7 @@ public final class JointRecovery implements EpochSink {
             standing ->
                 !RecoveryRule.counts(standing, record, running)
                     && !(plan.isFromBackups()
-                        && RecoveryRule.countsUpTo(standing, record, clock())));
+                        && RecoveryRule.countsUpTo(standing, record, clock().value())));
     restored.sign(this::onSignerFailed);
     if (missing().isEmpty()) {
       roundResult = finishRound(record);
@@ -224,8 +229,8 @@ public final class JointRecovery implements EpochSink {
         : "all participants have answered; waiting for the next block";
   }
 
-  private long clock() {
-    return 1000 * node.scheduling().wallMillis();
+  private View clock() {
+    return LostViews.floorAt(node.scheduling().wallMillis());
   }
 
   /** Returns whether a verified message is for the recovery instead of the replica. */

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.context.LostViews;
 import io.hotshot4j.runtime.internal.joint.Standing.Kind;
 import io.hotshot4j.support.internal.text.Setting;
 import java.time.Duration;
@@ -23,9 +24,6 @@ import java.util.stream.Stream;
 final class RecoveryRule {
   /** Each attempt at a recovery takes honest members two views further at most. */
   private static final long VIEWS_AHEAD = 1000;
-
-  /** A reset moves a record at least this far beyond its block, which failed views never do. */
-  private static final long JUMP = 1_000_000;
 
   /** The result of a round. */
   sealed interface Step {}
@@ -96,19 +94,24 @@ final class RecoveryRule {
   /**
    * Like {@link #next}, for a recovery from backups.
    *
-   * @param clock the time in microseconds since 1970
+   * @param clock the floor of a reset at this moment
    */
   static Step nextFromBackups(
       Membership epoch,
       Block block,
-      long clock,
+      View clock,
       SafetyRecord record,
       Standing own,
       Map<Integer, Standing> previous,
       Map<Integer, Standing> round) {
     Predicate<Standing> needsReset =
-        it -> it.kind() == Kind.LOST || it.reached().value() - block.view().value() <= JUMP;
+        it -> it.kind() == Kind.LOST || !LostViews.isJump(block.view(), it.reached());
     if (!needsReset.test(own)) {
+      if (record.lastVote().isEmpty()) {
+        return new Refuse(
+            "this member has begun a forced rejoin; first start it once with %s alone"
+                .formatted(Setting.REJOIN));
+      }
       Step step = stopAndSkip(record, own, previous, round, needsReset);
       return step instanceof Skip && block.view().isAfter(own.highQc())
           ? new Wait(List.of())
@@ -119,13 +122,13 @@ final class RecoveryRule {
           "members with a third of the stake have their safety records, so no block need be lost; use %s instead"
               .formatted(Setting.RECOVER_FROM));
     }
-    if (clock - View.max(block.view(), own.reached()).value() <= JUMP) {
+    if (!LostViews.isJump(View.max(block.view(), own.reached()), clock)) {
       return new Refuse(
           "the clock is behind the time of an earlier recovery or forced rejoin; correct it, or wait");
     }
     return new Store(
         SafetyRecord.initial(epoch.rootCertificate())
-            .withFloor(new View(clock))
+            .withFloor(clock)
             .withVote(block.view(), block.commitment()));
   }
 

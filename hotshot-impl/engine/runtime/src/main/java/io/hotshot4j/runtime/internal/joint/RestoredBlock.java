@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.joint;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyRecord;
@@ -13,6 +14,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.BlockLog;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,11 @@ public final class RestoredBlock {
   }
 
   /** Returns why this member cannot continue from the plan's block, which is its last one. */
-  Optional<String> obstacle(Block block) {
+  Optional<String> obstacle(Block block, List<Integer> participants) {
+    DaCommittee keepers = node.epochs().current().membership().daCommittee();
+    if (inventory.isPresent() && participants.stream().noneMatch(keepers::contains)) {
+      return Optional.of("refused: no member of the DA committee takes part");
+    }
     if (loop.isHeld()) {
       return Optional.of("waiting for the end of this node's hold");
     }

@@ -197,7 +197,7 @@ public final class Recovery {
         .flatMap(CommitProof::commitCertificate)
         .ifPresent(commits -> rollback(guard, commits.epoch()).ifPresent(it -> it.check(commits)));
     SafetyRecord record = guard.record();
-    Optional<LostViews> lost = LostViews.of(record, components.recovery());
+    Optional<LostViews> lost = LostViews.of(record, decided, components.recovery());
     return new Resume(
         guard,
         new Recovered(

@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * <p>A certificate is old if the replica already has its information, or would discard it at once.
  * The replica keeps the certificates of {@link #VIEWS} views, to detect forks and own signatures
  * that its record lacks. A quorum certificate is never old until its block is decided, since the
- * block may have arrived after it; nor is a timeout certificate until its view is over. One thread.
+ * block may have arrived after it, or while it would raise the lock; nor is a timeout certificate
+ * until its view is over. One thread.
  */
 final class OldCertificates {
   /** The number of views whose certificates the replica keeps. */
@@ -118,6 +119,7 @@ final class OldCertificates {
   private boolean isOld(QuorumCertificate qc, ReplicaProgress progress) {
     Hash known = certified.get(qc.view());
     return !qc.view().isAfter(progress.decided())
+        && !qc.view().isAfter(progress.highQc())
         && (known == null
             ? isForgotten(certified, qc.view(), progress.decided())
             : known.equals(qc.leaf()));
