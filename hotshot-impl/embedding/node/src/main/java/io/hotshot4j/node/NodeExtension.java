@@ -42,7 +42,7 @@ public interface NodeExtension {
       @Override
       public void attach(NodeRun run, HotShotNode engine) {
         try {
-          Duration wait = ProviderWait.limit(run, Duration.ofSeconds(10));
+          Duration wait = ProviderWait.limit(run.find(ProviderWait.class), Duration.ofSeconds(10));
           run.own(follower.start(engine, run.crypto(), wait));
         } catch (IllegalStateException e) {
           throw new NodeException(String.valueOf(e.getMessage()), e);

@@ -61,7 +61,8 @@ final class Settling implements NodeExtension {
     Rounds rounds = run.own(new Rounds(run));
     // Once the chain follows the bridge, a provider that contradicts it must not stop a start.
     if (!hasStarted && !isFollowed()) {
-      rounds.kind.ifPresent(kind -> kind.checkAtStart(ProviderWait.limit(run, CHECK_LIMIT)));
+      rounds.kind.ifPresent(
+          kind -> kind.checkAtStart(ProviderWait.limit(run.find(ProviderWait.class), CHECK_LIMIT)));
     }
     hasStarted = true;
     monitor.watch(run);

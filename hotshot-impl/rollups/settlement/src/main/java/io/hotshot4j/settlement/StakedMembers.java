@@ -123,7 +123,7 @@ public final class StakedMembers implements NodeExtension {
     TableReader.Source source = sources.apply(l1);
     Hash genesis = run.genesis().hash();
     if (!hasStarted) {
-      checkAtStart(l1, source, genesis, ProviderWait.limit(run, TIMEOUT));
+      checkAtStart(l1, source, genesis, ProviderWait.limit(run.find(ProviderWait.class), TIMEOUT));
       hasStarted = true;
     }
     LOG.info("taking the members from the stake table {}", table);

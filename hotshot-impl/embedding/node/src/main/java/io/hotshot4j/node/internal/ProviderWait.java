@@ -1,7 +1,7 @@
 package io.hotshot4j.node.internal;
 
-import io.hotshot4j.node.NodeRun;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -21,9 +21,9 @@ public final class ProviderWait {
     this.nanoTime = nanoTime;
   }
 
-  /** Returns how long the next check may take, given its limit on a new node. */
-  public static Duration limit(NodeRun run, Duration ofNewNode) {
-    return run.find(ProviderWait.class).map(ProviderWait::remaining).orElse(ofNewNode);
+  /** Returns how long the next check may take, given its limit on a new node, which has no wait. */
+  public static Duration limit(Optional<ProviderWait> wait, Duration ofNewNode) {
+    return wait.map(ProviderWait::remaining).orElse(ofNewNode);
   }
 
   Duration remaining() {
