@@ -295,7 +295,7 @@ public final class Replica implements Input.Visitor {
     if (proposal.view().isAfter(state.view())) {
       return;
     }
-    schedule.onProposal(proposal.view());
+    schedule.onProposal(proposal.view(), proposal.block().header().payloadLength());
     if (proposals.add(proposal)) {
       state.insert(proposal.block(), proposal.justify());
       if (proposal.view().equals(state.view())) {

@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Transit;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.ShareRequest;
@@ -259,7 +258,7 @@ final class Synchronizer {
    */
   void wantPayload(Entry entry) {
     View view = entry.block().view();
-    long transit = isCertified(entry) ? 0 : Transit.nanos(entry.block().header().payloadLength());
+    long transit = isCertified(entry) ? 0 : schedule.transitNanos(entry.block());
     fetcher.want(
         entry.commitment(),
         view,

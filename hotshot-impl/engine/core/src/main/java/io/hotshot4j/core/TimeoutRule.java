@@ -2,8 +2,10 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.Transit;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,9 @@ final class TimeoutRule {
 
   private static final long SECOND = 1_000_000_000L;
 
+  /** How long a view with a large payload counts, because its leader may never have another. */
+  private static final long PAYLOAD_MEMORY_NANOS = 300 * SECOND;
+
   /** The outcome of a leader's last view. */
   private static final class Turn {
     long durationNanos;
@@ -33,6 +38,11 @@ final class TimeoutRule {
     boolean overran;
 
     long excessNanos;
+
+    /** The slow duration of the leader's last view with a large payload, and when it expires. */
+    long payloadNanos;
+
+    long payloadExpiryNanos;
   }
 
   private final Committee committee;
@@ -90,6 +100,32 @@ final class TimeoutRule {
 
   private long fullNanos(long minimum) {
     return Math.min(Math.max(baseNanos(minimum), FACTOR * slowNanos), maximumNanos);
+  }
+
+  /** Returns whether this leader's timeout is reduced by a halved minimum. */
+  boolean isShortened(int leader, int failedViews) {
+    return fullNanos(minimumNanos(turns[leader], failedViews)) < fullNanos(minimumNanos);
+  }
+
+  /**
+   * Returns the least timeout for a payload of this length. It follows from the views with large
+   * payloads alone, because the quick views between them say nothing about the bandwidth.
+   */
+  long payloadTimeoutNanos(int bytes, long now) {
+    long transit = Transit.nanos(bytes);
+    if (transit == 0) {
+      return 0;
+    }
+    long proven = provenNanos(turn -> now - turn.payloadExpiryNanos < 0 ? turn.payloadNanos : 0);
+    return Math.min(FACTOR * Math.min(proven, transit), maximumNanos);
+  }
+
+  /** Records the duration of a view with a proposal, or its timeout if it has failed. */
+  void payloadEnded(int leader, int bytes, long nanos, long now) {
+    if (bytes > Transit.PROMPT_BYTES) {
+      turns[leader].payloadNanos = nanos < baseNanos(minimumNanos) ? 0 : nanos;
+      turns[leader].payloadExpiryNanos = now + PAYLOAD_MEMORY_NANOS;
+    }
   }
 
   /** Returns how long a message that a view needs may be in transit. */
@@ -197,7 +233,7 @@ final class TimeoutRule {
       if (2 * view + 1 > outcomes[leader]) {
         outcomes[leader] = 2 * view + 1;
         Turn turn = turns[leader];
-        turn.slowNanos = fullNanos(minimumNanos(turn, failedViews)) < full ? 0 : full;
+        turn.slowNanos = isShortened(leader, failedViews) ? 0 : full;
         turn.durationNanos = full;
         turn.failed = true;
         updateSlowDuration();
@@ -220,18 +256,24 @@ final class TimeoutRule {
     updateSlowDuration();
   }
 
-  /** Finds the longest slow duration that leaders with more than a third of the stake have. */
   private void updateSlowDuration() {
-    slowNanos = 0;
+    slowNanos = provenNanos(turn -> turn.slowNanos);
+  }
+
+  /** Returns the longest duration that leaders with more than a third of the stake have. */
+  private long provenNanos(ToLongFunction<Turn> duration) {
+    long proven = 0;
     long missed = Long.MAX_VALUE;
     for (Turn each : turns) {
-      long candidate = each.slowNanos;
-      if (candidate > slowNanos && candidate < missed) {
-        boolean enough = stakeOf(turn -> turn.slowNanos >= candidate) > committee.totalStake() / 3;
-        slowNanos = enough ? candidate : slowNanos;
+      long candidate = duration.applyAsLong(each);
+      if (candidate > proven && candidate < missed) {
+        boolean enough =
+            stakeOf(turn -> duration.applyAsLong(turn) >= candidate) > committee.totalStake() / 3;
+        proven = enough ? candidate : proven;
         missed = enough ? missed : candidate;
       }
     }
+    return proven;
   }
 
   private long stakeOf(Predicate<Turn> counts) {

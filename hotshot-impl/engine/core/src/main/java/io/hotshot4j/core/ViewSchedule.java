@@ -1,8 +1,10 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.Transit;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.tree.Entry;
 import java.util.Optional;
@@ -36,6 +38,14 @@ final class ViewSchedule {
   private boolean leaderIsActive;
 
   private long heartbeats;
+
+  /** The length of the proposed payload, and the least timeout for it. */
+  private int payloadBytes;
+
+  private long payloadTimeoutNanos;
+
+  /** The timeout that the proposal got, unless it was shortened or had already expired. */
+  private OptionalLong grantedNanos = OptionalLong.empty();
 
   /** The block of this view, if the application has rejected it. */
   private Optional<Hash> rejected = Optional.empty();
@@ -71,6 +81,9 @@ final class ViewSchedule {
     parentValidationNanos = state.view().follows(state.record.highQc().view()) ? validated : 0;
     leaderIsActive = false;
     heartbeats = 0;
+    payloadBytes = 0;
+    payloadTimeoutNanos = 0;
+    grantedNanos = OptionalLong.empty();
     passedOverUntilNanos = OptionalLong.empty();
     proposal.onViewEntered();
     changed = true;
@@ -118,7 +131,7 @@ final class ViewSchedule {
   }
 
   /** A proposal has arrived. It shows that its leader is not silent even if its view has ended. */
-  void onProposal(View view) {
+  void onProposal(View view, int bytes) {
     if (state.view().isAfter(view)) {
       rule.setSilent(state.leaders.leader(view), false);
       changed = true;
@@ -126,6 +139,11 @@ final class ViewSchedule {
       setClock();
       clock.onProposal(state.now);
       setLeaderActive(true);
+      payloadBytes = bytes;
+      payloadTimeoutNanos = rule.payloadTimeoutNanos(bytes, state.now);
+      if (!state.hasGivenUp() && !rule.isShortened(state.leader(), state.pacemaker.failedViews())) {
+        grantedNanos = OptionalLong.of(timeoutNanos());
+      }
     }
   }
 
@@ -133,6 +151,8 @@ final class ViewSchedule {
   void onRejected(Hash leaf) {
     rejected = Optional.of(leaf);
     clock.onRejected();
+    payloadBytes = 0;
+    payloadTimeoutNanos = 0;
     setLeaderActive(false);
   }
 
@@ -167,6 +187,7 @@ final class ViewSchedule {
       // A faulty leader can make another member validate the parent in this view.
       long nanos = Math.max(0, clock.elapsedNanos(state.now) - parentValidationNanos);
       long build = isBuilding() ? heartbeats * ViewClock.HEARTBEAT_NANOS : 0;
+      rule.payloadEnded(state.leader(), payloadBytes, Math.min(nanos, timeoutNanos()), state.now);
       rule.certified(view, nanos, build, Math.min(nanos, clock.votingNanos(state.now)));
     } else {
       rule.certified(view, 0, 0, -1);
@@ -178,6 +199,8 @@ final class ViewSchedule {
     onEnded(view, true);
     if (!view.equals(state.view()) || !leaderIsActive) {
       rule.setSilent(state.leaders.leader(view), true);
+    } else if (grantedNanos.isPresent()) {
+      rule.payloadEnded(state.leader(), payloadBytes, grantedNanos.getAsLong(), state.now);
     }
   }
 
@@ -295,7 +318,7 @@ final class ViewSchedule {
   /** The timeout of the current view, without extensions. */
   long timeoutNanos() {
     long nanos = rule.timeoutNanos(state.leader(), state.pacemaker.failedViews());
-    return Math.min(nanos, state.pacemaker.timeoutNanos());
+    return Math.min(Math.max(nanos, payloadTimeoutNanos), state.pacemaker.timeoutNanos());
   }
 
   /** How long to wait before a statement is first retransmitted. */
@@ -307,6 +330,16 @@ final class ViewSchedule {
   /** How long something that a view needs may be in transit. */
   long overdueNanos() {
     return rule.overdueNanos();
+  }
+
+  /**
+   * How much longer a proposal's payload may be in transit. A second copy would queue behind the
+   * first, so on links that have proved slow it is requested as late as it can still arrive.
+   */
+  long transitNanos(Block proposed) {
+    long timeout = proposed.view().equals(state.view()) ? payloadTimeoutNanos : 0;
+    return Math.max(
+        Transit.nanos(proposed.header().payloadLength()), timeout - timeout / TimeoutRule.FACTOR);
   }
 
   /** When the clock of the current view starts, or empty while its leader may be idle. */

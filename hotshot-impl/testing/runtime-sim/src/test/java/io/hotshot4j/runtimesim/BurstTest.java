@@ -53,6 +53,20 @@ class BurstTest {
     run(BurstPlan.of(seed));
   }
 
+  /** In these seeds, quick views separate transactions that each need a longer timeout. */
+  @ParameterizedTest
+  @ValueSource(longs = {3062, 3128, 3133})
+  void theTimeoutDoesNotHaveToGrowAgainForEachPayload(long seed) {
+    run(BurstPlan.of(seed));
+  }
+
+  /** In these seeds, a leader needs several transit times to send its payload to everyone. */
+  @ParameterizedTest
+  @ValueSource(longs = {6901, 7071})
+  void votersDoNotRequestAPayloadThatIsStillBeingSent(long seed) {
+    run(BurstPlan.of(seed));
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {2, 8, 10, 12, 16, 18, 31, 40})
   void fixedSeeds(long seed) {
