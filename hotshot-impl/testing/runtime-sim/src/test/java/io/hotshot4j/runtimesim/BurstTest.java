@@ -67,6 +67,12 @@ class BurstTest {
     run(BurstPlan.of(seed));
   }
 
+  /** In this seed, the only member of the DA committee accepts the burst. */
+  @Test
+  void repeatedForwardsLeaveRoomForPayloads() {
+    run(BurstPlan.of(9138));
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {2, 8, 10, 12, 16, 18, 31, 40})
   void fixedSeeds(long seed) {

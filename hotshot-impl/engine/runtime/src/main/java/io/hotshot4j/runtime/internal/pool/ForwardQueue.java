@@ -72,6 +72,11 @@ final class ForwardQueue {
   /** The forwarded bytes that a slow link would still have to send. */
   private final TransitBytes sent = new TransitBytes(1);
 
+  /** The last large transaction that was sent to the same member again, while it is pending. */
+  private @Nullable Pending repeated;
+
+  private long repeatedNanos;
+
   /** Whether this node leads views without seeing payloads. */
   private boolean leadsBlind;
 
@@ -318,6 +323,7 @@ final class ForwardQueue {
   /** A transaction of this node's clients has left the pool. */
   void onRemoved(Pending removed) {
     order.remove(removed);
+    repeated = repeated == removed ? null : repeated;
     overdue -= removed.overdue ? 1 : 0;
     if (removed.forwards > 0) {
       countShared(removed, -1);
@@ -406,7 +412,15 @@ final class ForwardQueue {
     if (!pending.wasSentTo(recipient)) {
       return isLarge(pending) && pending.isInTransitAt(nanoTime.getAsLong());
     }
-    return pending.isInTransitAt(nanoTime.getAsLong() - Transit.nanos(pending.length()));
+    return pending.isInTransitAt(nanoTime.getAsLong() - Transit.nanos(pending.length()))
+        || isLarge(pending) && isRepeating();
+  }
+
+  /** Repetitions that become due together would fill the link again, so they take turns. */
+  private boolean isRepeating() {
+    return repeated != null
+        && repeated.inBlocks == 0
+        && nanoTime.getAsLong() - repeatedNanos < Transit.nanos(repeated.length(), 1);
   }
 
   /**
@@ -465,6 +479,10 @@ final class ForwardQueue {
           each.overdue = true;
           overdue++;
           newlyOverdue = true;
+        }
+        if (isLarge(each) && each.wasSentTo(recipient)) {
+          repeated = each;
+          repeatedNanos = now;
         }
         each.send(view, toKeeper);
         lagging.onSent(leader, Payload.encodedLength(each.transaction), now);
