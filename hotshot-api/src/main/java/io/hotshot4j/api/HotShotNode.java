@@ -109,6 +109,15 @@ public interface HotShotNode extends AutoCloseable {
   }
 
   /**
+   * Returns whether this member is fetching the retained blocks below a peer's snapshot, so that
+   * {@link #decided} is about to return older blocks. That begins before the application restores
+   * the snapshot. Blocks that the member has given up on may still arrive later. Does not block.
+   */
+  default boolean isFetchingHistory() {
+    return false;
+  }
+
+  /**
    * Returns the decided block at a height, or empty if it is undecided or pruned. If payloads are
    * dispersed, the result is also empty unless this node has the payload. From protocol version 3
    * on, the node then retrieves it, unless retrieval is off, and a block has the empty payload once

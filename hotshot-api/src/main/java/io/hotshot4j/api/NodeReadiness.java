@@ -37,8 +37,8 @@ public interface NodeReadiness {
     HELD,
 
     /**
-     * The member has lost its storage in a network with a data availability committee, and is
-     * retrieving the payloads or shares that it must keep. It votes meanwhile.
+     * The member has lost its storage or continues from a peer's snapshot, and is retrieving the
+     * blocks, payloads or shares that it must keep. It votes meanwhile.
      */
     RETRIEVING
   }

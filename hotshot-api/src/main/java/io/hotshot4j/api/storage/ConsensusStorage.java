@@ -41,9 +41,19 @@ public interface ConsensusStorage extends AutoCloseable {
    * Appends a batch atomically. Stages complete in call order. A failure is permanent: all later
    * appends also fail, a failed sync is never retried, and the node stops. A decision at a height
    * that is already decided is ignored, but may replace an unreadable proof if the batch supersedes
-   * its block.
+   * its block. See also {@link #canPrepend}.
    */
   CompletionStage<Void> append(WriteBatch batch, Durability durability);
+
+  /**
+   * Returns whether {@link #append} also takes older decided blocks; false by default. Such a batch
+   * decides consecutive heights that end directly below the lowest one that is kept, and supersedes
+   * the block of each. These blocks are then kept like any others, whatever was pruned before.
+   * Without this, a member that begins at a peer's snapshot lacks the blocks below it.
+   */
+  default boolean canPrepend() {
+    return false;
+  }
 
   /**
    * Returns whether {@link #beginAnew} is supported; false by default. Without it, a node whose

@@ -34,6 +34,11 @@ public abstract class ForwardingStorage implements ConsensusStorage {
   }
 
   @Override
+  public boolean canPrepend() {
+    return storage.canPrepend();
+  }
+
+  @Override
   public boolean canBeginAnew() {
     return storage.canBeginAnew();
   }

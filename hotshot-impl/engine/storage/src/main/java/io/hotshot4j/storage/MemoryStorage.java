@@ -57,6 +57,11 @@ public final class MemoryStorage implements ConsensusStorage {
       return new Held(leaf, view, List.of(), at, length, why.length(), 0);
     }
 
+    /** The history is in the order of heights, so an older block stays in its parts. */
+    Held prepended() {
+      return new Held(leaf, view, List.of(join(parts)), 0, 0, 0, length);
+    }
+
     boolean isDecided() {
       return proofLength != NO_PROOF;
     }
@@ -86,6 +91,7 @@ public final class MemoryStorage implements ConsensusStorage {
 
   private final TreeMap<BlockHeight, Hash> decided = new TreeMap<>();
   private final ByteQueue history = new ByteQueue();
+  private final Map<Hash, Bytes> prependedProofs = new HashMap<>();
   private final List<Bytes> ends = new ArrayList<>();
   private long decidedBytes;
   private final SnapshotStore snapshotStore = new MemorySnapshotStore(this::requireOpen);
@@ -138,9 +144,20 @@ public final class MemoryStorage implements ConsensusStorage {
     }
     batch.safetyRecord().ifPresent(record -> safetyRecord = Optional.of(record));
     batch.blocks().forEach(this::add);
-    batch.decided().forEach(this::decide);
+    if (!batch.blocks().isEmpty()
+        && !decided.isEmpty()
+        && BatchRules.prepends(batch, decided.firstKey().value())) {
+      batch.decided().forEach(this::prepend);
+    } else {
+      batch.decided().forEach(this::decide);
+    }
     evict();
     return CompletableFuture.completedStage(null);
+  }
+
+  @Override
+  public boolean canPrepend() {
+    return true;
   }
 
   @Override
@@ -176,8 +193,7 @@ public final class MemoryStorage implements ConsensusStorage {
     Held held = leaf == null ? null : blocks.get(leaf);
     return held == null || !held.isDecided()
         ? Optional.empty()
-        : Optional.of(
-            new StoredBlock(bytesOf(held), history.read(held.proofPosition(), held.proofLength())));
+        : Optional.of(new StoredBlock(bytesOf(held), proofOf(held)));
   }
 
   @Override
@@ -292,6 +308,17 @@ public final class MemoryStorage implements ConsensusStorage {
     lastDecided = Optional.of(record.height());
   }
 
+  private void prepend(WriteBatch.DecidedRecord record) {
+    Held now = Objects.requireNonNull(blocks.get(record.leaf())).prepended();
+    keep(now);
+    decided.put(record.height(), record.leaf());
+    prependedProofs.put(record.leaf(), record.proof());
+    decidedBytes += now.bytes() + record.proof().length();
+    if (pruneHeight.isAfter(record.height())) {
+      pruneHeight = record.height();
+    }
+  }
+
   private void evict() {
     while (decidedBytes > maxDecidedBytes && pruneHeight.isAfter(decided.firstKey())) {
       forgetOldest();
@@ -301,9 +328,15 @@ public final class MemoryStorage implements ConsensusStorage {
   private void forgetOldest() {
     Held oldest = blocks.remove(decided.pollFirstEntry().getValue());
     if (oldest != null) {
-      decidedBytes -= oldest.bytes();
+      Bytes proof = prependedProofs.remove(oldest.leaf());
+      decidedBytes -= oldest.bytes() + (proof == null ? 0 : proof.length());
       history.forgetBefore(oldest.proofPosition() + oldest.proofLength());
     }
+  }
+
+  private Bytes proofOf(Held held) {
+    Bytes proof = prependedProofs.get(held.leaf());
+    return proof != null ? proof : history.read(held.proofPosition(), held.proofLength());
   }
 
   private Bytes bytesOf(Held held) {

@@ -210,6 +210,42 @@ class NewDiskTest {
     }
   }
 
+  @ParameterizedTest(name = "member {0}, loses power: {1}")
+  @CsvSource({"1, false", "1, true", "4, false"})
+  void aMemberThatContinuesFromASnapshotRetrievesItsPartsBelowIt(int member, boolean losesPower) {
+    try (var network = new QuietNetwork(14, 5, 5, new Availability(4), 3)) {
+      network.options = network.options.withSnapshotEvery(8).withRetainedBlocks(100);
+      for (int i = 0; i < 5; i++) {
+        network.machine(i).ledger = network.new SnapshotLedger();
+      }
+      begin(network, 5, 3, 100);
+      network.run(Duration.ofMinutes(2));
+      network.kill(member);
+      var blocks = network.machine(0).ledger.blocks;
+      while (blocks.lastKey() < 200) {
+        network.decide(0);
+      }
+      List<Long> history =
+          blocks.tailMap(150L).values().stream()
+              .filter(block -> block.header().payloadLength() > 0)
+              .map(block -> block.height().value())
+              .toList();
+      network.options = network.options.withRetrieval(false);
+      network.start(member);
+      if (losesPower) {
+        network.require("the fill", () -> network.node(member).isFetchingHistory());
+        network.require("the headers", () -> !network.node(member).isFetchingHistory());
+        network.machine(member).losePower();
+        network.start(member);
+      }
+      underLoad(network, "readiness", () -> isReady(network, member));
+      assertFalse(network.machine(member).ledger.blocks.containsKey(history.get(0)));
+      assertEquals(List.of(), withoutShare(network, member, history));
+      assertEquals(
+          member < 4, network.node(member).decided(new BlockHeight(history.get(0))).isPresent());
+    }
+  }
+
   /** Each payload takes 4 s, which is the longest timeout. */
   @Test
   void aSlowLinkIsNotJammedAndNoPayloadInTransitIsGivenUp() {

@@ -323,6 +323,28 @@ public abstract class ConsensusStorageTck {
     waiting().failure("beginAnew below the last block", again.beginAnew(Records.beginning(51)));
   }
 
+  @Test
+  @DisplayName("older blocks are kept if the storage can prepend them")
+  void olderBlocksArePrepended() throws Exception {
+    ConsensusStorage storage = recovered();
+    if (!storage.canPrepend()) {
+      return;
+    }
+    append(storage, Records.beginning(20));
+    storage.prune(new View(20), new BlockHeight(20));
+    append(storage, Records.older(15, 19));
+    append(storage, Records.older(10, 14));
+    append(storage, Records.older(5, 8));
+    storage.prune(new View(20), new BlockHeight(3));
+    append(storage, Records.beginning(21));
+    expectDecided(storage, 10, 21);
+    storage.close();
+    ConsensusStorage again = opened();
+    assertEquals(Optional.of(new BlockHeight(21)), again.recover().lastDecided());
+    expectDecided(again, 10, 21);
+    assertEquals(Optional.empty(), again.decided(new BlockHeight(8)), "a block below a gap");
+  }
+
   private static void expectBegunAt50(ConsensusStorage storage) {
     expectDecided(storage, 50, 50);
     assertEquals(Optional.of(Records.block(60)), storage.block(Records.leaf(60)));

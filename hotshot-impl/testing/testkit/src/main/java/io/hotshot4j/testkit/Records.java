@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -79,6 +80,17 @@ final class Records {
   static WriteBatch beginning(long height) {
     return new WriteBatch(
         Optional.empty(), List.of(record(height)), List.of(decision(height, height)));
+  }
+
+  /** The final blocks of a range of heights, for a log that begins directly above them. */
+  static WriteBatch older(long first, long last) {
+    List<WriteBatch.BlockRecord> blocks = new ArrayList<>();
+    List<WriteBatch.DecidedRecord> decided = new ArrayList<>();
+    for (long at = first; at <= last; at++) {
+      blocks.add(new WriteBatch.BlockRecord(leaf(at), new View(at), record(at).parts(), true));
+      decided.add(decision(at, at));
+    }
+    return new WriteBatch(Optional.empty(), blocks, decided);
   }
 
   /** The ends of the first epochs; the second is as long as that of a large committee. */

@@ -55,6 +55,12 @@ final class Retainer implements AutoCloseable {
   private boolean isFailing;
   private boolean isAhead;
   private long anchor;
+  private long unreadable;
+
+  /** The height for which the tree is stored, and the one that the next run may release. */
+  private long treeHeight;
+
+  private long releasable;
 
   Retainer(
       SequencerSettings settings,
@@ -120,7 +126,7 @@ final class Retainer implements AutoCloseable {
             height -> read(height, () -> node.decided(new BlockHeight(height))),
             height -> read(height, () -> log.at(height)),
             () -> treeFile.flatMap(BlockTreeFile::read));
-    thread.scheduleWithFixedDelay(() -> run(node, backfill), 0, 1, TimeUnit.SECONDS);
+    thread.scheduleWithFixedDelay(() -> run(node, log, backfill), 0, 1, TimeUnit.SECONDS);
     return this;
   }
 
@@ -132,18 +138,25 @@ final class Retainer implements AutoCloseable {
       if (thread.isShutdown()) {
         throw e; // The read was interrupted; the next start continues from here.
       }
-      LOG.info("cannot read block {} from the consensus log: {}", height, e.getMessage());
+      if (height != unreadable) {
+        unreadable = height;
+        LOG.info("cannot read block {} from the consensus log: {}", height, e.getMessage());
+      }
       return Optional.empty();
     }
   }
 
-  private void run(HotShotNode node, LongUnaryOperator backfill) {
+  private void run(HotShotNode node, DecidedLog log, LongUnaryOperator backfill) {
+    if (node.isFetchingHistory()) {
+      return; // The start of the log is not known yet.
+    }
     try {
       payloads.ifPresent(this::followStart);
       long needed = backfill.applyAsLong(node.status().appliedHeight().value());
       if (!settings.retention().isAll()) {
         database.chain().headerAt(database.height()).ifPresent(this::checkTime);
-        release(needed);
+        keepTree(needed);
+        release(needed, log);
         shrink();
       }
       isFailing = false;
@@ -168,14 +181,28 @@ final class Retainer implements AutoCloseable {
     }
   }
 
-  private void release(long needed) throws IOException {
+  /**
+   * The engine may still get the blocks below the start of its log. So a block is released only if
+   * it was in the log before the last backfill, which has then declined it.
+   */
+  private void release(long needed, DecidedLog log) {
+    floor = Math.min(needed, releasable);
+    if (treeHeight != releasable) {
+      long below = treeHeight - 1;
+      boolean isInLog =
+          below > 0 && (below == unreadable || read(below, () -> log.at(below)).isPresent());
+      releasable = isInLog ? treeHeight : floor;
+    }
+  }
+
+  private void keepTree(long needed) throws IOException {
     // Right after a snapshot the database has no block at that height yet.
-    if (needed != floor && needed <= database.height()) {
+    if (needed != treeHeight && needed <= database.height()) {
       try {
         if (treeFile.isPresent()) {
           keepTree(treeFile.get(), database, needed);
         }
-        floor = needed;
+        treeHeight = needed;
       } catch (QueryException e) {
         // If that height was pruned meanwhile, the next run has a later one.
         if (database.chain().headerAt(needed).isPresent()) {

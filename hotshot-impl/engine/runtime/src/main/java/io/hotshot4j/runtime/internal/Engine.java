@@ -53,13 +53,19 @@ final class Engine implements ReplicaLoop.Handler {
     }
     base.startup.listen(
         new InboundFrames(
-            node.net(), consensus.snapshotSync, arrivals(), loop, applying.readiness));
+            node.net(),
+            consensus.snapshotSync,
+            applying.history,
+            arrivals(),
+            loop,
+            applying.readiness));
     node.onClose(loop::close);
     node.onClose(node.net().outbound()::close);
     loop.start(this);
     awaitReplay(replayed);
     base.recentDecisions.fetchUnreadable(base.repairRequests);
     applying.mode.start().run();
+    applying.history.start();
     base.repairRequests.watch(base.log, node::nanoTime, applying.mode.inventory());
     if (!node.lifecycle().running()) {
       throw new HotShotException("The node stopped during startup");

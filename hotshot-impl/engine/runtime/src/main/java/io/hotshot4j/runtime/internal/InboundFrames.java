@@ -9,6 +9,7 @@ import io.hotshot4j.runtime.internal.context.Networking;
 import io.hotshot4j.runtime.internal.context.PeerPositions;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.context.Submitters;
+import io.hotshot4j.runtime.internal.history.HistoryFill;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.net.ForwardAdmission;
 import io.hotshot4j.runtime.internal.net.RequestServer;
@@ -25,6 +26,7 @@ import java.util.function.BiConsumer;
 record InboundFrames(
     Networking net,
     SnapshotSync snapshotSync,
+    HistoryFill history,
     Arrivals arrivals,
     ReplicaLoop loop,
     ReadinessTracker readiness)
@@ -42,7 +44,7 @@ record InboundFrames(
     }
     Bytes bytes = Bytes.wrap(frame);
     if (WireCodec.isSnapshotResponse(bytes) && snapshotSync.takes(from, bytes)
-        || WireCodec.isRangeResponse(bytes) && snapshotSync.takesRange(from, bytes)) {
+        || WireCodec.isRangeResponse(bytes) && history.takes(from, bytes)) {
       return Admission.ACCEPTED;
     }
     if (!arrivals.offer(from, bytes)) {

@@ -247,6 +247,11 @@ public final class NodeRuntime implements HotShotNode {
   }
 
   @Override
+  public boolean isFetchingHistory() {
+    return applying.history.isFetching();
+  }
+
+  @Override
   public NodeReadiness readiness() {
     Optional<String> held = holdPoller.reason();
     if (lifecycle.isRunning() && held.isPresent()) {

@@ -36,6 +36,7 @@ import io.hotshot4j.runtime.internal.epoch.EndingBlocks;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.NamedCommittee;
 import io.hotshot4j.runtime.internal.health.StallDetector;
+import io.hotshot4j.runtime.internal.history.HistoryFill;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.joint.JointRecovery;
@@ -150,6 +151,7 @@ final class Parts {
     final ApplyCursor cursor;
     final PeerPositions positions;
     final ReadinessTracker readiness;
+    final HistoryFill history;
 
     /** Starts the application and checks its state against the chain. */
     Applying(NodeContext node, Base base, Receipts receipts) {
@@ -212,7 +214,15 @@ final class Parts {
 
       positions = new PeerPositions(epoch.committee(), own.self());
       readiness = new ReadinessTracker(positions, applied::get, execution::doubt, node::nanoTime);
-      readiness.require(mode.holdings().apply(base.guard, applied::get));
+      history =
+          new HistoryFill(
+              node,
+              log,
+              base.startup.snapshots(),
+              base.loop,
+              mode.holdings().apply(base.guard, applied::get),
+              base.startup.hasBegunAtSnapshot());
+      readiness.require(history);
       own.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
       onLatestEpoch(node.epochs().history().latest());
       node.epochs().onEnd(end -> onLatestEpoch(node.epochs().history().latest()));
@@ -263,7 +273,14 @@ final class Parts {
               epochSwitch::onDurable);
       snapshotSync =
           new SnapshotSync(
-              node, base.startup, application, applying.cursor, decisions, loop, epochSwitch);
+              node,
+              base.startup,
+              application,
+              applying.cursor,
+              decisions,
+              loop,
+              epochSwitch,
+              applying.history);
       node.onClose(snapshotSync::close);
       repair = new PeerRepair(node, loop, base.log, snapshotSync, decisions);
       effects =

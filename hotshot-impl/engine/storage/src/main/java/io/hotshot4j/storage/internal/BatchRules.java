@@ -14,6 +14,21 @@ public final class BatchRules {
 
   private BatchRules() {}
 
+  /** Whether a batch has the decided blocks directly below the lowest one that is kept. */
+  public static boolean prepends(WriteBatch batch, long lowestKept) {
+    long height = lowestKept - batch.decided().size();
+    for (WriteBatch.DecidedRecord record : batch.decided()) {
+      if (record.height().value() != height++ || !supersedes(batch, record.leaf())) {
+        return false;
+      }
+    }
+    return !batch.decided().isEmpty();
+  }
+
+  static boolean supersedes(WriteBatch batch, Hash leaf) {
+    return batch.blocks().stream().anyMatch(it -> it.supersedes() && it.leaf().equals(leaf));
+  }
+
   /** Why the chain cannot begin anew with a batch, or null. */
   public static @Nullable IllegalArgumentException problemWithBeginning(
       WriteBatch batch, long lastDecided, Predicate<Hash> isStored) {

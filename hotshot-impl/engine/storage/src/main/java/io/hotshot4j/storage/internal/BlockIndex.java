@@ -167,8 +167,12 @@ final class BlockIndex {
       use(entry.block()).undecided--;
       use(entry.block()).addDecided(height);
       use(proof).addDecided(height);
-      lowestDecided = Math.min(lowestDecided, height);
       keepDecided(entry.decided(height, proof));
+      // Only now, because an index may still have a pruned record of a prepended block.
+      lowestDecided = Math.min(lowestDecided, height);
+      if (height < lastDecided) {
+        prunedHeight = Math.min(prunedHeight, height);
+      }
     } else if (entry.height() == height) {
       // A repaired proof. The first record stays needed, because recovery takes the height from it.
       use(proof).addDecided(height);

@@ -159,6 +159,11 @@ public final class DiskStorage implements ConsensusStorage {
   }
 
   @Override
+  public boolean canPrepend() {
+    return true;
+  }
+
+  @Override
   public boolean canBeginAnew() {
     return true;
   }

@@ -250,6 +250,14 @@ final class StorageWriter {
         items.add(Item.of(block));
       }
     }
+    long lowest = index.lowestDecided();
+    if (lowest <= index.lastDecided() && BatchRules.prepends(batch, lowest)) {
+      // Downwards, so that readers never see a gap.
+      for (int i = batch.decided().size() - 1; i >= 0; i--) {
+        items.add(Item.of(batch.decided().get(i)));
+      }
+      return items;
+    }
     for (WriteBatch.DecidedRecord decided : batch.decided()) {
       if (decided.height().value() > index.lastDecided() || repairsProof(batch, decided)) {
         items.add(Item.of(decided));
@@ -261,8 +269,7 @@ final class StorageWriter {
   /** Whether a repeated decision comes with its block again, and the stored proof is unreadable. */
   private boolean repairsProof(WriteBatch batch, WriteBatch.DecidedRecord decided)
       throws IOException {
-    if (batch.blocks().stream()
-        .noneMatch(it -> it.supersedes() && it.leaf().equals(decided.leaf()))) {
+    if (!BatchRules.supersedes(batch, decided.leaf())) {
       return false;
     }
     BlockEntry entry = index.block(decided.leaf());

@@ -6,8 +6,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /** Batches whose contents follow from small numbers. */
 public final class Batches {
@@ -46,6 +48,19 @@ public final class Batches {
   /** A vote as a replica writes it: safety record and block. */
   public static WriteBatch vote(long number) {
     return new WriteBatch(Optional.of(safety(number)), List.of(block(number)), List.of());
+  }
+
+  /** Decided blocks to prepend, given the number of the block at each height. */
+  public static WriteBatch older(long first, long last, LongUnaryOperator numbers) {
+    List<WriteBatch.BlockRecord> blocks = new ArrayList<>();
+    List<WriteBatch.DecidedRecord> decided = new ArrayList<>();
+    for (long height = first; height <= last; height++) {
+      long number = numbers.applyAsLong(height);
+      blocks.add(
+          new WriteBatch.BlockRecord(leaf(number), new View(number), block(number).parts(), true));
+      decided.add(decided(height, number));
+    }
+    return new WriteBatch(Optional.empty(), blocks, decided);
   }
 
   /** A decision on a block stored before. */

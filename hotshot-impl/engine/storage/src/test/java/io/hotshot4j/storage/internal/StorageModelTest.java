@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** The durable storage does what the one in memory does, whatever is done to both. */
 class StorageModelTest {
-  private static final int ACTIONS = 9;
+  private static final int ACTIONS = 11;
 
   /** Both storages and what has been put into them. */
   private static final class Pair {
@@ -87,6 +87,7 @@ class StorageModelTest {
         case 5 -> prune(choice);
         case 6 -> supersede(choice);
         case 7 -> beginAnew(choice);
+        case 8, 9 -> prepend(choice);
         default -> reopen(choice);
       }
       compare();
@@ -107,6 +108,21 @@ class StorageModelTest {
         height++;
         decided.put(height, candidate);
         append(Batches.decision(height, candidate), choice);
+      }
+    }
+
+    /** Blocks that were pruned, or that a new beginning has skipped. */
+    private void prepend(int choice) {
+      long lowest = height + 1;
+      while (model.decided(new BlockHeight(lowest - 1)).isPresent()) {
+        lowest--;
+      }
+      if (lowest > 1 && lowest <= height && flipped == 0) {
+        long first = Math.max(1, lowest - 1 - choice % 5);
+        append(
+            Batches.older(first, lowest - 1, at -> decided.computeIfAbsent(at, any -> ++blocks)),
+            choice);
+        assertFalse(real.decided(new BlockHeight(first)).isEmpty());
       }
     }
 

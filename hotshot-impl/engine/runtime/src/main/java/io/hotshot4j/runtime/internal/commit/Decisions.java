@@ -82,9 +82,6 @@ public final class Decisions {
 
   private @Nullable UncheckedIOException misread;
 
-  /** Whether the log is being filled below a snapshot, for which all range responses are. */
-  private boolean isFilling;
-
   private long nextPrune;
   private long bytesSincePrune;
   private long prunedNanos;
@@ -317,10 +314,9 @@ public final class Decisions {
    * Restarts the chain at the block of a snapshot that the application has restored. Later
    * decisions extend that block.
    *
-   * @param isLinked whether the log has been filled up to that block, and stays
    * @param then run once the restart is durable
    */
-  void beginAnew(SnapshotRecord record, boolean isLinked, Runnable then) {
+  void beginAnew(SnapshotRecord record, Runnable then) {
     Block block = record.block();
     WriteBatch first = record.beginning();
     flush();
@@ -329,7 +325,7 @@ public final class Decisions {
     application.decided(List.of(new FinalBlock(block, record.proof(), Optional.empty())));
     memory.prune(block.view());
     chainWrites.then(
-        isLinked ? storage.append(first, Durability.SYNCED) : storage.beginAnew(first),
+        storage.beginAnew(first),
         () -> {
           log.onDurable(block);
           onDurable.accept(block, record.proof());
@@ -338,18 +334,6 @@ public final class Decisions {
             decideWaiting();
           }
         });
-  }
-
-  /** While the log is being filled, the replica's requests for blocks are dropped. */
-  void setFilling(boolean now) {
-    isFilling = now;
-  }
-
-  /** Writes blocks below a snapshot, which neither the replica nor the application gets. */
-  void fill(WriteBatch batch, boolean anew, Runnable then) {
-    flush();
-    chainWrites.then(
-        anew ? storage.beginAnew(batch) : storage.append(batch, Durability.BUFFERED), then);
   }
 
   /** Drops the waiting decisions that a snapshot at this block makes needless. */
@@ -417,9 +401,7 @@ public final class Decisions {
    * @param kind only the latest of each kind is run
    */
   public void whenWritten(Object kind, Runnable request) {
-    if (!isFilling) {
-      backlog.whenSmall(kind, request);
-    }
+    backlog.whenSmall(kind, request);
   }
 
   /** Returns a block's payload from memory or, on a node that stores payloads, from the log. */

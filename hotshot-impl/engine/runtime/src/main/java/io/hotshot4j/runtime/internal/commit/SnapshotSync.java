@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal.commit;
 
-import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -30,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The snapshot is stored first, the application restored next, and last the chain begins. After
  * a crash in between the next start finds a snapshot above its chain and does the rest ({@code
  * SnapshotJoin}).
- *
- * <p>Before the chain begins, a member fills its log with the retained blocks below the snapshot.
- * Meanwhile the replica and the readers stay at the old last block, and find the old blocks pruned.
  */
 public final class SnapshotSync {
   /** How long a search that found nothing is not repeated. */
@@ -50,9 +46,9 @@ public final class SnapshotSync {
   private final Decisions decisions;
   private final ReplicaLoop loop;
   private final EpochSwitch epochSwitch;
+  private final HistoryFill history;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable SnapshotFetch fetch;
-  private volatile @Nullable HistoryFill history;
 
   // On the replica thread.
   private boolean underway;
@@ -68,7 +64,8 @@ public final class SnapshotSync {
       ApplyCursor cursor,
       Decisions decisions,
       ReplicaLoop loop,
-      EpochSwitch epochSwitch) {
+      EpochSwitch epochSwitch,
+      HistoryFill history) {
     this.node = node;
     this.objection = node.components().objectionToSnapshots();
     this.startup = startup;
@@ -78,6 +75,7 @@ public final class SnapshotSync {
     this.decisions = decisions;
     this.loop = loop;
     this.epochSwitch = epochSwitch;
+    this.history = history;
   }
 
   /** Looks for a snapshot, because no peer has the blocks above a height. On the replica thread. */
@@ -151,15 +149,6 @@ public final class SnapshotSync {
     return true;
   }
 
-  /** Passes a range response to the running fill, and returns whether there is one. Any thread. */
-  public boolean takesRange(PeerId from, Bytes frame) {
-    HistoryFill filling = history;
-    if (filling != null) {
-      filling.onFrame(from, frame);
-    }
-    return filling != null;
-  }
-
   /** Ends a search. Any thread. */
   public void close() {
     closed.completeExceptionally(new IllegalStateException("closed"));
@@ -227,16 +216,20 @@ public final class SnapshotSync {
       throw e;
     }
     await(suspended());
+    history.suspend();
     if (!await(startup.restorer().restore(record)).isRestored()) {
       try {
         snapshots.putBack(own); // Before the application takes one that is newer.
       } finally {
+        history.resume();
         cursor.goOn(applied);
         application.resume();
       }
       return false;
     }
-    await(begun(record, filled(record.block())));
+    await(history.scheduleBelow(height));
+    await(begun(record));
+    history.resume();
     snapshots.onBegun(height);
     application.onRestored(block -> loop.post(new LoopEvent.StateDiscarded(block)));
     cursor.onStateAfter(record.block());
@@ -249,69 +242,6 @@ public final class SnapshotSync {
     return true;
   }
 
-  /** Fills a log that would begin anew, and returns whether the snapshot's block extends it. */
-  private boolean filled(Block snapshot) {
-    while (true) {
-      CompletableFuture<Optional<Block>> end = new CompletableFuture<>();
-      loop.execute(() -> end.complete(lastBelow(snapshot)));
-      Optional<Block> last = await(end);
-      if (last.isEmpty() || !HistoryFill.isNeeded(node, snapshot)) {
-        return false;
-      }
-      try (var fill = new HistoryFill(node, snapshots, snapshot, last.get(), this::write, true)) {
-        boolean isLinked = runFill(fill, snapshot);
-        if (!fill.isRefused()) { // Otherwise the replica has decided more blocks meanwhile.
-          return isLinked;
-        }
-      }
-    }
-  }
-
-  private boolean runFill(HistoryFill fill, Block snapshot) {
-    try {
-      loop.execute(() -> decisions.setFilling(true));
-      history = fill;
-      return fill.run();
-    } catch (RuntimeException e) {
-      if (closed.isDone() || fill.isClosed()) {
-        throw e; // The log stays, and the next start continues it.
-      }
-      // Failure policy: the application is restored, so the chain must begin at the snapshot.
-      HistoryFill.skip(node, snapshot, Problems.describe(e));
-      return false;
-    } finally {
-      history = null;
-      loop.execute(() -> decisions.setFilling(false));
-    }
-  }
-
-  /** Returns the log's last block, if the log can be filled from there. On the replica thread. */
-  private Optional<Block> lastBelow(Block snapshot) {
-    if (decisions.waitsAtOrBelow(snapshot.height())) {
-      HistoryFill.skip(node, snapshot, "no member supplies the payload of a decided block");
-      return Optional.empty();
-    }
-    return Optional.of(loop.status().decided())
-        .filter(it -> snapshot.height().isAfter(it.height()));
-  }
-
-  /**
-   * Refuses if the replica has overtaken the fill. The storage ignores its decisions at lower
-   * heights, so a member that supplies an old block cannot end the fill.
-   */
-  private boolean write(WriteBatch batch, boolean anew) {
-    CompletableFuture<Boolean> written = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          if (batch.decided().get(0).height().isAfter(loop.status().decided().height())) {
-            decisions.fill(batch, anew, () -> written.complete(true));
-          } else {
-            written.complete(false);
-          }
-        });
-    return await(written);
-  }
-
   /** Completes once nothing reads the application's state, or has done so for too long. */
   private CompletableFuture<Void> suspended() {
     CompletableFuture<Void> idle = application.suspend();
@@ -321,7 +251,7 @@ public final class SnapshotSync {
   }
 
   /** Completes once the chain has restarted at the snapshot, and that is durable. */
-  private CompletableFuture<Void> begun(SnapshotRecord record, boolean isLinked) {
+  private CompletableFuture<Void> begun(SnapshotRecord record) {
     CompletableFuture<Void> begun = new CompletableFuture<>();
     loop.execute(
         () -> {
@@ -332,11 +262,11 @@ public final class SnapshotSync {
               if (!record.block().leaf().epoch().equals(node.epochs().current().epoch())) {
                 epochSwitch.jumpTo(record.block());
               }
-              decisions.beginAnew(record, isLinked, () -> begun.complete(null));
+              decisions.beginAnew(record, () -> begun.complete(null));
             }
             restored(record);
           } else if (decisions.waitsAtOrBelow(height)) {
-            decisions.beginAnew(record, false, () -> begun.complete(null));
+            decisions.beginAnew(record, () -> begun.complete(null));
           } else {
             begun.complete(null); // The log has the block already.
           }

@@ -1,6 +1,6 @@
 package io.hotshot4j.runtime.internal.disperse;
 
-import io.hotshot4j.runtime.internal.disperse.RefillMarker.Heights;
+import io.hotshot4j.runtime.internal.record.RefillMarker.Heights;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,6 +94,10 @@ final class AbandonedPayloads {
   /** All are tried again, because this member has connected. */
   synchronized void clear(PeerId newcomer) {
     retries.merge(newcomer, 1, Integer::sum);
+    clear();
+  }
+
+  synchronized void clear() {
     recent.clear();
     heights.clear();
     unasked.clear();

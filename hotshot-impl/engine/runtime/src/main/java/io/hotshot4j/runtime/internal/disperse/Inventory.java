@@ -65,7 +65,7 @@ public final class Inventory {
   }
 
   private Found skipStored(long from, long last, boolean fetch) {
-    long keptFrom = firstKept(from, last);
+    long keptFrom = log.firstKept(from, last);
     boolean known = completeFrom <= keptFrom && keptFrom <= completeUntil;
     long until = known ? Math.max(keptFrom, Math.min(completeUntil, last + 1)) : keptFrom;
     long bytes = BLOCK_BYTES;
@@ -117,7 +117,7 @@ public final class Inventory {
   public void skipAbsent(long from, long last, Consumer<Found> then) {
     retrieval.execute(
         () -> {
-          long keptFrom = firstKept(from, last);
+          long keptFrom = log.firstKept(from, last);
           long height = keptFrom;
           long bytes = 0;
           for (; height <= last && bytes < MAX_BYTES; height++) {
@@ -136,23 +136,6 @@ public final class Inventory {
           }
           then.accept(new Found(keptFrom, height, bytes));
         });
-  }
-
-  /** The log has no gaps above its first block, so this is a binary search. */
-  long firstKept(long from, long last) {
-    if (from > last || log.keeps(new BlockHeight(from))) {
-      return from;
-    }
-    long low = from + 1;
-    for (long high = last + 1; low < high; ) {
-      long middle = (low + high) >>> 1;
-      if (log.keeps(new BlockHeight(middle))) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
   }
 
   Optional<BlockRecord> read(long height) {

@@ -9,10 +9,11 @@ import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.context.Holdings;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.disperse.RefillMarker.Heights;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.record.RefillMarker;
+import io.hotshot4j.runtime.internal.record.RefillMarker.Heights;
 import io.hotshot4j.transport.PeerId;
 import java.util.Collection;
 import java.util.List;
@@ -23,9 +24,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Restores the payloads and shares that a member has lost with its storage. Once the member has
- * rejoined, this reads the log in order and retrieves whatever is missing, whether or not the
- * application wants it. On the loop of the {@link Retrieval}, except for {@link Holdings}.
+ * Restores the payloads and shares that a member has lost with its storage or skipped with a
+ * snapshot. Once the member has rejoined, this reads the log in order and retrieves whatever is
+ * missing, whether or not the application wants it. On the loop of the {@link Retrieval}, except
+ * for {@link Holdings}.
  */
 public final class Refill implements Holdings, Retrieval.Follower {
   /** The search of the log pauses while this many payloads are missing. */
@@ -49,7 +51,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
   private final Parts parts;
   private final RefillMarker marker;
   private final AbandonedPayloads abandoned = new AbandonedPayloads();
-  private final AtomicBoolean hasBegun = new AtomicBoolean();
+  private final AtomicBoolean hasBegun;
 
   /** The heights under way, each with the number of times that its block could not be read. */
   private final TreeMap<Long, Integer> missing = new TreeMap<>();
@@ -90,13 +92,15 @@ public final class Refill implements Holdings, Retrieval.Follower {
       Supplier<BlockHeight> applied,
       Executor afterSync) {}
 
-  private Refill(NodeContext node, Parts parts, RefillMarker marker, Heights heights) {
+  private Refill(NodeContext node, Parts parts, RefillMarker marker, Optional<Heights> heights) {
     this.node = node;
     this.parts = parts;
     this.marker = marker;
-    this.next = heights.first();
-    this.last = heights.last();
-    this.background = Optional.of(heights).filter(it -> !it.equals(Heights.ALL));
+    this.next = heights.orElse(Heights.ALL).first();
+    this.last = heights.orElse(Heights.ALL).last();
+    this.isComplete = heights.isEmpty();
+    this.hasBegun = new AtomicBoolean(isComplete);
+    this.background = heights.filter(it -> !it.equals(Heights.ALL));
   }
 
   /**
@@ -105,7 +109,8 @@ public final class Refill implements Holdings, Retrieval.Follower {
    */
   public static Holdings open(NodeContext node, SafetyGuard guard, Parts parts) {
     var marker =
-        new RefillMarker(node.components().storage().snapshotStore(), node.reports()::trouble);
+        new RefillMarker(
+            "refill", node.components().storage().snapshotStore(), node.reports()::trouble);
     boolean hasLostStorage =
         !guard.hasRecord()
             || node.components().options().startMode() == StartMode.REJOINING
@@ -114,7 +119,31 @@ public final class Refill implements Holdings, Retrieval.Follower {
     if (hasLostStorage) {
       marker.write(heights);
     }
-    return heights.<Holdings>map(it -> new Refill(node, parts, marker, it)).orElse(COMPLETE);
+    return new Refill(node, parts, marker, heights);
+  }
+
+  @Override
+  public void recheck(Runnable then) {
+    parts
+        .retrieval()
+        .execute(
+            () -> {
+              reset();
+              then.run();
+            });
+  }
+
+  private void reset() {
+    marker.write(Optional.of(Heights.ALL));
+    next = Heights.ALL.first();
+    last = Heights.ALL.last();
+    checked = 0;
+    isRunning = false;
+    needsSync = true;
+    isComplete = false;
+    background = Optional.empty();
+    abandoned.clear();
+    hasBegun.set(false);
   }
 
   @Override
@@ -230,7 +259,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
       Optional<BlockRecord> record = parts.inventory().read(height.value());
       bytes += Inventory.cost(record);
       if (record.isEmpty() && !parts.log().keeps(height)) {
-        next = parts.inventory().firstKept(next, parts.log().lastDecided().value());
+        next = parts.log().firstKept(next, parts.log().lastDecided().value());
       } else if (record.filter(this::holdsItsPart).isEmpty()) {
         seek(height);
       }

@@ -1,357 +1,399 @@
 package io.hotshot4j.runtime.internal.history;
 
-import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.Holdings;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.lane.Loop;
+import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.BlockLog;
-import io.hotshot4j.runtime.internal.record.BlockRecord;
-import io.hotshot4j.runtime.internal.record.ProofRecord;
-import io.hotshot4j.runtime.internal.repair.BlockSearches;
-import io.hotshot4j.runtime.internal.repair.Confirmation;
+import io.hotshot4j.runtime.internal.record.RefillMarker;
+import io.hotshot4j.runtime.internal.record.RefillMarker.Heights;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a member's log up to the block of a restored snapshot, without applying anything. A log
- * cannot be extended downwards, so it begins at the lowest block that the retention covers and a
- * member still has. If a later block cannot be had, the log begins anew above it.
- *
- * <p>A former committee can certify false blocks, and after a crash the node may resume on whatever
- * has been written. Each range is therefore confirmed before it is written.
+ * Extends a member's log downwards from a peer's snapshot, as far as its retention reaches, while
+ * the member votes. Then it has the payloads of those blocks checked. Public methods are for any
+ * thread.
  */
-public final class HistoryFill implements AutoCloseable {
-  private static final long REPORT_NANOS = 10_000_000_000L;
+public final class HistoryFill implements Holdings {
+  private static final long TICK_NANOS = 500_000_000L;
 
-  /** The most blocks that are skipped to get ahead of the members' pruning. */
-  private static final long MAX_HEAD_START = 8_192;
+  /** After giving up, all members are asked again this often. */
+  private static final long RETRY_NANOS = 60_000_000_000L;
+
+  /** A member that keeps connecting and leaving must not keep this node unready. */
+  private static final int MAX_RETRIES_PER_MEMBER = 8;
+
+  /** Peers get this many ticks to repair the lowest block. */
+  private static final int MAX_FAILURES = 60;
+
+  private enum State {
+    COMPLETE,
+    FETCHING,
+    /** The search continues, but readiness does not wait for it. */
+    GIVEN_UP
+  }
 
   private final NodeContext node;
+  private final BlockLog log;
   private final Snapshots snapshots;
-  private final Block snapshot;
-  private final Log log;
-  private final boolean isPatient;
-  private final RangeExchange exchange;
+  private final Executor replicaThread;
+  private final Holdings payloads;
+  private final RefillMarker marker;
   private final RangeSuppliers suppliers;
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final Map<PeerId, Integer> retries = new HashMap<>();
 
-  /** The log's last block. */
-  private Block last;
+  /** Most nodes never need it. Both guarded by this. */
+  private @Nullable Loop loop;
 
-  /** The blocks that this fill has written, and the length of their payloads. */
-  private long writtenBlocks;
+  private boolean isClosed;
 
-  private long payloadBytes;
+  private volatile State state;
+  private volatile boolean isSuspended;
+  private volatile long lowest;
 
-  /** The chain's height when the log first had to begin anew, or 0. */
-  private long heightAtFirstGap;
+  /** The absent members that may have the blocks that were given up. */
+  private volatile List<PeerId> unasked = List.of();
 
-  private long reportNanos;
-  private boolean isRefused;
+  private @Nullable LogStart start;
 
-  /** Writes decided blocks. */
-  @FunctionalInterface
-  public interface Log {
-    /**
-     * Waits until a batch is written, and returns false if the log takes no more.
-     *
-     * @param anew whether the batch replaces all earlier blocks
-     */
-    boolean write(WriteBatch batch, boolean anew);
-  }
+  /** Whether the log has blocks whose payloads have yet to be checked. The marker says so too. */
+  private boolean hasNewBlocks;
+
+  /** Whether a step is under way on another thread. */
+  private boolean isWaiting;
+
+  private long retryNanos;
+  private long reported;
+  private int failures;
 
   /**
-   * Prepares to fill a log whose last block is {@code last}, or genesis if it is empty.
+   * Resumes the fill that the storage has recorded, if any.
    *
-   * @param mayWait whether the caller can wait for as long as no member answers
+   * @param isDue whether this start has begun the chain at a snapshot
    */
   public HistoryFill(
-      NodeContext node, Snapshots snapshots, Block snapshot, Block last, Log log, boolean mayWait) {
-    // Both options are for a network whose other members may never return.
-    this.isPatient =
-        mayWait && !node.components().forcesRejoin() && node.components().recovery().isEmpty();
+      NodeContext node,
+      BlockLog log,
+      Snapshots snapshots,
+      Executor replicaThread,
+      Holdings payloads,
+      boolean isDue) {
     this.node = node;
-    this.snapshots = snapshots;
-    this.snapshot = snapshot;
-    this.last = last;
     this.log = log;
-    this.exchange = new RangeExchange(node);
-    this.suppliers =
-        new RangeSuppliers(
-            exchange,
-            this::newConfirmation,
-            node::nanoTime,
-            node.components().genesis().maxBlockBytes());
+    this.snapshots = snapshots;
+    this.replicaThread = replicaThread;
+    this.payloads = payloads;
+    this.marker = marker(node);
+    this.suppliers = new RangeSuppliers(node);
+    boolean isUnknown = !marker.isDurable() && node.components().storage().canPrepend();
+    Optional<Heights> missing = isDue || isUnknown ? Optional.of(Heights.ALL) : marker.read();
+    this.hasNewBlocks = missing.equals(Optional.of(Heights.ALL));
+    this.state =
+        hasNewBlocks ? State.FETCHING : missing.isPresent() ? State.GIVEN_UP : State.COMPLETE;
+    this.lowest = Math.min(log.lastDecided().value(), missing.orElse(Heights.ALL).last() + 1);
+    node.onClose(() -> markClosed().ifPresent(Loop::close));
   }
 
-  private Confirmation newConfirmation() {
-    return new Confirmation(
-        node.epochs().history(),
-        height -> Optional.of(snapshot.leaf()).filter(leaf -> leaf.height().equals(height)),
-        node::sources);
+  private static RefillMarker marker(NodeContext node) {
+    return new RefillMarker(
+        "history", node.components().storage().snapshotStore(), node.reports()::trouble);
   }
 
-  /**
-   * Returns whether this node must fetch blocks below a snapshot. It warns if its storage prevents
-   * that: a partly filled log is useless unless it can be discarded.
-   */
-  public static boolean isNeeded(NodeContext node, Block snapshot) {
-    if (!node.components().storage().canBeginAnew()) {
-      skip(node, snapshot, "its storage does not support beginAnew");
-      return false;
+  /** Records that a fill is due, before a starting node begins its log at a snapshot. */
+  public static void schedule(NodeContext node) {
+    marker(node).write(Optional.of(Heights.ALL));
+  }
+
+  /** The same for a suspended fill of a running node, unless the log has that height. */
+  public CompletableFuture<Void> scheduleBelow(BlockHeight snapshot) {
+    var recorded = new CompletableFuture<Void>();
+    execute(
+        () -> {
+          if (snapshot.isAfter(log.lastDecided())) {
+            markNewBlocks();
+            state = State.FETCHING;
+            lowest = snapshot.value();
+            start = null;
+            suppliers.reset();
+          }
+          recorded.complete(null);
+        });
+    return recorded;
+  }
+
+  /** Begins, once the node listens. */
+  public void start() {
+    if (state != State.COMPLETE) {
+      wake();
     }
-    return retainsBelow(node, snapshot);
   }
 
-  /** Reports that the log begins at a snapshot without a fill, if one was needed. */
-  public static void skip(NodeContext node, Block snapshot, String why) {
-    if (retainsBelow(node, snapshot)) {
-      warn(node, snapshot.height().value(), why);
+  /** Pauses while a snapshot is restored, which may replace the log. */
+  public void suspend() {
+    isSuspended = true;
+  }
+
+  public void resume() {
+    isSuspended = false;
+    start();
+  }
+
+  /** Takes a range response if it is awaited. */
+  public boolean takes(PeerId from, Bytes frame) {
+    boolean isTaken = suppliers.takes(from, frame);
+    if (isTaken) {
+      wake();
     }
+    return isTaken;
   }
 
-  private static boolean retainsBelow(NodeContext node, Block snapshot) {
-    NodeComponents own = node.components();
-    return lowestRetained(own, snapshot) < snapshot.height().value()
-        && node.epochs().history().latest().committee().indexOf(own.self()).isPresent();
-  }
-
-  /** Returns a height below which no block is retained. */
-  private static long lowestRetained(NodeComponents own, Block snapshot) {
-    long blocks = own.options().retainedBlocks();
-    return blocks == NodeOptions.AUTOMATIC || own.history().isPresent()
-        ? 1
-        : Math.max(1, snapshot.height().value() - blocks);
-  }
-
-  /** Takes a range response. Any thread. */
-  public void onFrame(PeerId from, Bytes frame) {
-    exchange.onFrame(from, frame);
+  /** Returns whether the log is about to get older blocks. */
+  public boolean isFetching() {
+    // In this order, because each of them ends only after the state has changed.
+    return (isSuspended || newcomer().isPresent() || state == State.FETCHING) && isMember();
   }
 
   @Override
-  public void close() {
-    exchange.close();
-  }
-
-  /** Fetches and writes the blocks, and returns whether the snapshot's block extends the log. */
-  public boolean run() {
-    node.announce("asking the members for the retained blocks below the snapshot");
-    // Without a member in reach the snapshot is the only way on, but a begun fill is not given up.
-    boolean isHeard = next() > 1 && next() < end() ? awaitMembers() : suppliers.rollCall();
-    if (isHeard && next() < end()) {
-      fill();
+  public void onCaughtUp(ReplicaStatus status) {
+    if (state != State.FETCHING || !isMember()) {
+      payloads.onCaughtUp(status);
     }
-    boolean isLinked = isParentOf(snapshot);
-    if (!isRefused) {
-      report(isLinked);
+  }
+
+  @Override
+  public Optional<String> progress() {
+    return isFetching()
+        ? Optional.of("retrieving the retained blocks below the snapshot: down to height " + lowest)
+        : payloads.progress();
+  }
+
+  @Override
+  public Optional<String> losses() {
+    return state != State.GIVEN_UP
+        ? payloads.losses()
+        : Optional.of(
+            "lacks the retained blocks below height "
+                + lowest
+                + payloads.losses().map(it -> "; " + it).orElse(""));
+  }
+
+  private boolean isMember() {
+    return node.epochs()
+        .history()
+        .latest()
+        .committee()
+        .indexOf(node.components().self())
+        .isPresent();
+  }
+
+  private Optional<PeerId> newcomer() {
+    return unasked.stream().filter(node.net().peers()::isPresent).findFirst();
+  }
+
+  private synchronized void wake() {
+    if (isClosed) {
+      return;
     }
-    return isLinked;
+    if (loop == null) {
+      loop = node.scheduling().loop("history", this::turn, node::fail);
+      loop.start();
+    }
+    loop.wake();
   }
 
-  /** Returns whether the log has refused a batch, which ends a run without a report. */
-  public boolean isRefused() {
-    return isRefused;
+  private synchronized Optional<Loop> markClosed() {
+    isClosed = true;
+    return Optional.ofNullable(loop);
   }
 
-  /** Returns whether the fill is closed, or the node or its transport has ended. */
-  public boolean isClosed() {
-    return exchange.isClosed();
+  private void execute(Runnable task) {
+    tasks.add(task);
+    wake();
   }
 
-  private void fill() {
-    Optional<RangeResponse> range =
-        lowest(Math.max(next(), lowestRetained(node.components(), snapshot)), this::isRetained);
-    while (range.isPresent() && write(range.get()) && next() < end()) {
-      range = suppliers.at(next(), this::fits);
-      if (range.isEmpty() && awaitMembers()) {
-        range = lowest(next(), any -> true).map(this::aheadOfPruning);
+  private long turn() {
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      task.run();
+    }
+    if (state == State.COMPLETE || isSuspended || isWaiting) {
+      return Turn.IDLE;
+    }
+    try {
+      step();
+      failures = 0;
+    } catch (RuntimeException e) {
+      // Failure policy: neither a damaged block nor the host's predicate stops a voting member.
+      start = null;
+      suppliers.reset();
+      if (++failures >= MAX_FAILURES) {
+        giveUp(Problems.describe(e));
       }
     }
+    return TICK_NANOS;
   }
 
-  /** This node's own link may be down, so silence alone is no reason to give up. */
-  private boolean awaitMembers() {
-    while (!suppliers.rollCall()) {
-      if (!isPatient) {
-        return false;
-      }
-      node.announce("waiting for a member that supplies the retained blocks from height " + next());
+  private void step() {
+    retryForNewcomer();
+    LogStart first = start != null ? start : new LogStart(node.components(), log, snapshots);
+    start = first;
+    lowest = first.height();
+    if (!first.needsParent()) {
+      finish();
+    } else if (isMember() && !node.components().storage().canPrepend()) {
+      report("its storage does not support canPrepend");
+      finish();
+    } else if (isMember()) {
+      fetch(first);
     }
-    return true;
   }
 
-  /** A member that falls silent during the search gets a second one. */
-  private Optional<RangeResponse> lowest(long from, Predicate<RangeResponse> retained) {
-    Predicate<RangeResponse> wanted = range -> fits(range) && retained.test(range);
-    RangeSuppliers.Lowest found = suppliers.lowest(from, end(), wanted);
-    if (found.isComplete() || found.range().filter(it -> first(it) == from).isPresent()) {
-      return found.range();
+  private void retryForNewcomer() {
+    Optional<PeerId> newcomer = newcomer();
+    if (newcomer.isPresent()) {
+      retries.merge(newcomer.get(), 1, Integer::sum);
+      state = State.FETCHING;
+      unasked = List.of();
+      suppliers.reset();
     }
-    awaitMembers();
-    long until = found.range().map(RangeSuppliers::first).orElse(end());
-    return suppliers.lowest(from, until, wanted).range().or(found::range);
   }
 
-  /**
-   * The members may prune faster than a search finds their lowest block. After a second gap, the
-   * log therefore begins higher by as many blocks as the chain has grown since the first. Those are
-   * about to leave the retention, unless a member has them that is not pruning.
-   */
-  private RangeResponse aheadOfPruning(RangeResponse found) {
-    if (first(found) == next()) {
-      return found;
+  private void fetch(LogStart first) {
+    Optional<RangeResponse> range = suppliers.poll(first);
+    if (range.isPresent()) {
+      write(first, first.extend(range.get()));
+    } else if (suppliers.isExhausted()) {
+      onExhausted(first);
     }
-    heightAtFirstGap = heightAtFirstGap == 0 ? exchange.honestHeight() : heightAtFirstGap;
-    long growth = exchange.honestHeight() - heightAtFirstGap;
-    long height = Math.min(first(found) + Math.min(growth, MAX_HEAD_START), end() - 1);
-    height = Math.min(height, suppliers.lowestUnpruned(first(found), end()));
-    return height <= first(found) ? found : suppliers.at(height, this::fits).orElse(found);
   }
 
-  /** Returns whether a range can lie between the log's last block and the snapshot's. */
-  private boolean fits(RangeResponse range) {
-    Block highest = range.blocks().get(countBelowSnapshot(range) - 1).block();
-    return snapshot.view().isAfter(highest.view())
-        && (first(range) > next() || isParentOf(range.blocks().get(0).block()));
-  }
-
-  private int countBelowSnapshot(RangeResponse range) {
-    return (int) Math.min(range.blocks().size(), end() - first(range));
-  }
-
-  private boolean isRetained(RangeResponse range) {
-    Block block = range.blocks().get(0).block();
-    long distance = end() - block.height().value();
-    long blocks = node.components().options().retainedBlocks();
-    if (node.components().history().filter(it -> it.test(block, snapshot)).isPresent()) {
-      return true;
-    }
-    if (blocks != NodeOptions.AUTOMATIC) {
-      return distance <= blocks;
-    }
-    long payloads = range.blocks().stream().mapToLong(each -> each.payload().length()).sum();
-    return snapshots.retainsAutomatically(
-        distance, payloads / range.blocks().size(), ageMillis(block));
-  }
-
-  private boolean write(RangeResponse range) {
-    int count = countBelowSnapshot(range);
-    boolean anew = !isParentOf(range.blocks().get(0).block());
-    if (anew && !write(range, 0, 1, true) || !write(range, anew ? 1 : 0, count, false)) {
-      return false;
-    }
-    if (reportNanos == 0 || node.nanoTime() - reportNanos >= 0) {
-      reportNanos = node.nanoTime() + REPORT_NANOS;
-      node.announce(
-          "fetching the retained blocks below the snapshot: at height %s of %d"
-              .formatted(last.height(), end()));
-    }
-    return true;
-  }
-
-  private boolean write(RangeResponse range, int from, int until, boolean anew) {
-    List<WriteBatch.BlockRecord> blocks = new ArrayList<>();
-    List<WriteBatch.DecidedRecord> decided = new ArrayList<>();
-    for (int i = from; i < until; i++) {
-      RangeResponse.Entry entry = range.blocks().get(i);
-      Block block = entry.block();
-      payloadBytes += block.header().payloadLength();
-      List<Bytes> parts = new BlockRecord(block, Optional.empty(), entry.payload()).parts();
-      blocks.add(new WriteBatch.BlockRecord(block.commitment(), block.view(), parts));
-      Bytes proof = ProofRecord.encode(BlockSearches.proofOf(range, i));
-      decided.add(new WriteBatch.DecidedRecord(block.height(), block.commitment(), proof));
-    }
-    if (from < until && !log.write(new WriteBatch(Optional.empty(), blocks, decided), anew)) {
-      isRefused = true;
-      return false;
-    }
-    last = range.blocks().get(until - 1).block();
-    writtenBlocks += until - from;
-    return true;
-  }
-
-  /** Reports the log's first height, as a loss if the block below it is retained. */
-  private void report(boolean isLinked) {
-    var stored = new BlockLog(node.components().storage(), last);
-    long first = isLinked ? firstKept(stored) : end();
-    Block lowest =
-        first == end()
-            ? snapshot
-            : stored.readable(new BlockHeight(first)).map(it -> it.record().block()).orElse(last);
-    boolean isUnsure = suppliers.mayHaveMore() || writtenBlocks > 0 && !isLinked;
-    if (first > 1 && isLoss(lowest, isUnsure)) {
-      warn(node, first, "no connected member supplies them");
+  private void onExhausted(LogStart first) {
+    if (state == State.GIVEN_UP && !hasNewBlocks && node.nanoTime() < retryNanos) {
+      noteUnasked();
+    } else if (suppliers.isCutOff()) {
+      suppliers.reset();
+    } else if (first.isPruned()
+        || !first.isLoss(suppliers.honestHeight(), !suppliers.possibleHolders().isEmpty())) {
+      finish();
     } else {
-      node.reports().info("the log begins at height " + first);
+      if (state == State.GIVEN_UP && !hasNewBlocks) {
+        suppliers.reset();
+      } else {
+        noteUnasked();
+      }
+      giveUp("no connected member supplies them; it tries again when another one connects");
     }
   }
 
-  private long firstKept(BlockLog stored) {
-    long low = 1;
-    long high = end();
-    while (low < high) {
-      long middle = (low + high) >>> 1;
-      if (stored.keeps(new BlockHeight(middle))) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
+  private void noteUnasked() {
+    unasked =
+        suppliers.possibleHolders().stream()
+            .filter(member -> !node.net().peers().isPresent(member) || unasked.contains(member))
+            .filter(member -> retries.getOrDefault(member, 0) < MAX_RETRIES_PER_MEMBER)
+            .toList();
+  }
+
+  private void write(LogStart first, WriteBatch batch) {
+    markNewBlocks();
+    Runnable then =
+        afterWaiting(
+            () -> {
+              if (first.isPruned()) {
+                finish();
+              }
+            });
+    replicaThread.execute(
+        () ->
+            Stages.then(
+                node.components().storage().append(batch, Durability.SYNCED),
+                replicaThread,
+                (done, failure) -> {
+                  if (failure != null) {
+                    node.fail(failure);
+                  } else {
+                    then.run();
+                  }
+                }));
+  }
+
+  private void markNewBlocks() {
+    if (!hasNewBlocks) {
+      hasNewBlocks = true;
+      marker.write(Optional.of(Heights.ALL));
     }
-    return low;
+  }
+
+  /** Pauses the fill until the result is run. The task is dropped if the log may be another one. */
+  private Runnable afterWaiting(Runnable task) {
+    isWaiting = true;
+    LogStart before = start;
+    return () ->
+        execute(
+            () -> {
+              isWaiting = false;
+              if (!isSuspended && Objects.equals(before, start)) {
+                task.run();
+              }
+            });
+  }
+
+  private void finish() {
+    node.reports().info("the log begins at height " + lowest);
+    suppliers.reset();
+    unasked = List.of();
+    end(State.COMPLETE, Optional.empty());
+  }
+
+  private void giveUp(String why) {
+    report(why);
+    retryNanos = node.nanoTime() + RETRY_NANOS;
+    if (state != State.GIVEN_UP || hasNewBlocks) {
+      end(State.GIVEN_UP, Optional.of(new Heights(1, lowest - 1)));
+    }
+  }
+
+  private void report(String why) {
+    if (reported != lowest) {
+      reported = lowest;
+      node.reports()
+          .trouble("gave up on the retained blocks below height %d: %s".formatted(lowest, why));
+    }
   }
 
   /**
-   * Members with the same retention have just pruned the blocks below the lowest, which is no loss.
-   * Automatic retention is an estimate, so it gets a margin. The application's cannot be measured,
-   * so it counts only if the blocks may exist somewhere.
+   * Hands over to the check of payloads first, so that neither readiness nor a crash finds a gap.
    */
-  private boolean isLoss(Block lowest, boolean mayExist) {
-    NodeComponents own = node.components();
-    if (mayExist && own.history().filter(it -> it.test(lowest, snapshot)).isPresent()) {
-      return true;
+  private void end(State next, Optional<Heights> missing) {
+    Runnable then =
+        afterWaiting(
+            () -> {
+              marker.write(missing);
+              hasNewBlocks = false;
+              state = next;
+            });
+    if (hasNewBlocks) {
+      payloads.recheck(then);
+    } else {
+      then.run();
     }
-    long distance = Math.max(end(), exchange.honestHeight()) - lowest.height().value() + 1;
-    long blocks = own.options().retainedBlocks();
-    return blocks == NodeOptions.AUTOMATIC
-        ? snapshots.retainsAutomatically(2 * distance, meanPayloadBytes(), 2 * ageMillis(lowest))
-        : distance <= blocks;
-  }
-
-  private long meanPayloadBytes() {
-    return payloadBytes / Math.max(1, writtenBlocks);
-  }
-
-  private long ageMillis(Block block) {
-    return snapshot.header().timestampMillis() - block.header().timestampMillis();
-  }
-
-  private static void warn(NodeContext node, long first, String why) {
-    node.reports()
-        .trouble("gave up on the retained blocks below height %d: %s".formatted(first, why));
-  }
-
-  private boolean isParentOf(Block block) {
-    return block.height().equals(last.height().next())
-        && block.leaf().parent().equals(last.commitment());
-  }
-
-  private static long first(RangeResponse range) {
-    return RangeSuppliers.first(range);
-  }
-
-  private long next() {
-    return last.height().value() + 1;
-  }
-
-  private long end() {
-    return snapshot.height().value();
   }
 }

@@ -105,6 +105,23 @@ public final class BlockLog {
     }
   }
 
+  /** The lowest kept height of a range, or the one above it. The log has no gaps. */
+  public long firstKept(long from, long last) {
+    if (from > last || keeps(new BlockHeight(from))) {
+      return from;
+    }
+    long low = from + 1;
+    for (long high = last + 1; low < high; ) {
+      long middle = (low + high) >>> 1;
+      if (keeps(new BlockHeight(middle))) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+
   private Optional<Decided> stored(BlockHeight height) {
     Optional<StoredBlock> stored = storage.decided(height);
     if (stored.isEmpty()) {

@@ -134,7 +134,8 @@ public final class Recovery {
     if (!isNew && !startup.wasSwitchingToSnapshot(last)) {
       return state;
     }
-    return (safety.record().isEmpty() ? startup.beginAsNew(last) : startup.begin(last, true))
+    return startup
+        .begin(last, true)
         .map(
             height ->
                 new RecoveredState(

@@ -17,19 +17,17 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
  * Starts the chain at a snapshot, for a node that has no chain or that stopped while it was
  * switching to a snapshot. On the thread that starts the node.
  *
- * <p>The snapshot is stored first, then the application is restored, the log is filled if that is
- * needed, and last the block is decided. After a crash in between, the next start finds a snapshot
- * above its chain, and does the rest.
+ * <p>The snapshot is stored first, then the application is restored, and last the block becomes the
+ * first decided one. After a crash in between, the next start finds a snapshot above its chain, and
+ * does the rest without peers.
  *
  * @param restorer restores the application
- * @param history fetches the retained blocks below the snapshot
  * @param height the last decided height in the storage, or genesis
  * @param last the block at that height, or an earlier one if it is unreadable
  */
@@ -37,16 +35,8 @@ record SnapshotJoin(
     NodeContext node,
     Snapshots snapshots,
     Function<SnapshotRecord, Restorer.Outcome> restorer,
-    History history,
     BlockHeight height,
     Block last) {
-
-  /** Fills the log below a snapshot. */
-  @FunctionalInterface
-  interface History {
-    /** Returns whether the snapshot's block then extends the log, which ends at {@code last}. */
-    boolean fill(Block snapshot, Block last, HistoryFill.Log log);
-  }
 
   /**
    * Starts the chain at the stored snapshot if that is above it and usable, and returns its height.
@@ -134,27 +124,13 @@ record SnapshotJoin(
   }
 
   private BlockHeight install(SnapshotRecord record) {
-    AtomicBoolean isEmpty = new AtomicBoolean(isGenesis());
-    HistoryFill.Log log =
-        (batch, anew) -> {
-          isEmpty.set(false);
-          write(batch, anew, Durability.BUFFERED);
-          return true;
-        };
-    boolean isReadable = last.height().equals(height);
-    if (!isReadable) {
-      HistoryFill.skip(node, record.block(), "its last stored block is unreadable");
-    }
-    boolean isLinked = isReadable && history.fill(record.block(), last, log);
-    write(record.beginning(), !isLinked && !isEmpty.get(), Durability.SYNCED);
+    ConsensusStorage storage = node.components().storage();
+    WriteBatch first = record.beginning();
+    HistoryFill.schedule(node);
+    node.await(
+        isGenesis() ? storage.append(first, Durability.SYNCED) : storage.beginAnew(first),
+        "Cannot write to the storage");
     node.reports().info("starting from the snapshot at height " + record.block().height());
     return record.block().height();
-  }
-
-  private void write(WriteBatch batch, boolean anew, Durability durability) {
-    ConsensusStorage storage = node.components().storage();
-    node.await(
-        anew ? storage.beginAnew(batch) : storage.append(batch, durability),
-        "Cannot write to the storage");
   }
 }

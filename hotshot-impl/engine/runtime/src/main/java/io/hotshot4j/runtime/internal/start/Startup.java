@@ -12,7 +12,6 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.history.HistoryFill;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
@@ -22,7 +21,6 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
-import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.Topic;
@@ -48,12 +46,6 @@ public final class Startup {
   private boolean listening;
   private boolean hasChain;
   private Set<Topic> topics = Set.of();
-
-  /** Whether the node has no safety record, as after the loss of its storage. */
-  private boolean isNew;
-
-  /** Present while the node asks the members for a snapshot. */
-  private Optional<EarlyEnds> earlyEnds = Optional.empty();
 
   /** The height of the snapshot at which this start has begun the chain, or genesis. */
   private BlockHeight begunAt = BlockHeight.GENESIS;
@@ -116,10 +108,9 @@ public final class Startup {
     return restorer;
   }
 
-  /** Like {@link #begin}, for a node without a safety record, whose fill waits for members. */
-  Optional<BlockHeight> beginAsNew(BlockHeight last) {
-    isNew = true;
-    return begin(last, true);
+  /** Returns whether this start has begun the chain at a snapshot. */
+  public boolean hasBegunAtSnapshot() {
+    return begunAt.isAfter(BlockHeight.GENESIS);
   }
 
   /**
@@ -145,7 +136,6 @@ public final class Startup {
 
   private Optional<BlockHeight> beginFromMembers(BlockHeight last, boolean optional) {
     EarlyEnds ends = new EarlyEnds(node);
-    earlyEnds = Optional.of(ends);
     loop.add(ends);
     listenEarly(optional && last.isAfter(BlockHeight.GENESIS));
     Optional<BlockHeight> begun;
@@ -155,7 +145,6 @@ public final class Startup {
       begun = join(last, optional, known);
     } while (begun.isEmpty() && !settle(ends).equals(known));
     loop.remove(ends);
-    earlyEnds = Optional.empty();
     return begun;
   }
 
@@ -205,33 +194,7 @@ public final class Startup {
   }
 
   private SnapshotJoin snapshotJoin(BlockHeight last) {
-    return new SnapshotJoin(node, snapshots, this::restore, this::fill, last, readableBlock(last));
-  }
-
-  private boolean fill(Block snapshot, Block last, HistoryFill.Log log) {
-    // This node may be a member only in a later epoch than the snapshot's.
-    earlyEnds.ifPresent(this::settle);
-    if (!HistoryFill.isNeeded(node, snapshot)) {
-      return false;
-    }
-    // After a crash the members may have changed, and nothing else asks for the ends then.
-    Optional<EarlyEnds> ends = listening ? Optional.empty() : Optional.of(new EarlyEnds(node));
-    try (var fill = new HistoryFill(node, snapshots, snapshot, last, log, isNew)) {
-      StartupLoop.Task ranges =
-          (from, frame) -> {
-            if (WireCodec.isRangeResponse(frame)) {
-              fill.onFrame(from, frame);
-            }
-            return false; // The fill has its own loop, because a running node uses it too.
-          };
-      ends.ifPresent(loop::add);
-      loop.add(ranges);
-      listenEarly(true);
-      boolean isLinked = fill.run();
-      loop.remove(ranges);
-      ends.ifPresent(loop::remove);
-      return isLinked;
-    }
+    return new SnapshotJoin(node, snapshots, this::restore, last, readableBlock(last));
   }
 
   /** The last decided block; if that is unreadable, its parent, or else genesis. */

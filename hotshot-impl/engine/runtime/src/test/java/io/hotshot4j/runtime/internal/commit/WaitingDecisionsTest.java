@@ -132,7 +132,6 @@ class WaitingDecisionsTest {
     CompletableFuture<Void> begun = new CompletableFuture<>();
     decisions.beginAnew(
         SnapshotRecord.of(later, proof(later), PAYLOAD.encoded(), Bytes.EMPTY),
-        false,
         () -> begun.complete(null));
     assertTrue(begun.isDone());
     given.completeExceptionally(new IOException("nobody has it"));

@@ -55,6 +55,9 @@ public final class Backfill {
   /** The oldest height after the last attempt to add blocks. */
   private long filled;
 
+  /** Whether that attempt ended at the start of the log, which may get older blocks later. */
+  private boolean wantsMore;
+
   /** The height from which {@link #complete} continues. */
   private long completed;
 
@@ -132,7 +135,9 @@ public final class Backfill {
     if (state.treeFrom() > lastDecided) {
       return 0; // Another sequencer began the database, and this one has yet to get there.
     }
-    if (state.treeFrom() != settled || state.isOpen() && state.oldest() != filled) {
+    if (state.treeFrom() != settled
+        || state.isOpen()
+            && (state.oldest() != filled || wantsMore && log.apply(filled - 1).isPresent())) {
       database.coverage().reopen(); // Another sequencer may have begun the database.
       openings++;
       long before = state.oldest();
@@ -164,10 +169,12 @@ public final class Backfill {
 
   private State fill(State first) {
     State state = first;
+    wantsMore = false;
     boolean takesAll = database.housekeeping().hasCopier();
     while (state.isOpen() && state.oldest() > 1 && (takesAll || isCovered(state.oldest(), state))) {
       List<Entry> blocks = below(state.oldest());
       if (blocks.isEmpty()) {
+        wantsMore = true;
         if (isCovered(state.oldest() - 1, state)) {
           LOG.warn(
               "this node serves blocks only from height {} on, fewer than it should retain: its"

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +112,18 @@ class BackfillTest {
       assertEquals(List.of(1L), asked);
       pruner.prune();
       assertEquals(List.of(1L, 65L), asked);
+    }
+  }
+
+  @Test
+  void blocksThatTheLogGetsLaterAreAddedToo() {
+    try (QueryDatabase database = begun(kind.fresh())) {
+      AtomicLong first = new AtomicLong(100);
+      var backfill = new Backfill(database, at -> logFrom(first.get()).apply(at), Optional::empty);
+      assertEquals(100, backfill.run(LAST));
+      first.set(1);
+      assertEquals(1, backfill.run(LAST));
+      assertServes(database, 1, 0);
     }
   }
 

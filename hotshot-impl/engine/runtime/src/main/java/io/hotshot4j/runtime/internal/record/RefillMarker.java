@@ -1,4 +1,4 @@
-package io.hotshot4j.runtime.internal.disperse;
+package io.hotshot4j.runtime.internal.record;
 
 import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.Bytes;
@@ -12,43 +12,42 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Records the heights that a {@link Refill} still has to check, so that it survives a restart: all
- * until it has finished, and then those that the log still lacks. They are in the name of a file,
- * because a loss of power may garble a file's content. It may also bring a deleted file back, which
- * only widens the range. On one thread at a time.
+ * Records the heights that a fetch of blocks or payloads still has to check, so that it survives a
+ * restart: all until it has finished, and then those that the log still lacks. They are in the name
+ * of a file, because a loss of power may garble a file's content. It may also bring a deleted file
+ * back, which only widens the range. On one thread at a time.
  */
-final class RefillMarker {
-  private static final Pattern NAME = Pattern.compile("refill-([0-9]{1,18})-([0-9]{1,18})");
-
+public final class RefillMarker {
+  private final String prefix;
+  private final Pattern pattern;
   private final Optional<SnapshotStore> store;
   private final Consumer<String> trouble;
 
   /** A range of heights, including both ends. */
-  record Heights(long first, long last) {
+  public record Heights(long first, long last) {
     /** Every height, up to one that is known when the member has rejoined. */
-    static final Heights ALL = new Heights(1, 999_999_999_999_999_999L);
+    public static final Heights ALL = new Heights(1, 999_999_999_999_999_999L);
 
     private Heights span(Heights other) {
       return new Heights(Math.min(first, other.first), Math.max(last, other.last));
     }
-
-    private String fileName() {
-      return "refill-" + first + "-" + last;
-    }
   }
 
-  RefillMarker(Optional<SnapshotStore> store, Consumer<String> trouble) {
+  /** Uses the files whose names begin with this word. */
+  public RefillMarker(String prefix, Optional<SnapshotStore> store, Consumer<String> trouble) {
+    this.prefix = prefix;
+    this.pattern = Pattern.compile(prefix + "-([0-9]{1,18})-([0-9]{1,18})");
     this.store = store;
     this.trouble = trouble;
   }
 
   /** Whether the storage can hold a marker. */
-  boolean isDurable() {
+  public boolean isDurable() {
     return store.isPresent();
   }
 
   /** Returns the recorded heights, or all if they cannot be read. */
-  Optional<Heights> read() {
+  public Optional<Heights> read() {
     try {
       return files().stream()
           .map(name -> new Heights(Long.parseLong(name.group(1)), Long.parseLong(name.group(2))))
@@ -60,13 +59,13 @@ final class RefillMarker {
   }
 
   /** Replaces the recorded heights. A failure is only reported. */
-  void write(Optional<Heights> heights) {
+  public void write(Optional<Heights> heights) {
     if (store.isEmpty()) {
       return;
     }
     try {
       List<String> old = files().stream().map(MatchResult::group).toList();
-      String name = heights.map(Heights::fileName).orElse("");
+      String name = heights.map(it -> prefix + "-" + it.first() + "-" + it.last()).orElse("");
       if (heights.isPresent()) {
         if (!old.contains(name)) {
           store.get().write(name, 0, Bytes.wrap(new byte[1]));
@@ -85,10 +84,10 @@ final class RefillMarker {
 
   private List<Matcher> files() throws IOException {
     List<String> names = store.isPresent() ? store.get().names() : List.of();
-    return names.stream().map(NAME::matcher).filter(Matcher::matches).toList();
+    return names.stream().map(pattern::matcher).filter(Matcher::matches).toList();
   }
 
   private void report(IOException why) {
-    trouble.accept("cannot keep track of the payloads to retrieve: " + Problems.message(why));
+    trouble.accept("cannot keep track of the heights to retrieve: " + Problems.message(why));
   }
 }
