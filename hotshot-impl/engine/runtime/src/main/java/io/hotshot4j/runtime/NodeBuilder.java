@@ -361,7 +361,8 @@ public final class NodeBuilder {
   /**
    * Describes the blocks that the application keeps in the log through {@link
    * Application#oldestNeededBlock}. A member that begins at a peer's snapshot fetches these, as it
-   * does those that {@link NodeOptions#retainedBlocks} covers.
+   * does those that {@link NodeOptions#retainedBlocks} covers. It stops if the application lets
+   * them be pruned meanwhile.
    *
    * @param isKept whether its first block is kept when its second is the latest. If it holds for a
    *     block, it must hold for all later ones. It must not block or throw

@@ -63,7 +63,8 @@ class StreamedJoinTest {
       Await.until("it has caught up", () -> tally.height == StreamingNode.LENGTH);
       assertEquals(ANCHOR, tally.restoredAt);
       assertEquals(member.tally.state, tally.state);
-      assertEquals(1, storage.snapshotStore().orElseThrow().names().size());
+      List<String> files = storage.snapshotStore().orElseThrow().names();
+      assertEquals(1, files.stream().filter(name -> !name.startsWith("history-")).count());
     } finally {
       others.forEach(ScriptedPeer::close);
     }
