@@ -26,6 +26,7 @@ enum StorageDefect implements Defect {
   KEEPS_THE_FIRST_SNAPSHOT("latestSnapshotIsKept"),
   LOSES_THE_SNAPSHOT_ON_CLOSE("latestSnapshotIsKept"),
   PRUNES_ONE_HEIGHT_TOO_MANY("pruningSparesWhatIsNeeded"),
+  PREPENDS_BELOW_A_GAP("olderBlocksArePrepended"),
   KEEPS_WHAT_WAS_BEFORE_A_NEW_BEGINNING("chainBeginsAnew"),
   PRUNES_ENDS("endsAreKeptForever"),
   LOSES_THE_ENDS_AT_A_NEW_BEGINNING("endsAreKeptForever"),

@@ -117,6 +117,11 @@ final class TinyStorage implements ConsensusStorage {
   }
 
   @Override
+  public boolean canPrepend() {
+    return defect == StorageDefect.PREPENDS_BELOW_A_GAP;
+  }
+
+  @Override
   public boolean canBeginAnew() {
     return true;
   }
