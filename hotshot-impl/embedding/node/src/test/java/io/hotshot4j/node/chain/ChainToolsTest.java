@@ -12,15 +12,20 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
@@ -37,6 +42,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,6 +148,43 @@ class ChainToolsTest {
       tools(home).backupWithKey(file);
       assertTrue(Files.notExists(draftOfAKilledBackup));
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void aLogWithPrependedBlocksIsCheckedAndRestored() throws IOException, DecodeException {
+    try (HotShotNode node = start(home, new Counter(), NodeOptions.defaults())) {
+      while (submitted < 5) {
+        add(node);
+      }
+    }
+    try (FileStorage storage = FileStorage.open(home.consensus())) {
+      BlockHeight last = storage.recover().lastDecided().orElseThrow();
+      List<WriteBatch> older = new ArrayList<>();
+      for (long at = last.value() - 1; at > 0; at--) {
+        older.add(again(storage.decided(new BlockHeight(at)).orElseThrow()));
+      }
+      storage.prune(View.GENESIS, last);
+      older.forEach(it -> storage.append(it, Durability.SYNCED).toCompletableFuture().join());
+    }
+    assertEquals(1, tools(home).check(repair -> {}).first());
+    tools(home).backupWithKey(file);
+    assertEquals(1, tools(empty).restore(file).chain().first());
+    Counter counter = new Counter();
+    NodeOptions rejoining = NodeOptions.defaults().withStartMode(StartMode.REJOINING);
+    try (HotShotNode node = start(empty, counter, rejoining)) {
+      add(node);
+      assertEquals(submitted, counter.count);
+    }
+  }
+
+  private static WriteBatch again(StoredBlock stored) throws DecodeException {
+    Block block = StoredRecords.block(stored.block()).block();
+    Hash leaf = block.commitment();
+    return new WriteBatch(
+        Optional.empty(),
+        List.of(new WriteBatch.BlockRecord(leaf, block.view(), List.of(stored.block()), true)),
+        List.of(new WriteBatch.DecidedRecord(block.height(), leaf, stored.proof())));
   }
 
   private static void assertRefused(String why, Executable job) {

@@ -104,6 +104,32 @@ class StorageViewTest {
     assertEquals(before, files());
   }
 
+  @Test
+  void prependedBlocksAreSeenUnlessPruningHasOvertakenThem() throws IOException {
+    try (DiskStorage storage = write(1, 10)) {
+      storage.beginAnew(Batches.older(41, 41, height -> height));
+      for (int first = 31; first > 0; first -= 10) {
+        prepend(storage, first, first + 9);
+      }
+      try (StorageView view = StorageView.openInUse(directory)) {
+        requireBlocks(view, 1, 41);
+      }
+      storage.prune(new View(41), new BlockHeight(25));
+      prepend(storage, 11, 20);
+      assertEquals(Optional.of(new BlockHeight(25)), storage.lowestDecided());
+      prepend(storage, 15, 24);
+    }
+    try (StorageView view = StorageView.open(directory)) {
+      requireBlocks(view, 15, 41);
+      view.checkLog(bytes -> {});
+    }
+  }
+
+  private static void prepend(DiskStorage storage, int first, int last) {
+    WriteBatch batch = Batches.older(first, last, height -> height);
+    storage.append(batch, Durability.SYNCED).toCompletableFuture().join();
+  }
+
   private String last() throws IOException {
     return files().keySet().stream().filter(Segment::isName).reduce((a, b) -> b).orElseThrow();
   }
