@@ -9,6 +9,7 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +73,23 @@ class RetainedHistoryTest extends HistoryFixture {
     network.machine(NEW).history = Optional.of((block, latest) -> true);
     fallBehind(150);
     awaitChain();
+    assertRestartsWithoutFetching();
+  }
+
+  @Test
+  void aStorageThatCannotPrependIsReported() {
+    network.machine(NEW).storageWrapper =
+        storage ->
+            new ForwardingStorage(storage) {
+              @Override
+              public boolean canPrepend() {
+                return false;
+              }
+            };
+    fallBehind(150);
+    awaitChain();
+    assertEquals(1, losses().size());
+    assertTrue(losses().get(0).contains("canPrepend"), troubles::toString);
     assertRestartsWithoutFetching();
   }
 
@@ -247,6 +266,28 @@ class RetainedHistoryTest extends HistoryFixture {
     awaitChain();
     assertEquals(1, losses().size());
     assertTrue(losses().get(0).contains("no database"), troubles::toString);
+  }
+
+  @Test
+  void aFailureInTheMiddleOfEachRangeEndsTheFillToo() {
+    begin(LONG, LONG, LONG);
+    var isBroken = new AtomicBoolean(true);
+    network.machine(NEW).history =
+        Optional.of(
+            (block, latest) -> {
+              if (isBroken.get() && block.height().value() == 100) {
+                throw new IllegalStateException("no such row");
+              }
+              return true;
+            });
+    startEmpty(NEW, LONG);
+    assertTrue(network.runUntil(() -> isFilled(NEW), Duration.ofMinutes(1)));
+    ranges = 0;
+    network.run(Duration.ofMinutes(2));
+    assertTrue(ranges <= 4, ranges + " ranges");
+    isBroken.set(false);
+    network.run(Duration.ofMinutes(1));
+    assertHoldsFrom(1);
   }
 
   /** Takes no snapshot, and completes no restore. */

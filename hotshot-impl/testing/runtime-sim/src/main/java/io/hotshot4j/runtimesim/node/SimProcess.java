@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The parts of a node that end with its process. */
 public final class SimProcess {
@@ -60,6 +61,7 @@ public final class SimProcess {
   private Optional<SigningHold> hold = Optional.empty();
   private Optional<RecoveryPlan> recovery = Optional.empty();
   private Optional<BiPredicate<Block, Block>> history = Optional.empty();
+  private UnaryOperator<ConsensusStorage> storageWrapper = UnaryOperator.identity();
   private Duration blockSpacing = Duration.ZERO;
 
   /** Creates a process on a machine; {@code powerLoss} runs if the power fails during a write. */
@@ -93,6 +95,11 @@ public final class SimProcess {
   /** Sets the blocks that the application retains itself. */
   public void setHistory(Optional<BiPredicate<Block, Block>> kept) {
     history = kept;
+  }
+
+  /** Sets a wrapper for the storage that the engine gets. */
+  public void setStorageWrapper(UnaryOperator<ConsensusStorage> wrapper) {
+    storageWrapper = wrapper;
   }
 
   /** Sets the node's block spacing. With any, it also wants trailing blocks. */
@@ -129,7 +136,7 @@ public final class SimProcess {
                 genesis,
                 crypto,
                 transport,
-                storage,
+                storageWrapper.apply(storage),
                 application.apply(storage),
                 options,
                 new Voting(Voting.DEFAULT.broadcastLimit(), true),

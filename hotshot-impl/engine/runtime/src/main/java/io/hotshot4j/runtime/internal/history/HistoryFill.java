@@ -84,6 +84,8 @@ public final class HistoryFill implements Holdings {
 
   private long retryNanos;
   private long reported;
+
+  /** The steps that have thrown since the start of the log last moved. */
   private int failures;
 
   /**
@@ -133,6 +135,7 @@ public final class HistoryFill implements Holdings {
             markNewBlocks();
             state = State.FETCHING;
             lowest = snapshot.value();
+            failures = 0;
             start = null;
             suppliers.reset();
           }
@@ -240,13 +243,14 @@ public final class HistoryFill implements Holdings {
     }
     try {
       step();
-      failures = 0;
     } catch (RuntimeException e) {
       // Failure policy: neither a damaged block nor the host's predicate stops a voting member.
       start = null;
       suppliers.reset();
       if (++failures >= MAX_FAILURES) {
+        unasked = List.of();
         giveUp(Problems.describe(e));
+        return RETRY_NANOS;
       }
     }
     return TICK_NANOS;
@@ -313,6 +317,7 @@ public final class HistoryFill implements Holdings {
   }
 
   private void write(LogStart first, WriteBatch batch) {
+    failures = 0;
     markNewBlocks();
     Runnable then =
         afterWaiting(
