@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -187,6 +189,47 @@ class HistorySuppliersTest extends HistoryFixture {
     startEmpty(NEW, LONG);
     assertHoldsFrom(1);
     assertTrue(ranges < 2 * height / 6, ranges + " ranges");
+  }
+
+  @Test
+  void eachBlockGetsItsOwnProofAlthoughAMemberSendsTheLongestOnes() {
+    blocks = 700;
+    begin(LONG, LONG, 20);
+    AtomicInteger padded = new AtomicInteger();
+    alter(
+        (from, range) -> {
+          if (from != 0 || range.blocks().isEmpty() || first(range) > 370) {
+            return Optional.of(range);
+          }
+          padded.incrementAndGet();
+          return Optional.of(pad(range));
+        });
+    startEmpty(NEW, LONG);
+    assertHoldsFrom(1);
+    var epochs = new Epochs(network.genesis, network.crypto);
+    for (long at = 1; at <= snapshotOf(NEW); at++) {
+      DecidedBlock stored = decided(NEW, at);
+      assertTrue(stored.proof().fits(stored.block()), "height " + at);
+      assertEquals(Optional.empty(), epochs.objectionTo(stored.proof()));
+    }
+    assertEquals(1, padded.get());
+  }
+
+  /** Proves a range with the certificate of a much later block, which needs no keys. */
+  private RangeResponse pad(RangeResponse range) {
+    List<Leaf> path = new ArrayList<>();
+    long at = first(range) + range.blocks().size() - 1;
+    while (path.size() < CommitProof.MAX_PATH - 4) {
+      path.add(decided(0, at++).block().leaf());
+    }
+    CommitProof top = decided(0, at).proof();
+    path.addAll(top.path());
+    var proof = new CommitProof(path, top.child(), top.childQc());
+    return new RangeResponse(range.decided(), range.blocks(), Optional.of(proof));
+  }
+
+  private DecidedBlock decided(int node, long at) {
+    return network.node(node).decided(new BlockHeight(at)).orElseThrow();
   }
 
   /** Returns the answer of a member whose log has only these heights. */

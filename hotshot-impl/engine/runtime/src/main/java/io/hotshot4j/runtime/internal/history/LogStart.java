@@ -5,6 +5,8 @@ import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.record.BlockLog;
@@ -22,6 +24,7 @@ final class LogStart {
   private final BlockLog log;
   private final Snapshots snapshots;
   private Block lowest;
+  private Optional<CommitProof> lowestProof;
 
   /** The payloads of the added blocks. For automatic retention, the other blocks count as empty. */
   private long payloadBytes;
@@ -37,6 +40,7 @@ final class LogStart {
         first >= last
             ? log.last()
             : log.decided(new BlockHeight(first)).orElseThrow().record().block();
+    this.lowestProof = log.readable(lowest.height()).map(BlockLog.Decided::proof);
   }
 
   long height() {
@@ -87,13 +91,35 @@ final class LogStart {
     List<WriteBatch.DecidedRecord> decided = new ArrayList<>();
     for (int i = (int) (height() - 1 - RangeExchange.first(range)); i >= 0 && needsParent(); i--) {
       RangeResponse.Entry entry = range.blocks().get(i);
+      CommitProof best = proofOfParent(entry.block(), BlockSearches.proofOf(range, i));
       lowest = entry.block();
+      lowestProof = Optional.of(best);
       payloadBytes += lowest.header().payloadLength();
       List<Bytes> parts = new BlockRecord(lowest, Optional.empty(), entry.payload()).parts();
       blocks.add(0, new WriteBatch.BlockRecord(lowest.commitment(), lowest.view(), parts, true));
-      Bytes proof = ProofRecord.encode(BlockSearches.proofOf(range, i));
+      Bytes proof = ProofRecord.encode(best);
       decided.add(0, new WriteBatch.DecidedRecord(lowest.height(), lowest.commitment(), proof));
     }
     return new WriteBatch(Optional.empty(), blocks, decided);
+  }
+
+  /**
+   * Returns the supplied proof, or the one that leads through the lowest block if that is shorter.
+   * A supplied proof about a higher block may be about one beside the chain.
+   */
+  private CommitProof proofOfParent(Block parent, CommitProof supplied) {
+    if (lowestProof.isEmpty() || !parent.leaf().epoch().equals(lowest.leaf().epoch())) {
+      return supplied;
+    }
+    CommitProof above = lowestProof.get();
+    if (!above.fits(lowest) || above.path().size() == CommitProof.MAX_PATH) {
+      return supplied.fits(parent) ? supplied : above;
+    }
+    if (supplied.fits(parent) && supplied.path().size() <= above.path().size()) {
+      return supplied;
+    }
+    List<Leaf> path = new ArrayList<>(above.path());
+    path.add(0, parent.leaf());
+    return new CommitProof(path, above.child(), above.childQc());
   }
 }
