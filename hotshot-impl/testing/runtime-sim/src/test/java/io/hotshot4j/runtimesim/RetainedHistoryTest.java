@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtimesim.disk.Platter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,23 @@ class RetainedHistoryTest extends HistoryFixture {
     network.require("readiness", () -> readiness().isReady());
     assertEquals(1, lowest(NEW));
     assertFalse(readiness().detail().contains("retained"));
+  }
+
+  /** A backup has neither the safety record nor the marker of a fill. */
+  @Test
+  void aMemberOnABackupFromDuringItsFillContinuesThat() {
+    begin(LONG, LONG, LONG);
+    startEmpty(NEW, LONG);
+    interruptFill();
+    var files = network.machine(NEW).copyDisk().contents();
+    assertTrue(files.keySet().removeIf(name -> name.contains("snapshot-history")));
+    network.machine(NEW).replaceDisk(Platter.of(files));
+    network.machine(NEW).ledger = network.new SnapshotLedger();
+    network.options = network.options.withStartMode(StartMode.REJOINING);
+    alter((from, range) -> Optional.of(range));
+    network.start(NEW);
+    underLoad(() -> readiness().isReady());
+    assertEquals(1, lowest(NEW));
   }
 
   @Test

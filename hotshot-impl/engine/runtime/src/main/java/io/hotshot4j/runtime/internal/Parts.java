@@ -133,6 +133,14 @@ final class Parts {
               () -> loop.dispatch(new LoopEvent.ForwardsRepeated()));
     }
 
+    /** Returns whether this member starts on a copy of a chain that may lack retained blocks. */
+    boolean isRestoredPruned(NodeContext node) {
+      return node.isMember()
+          && !guard.hasRecord()
+          && log.lastDecided().isAfter(BlockHeight.GENESIS)
+          && !log.keeps(BlockHeight.GENESIS.next());
+    }
+
     /** Any thread. */
     void onPoolChanged() {
       if (forwarder.isDue()) {
@@ -221,7 +229,7 @@ final class Parts {
               base.startup.snapshots(),
               base.loop,
               mode.holdings().apply(base.guard, applied::get),
-              base.startup.hasBegunAtSnapshot());
+              base.startup.hasBegunAtSnapshot() || base.isRestoredPruned(node));
       readiness.require(history);
       own.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
       onLatestEpoch(node.epochs().history().latest());

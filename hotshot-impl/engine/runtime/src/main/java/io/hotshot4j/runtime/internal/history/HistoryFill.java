@@ -91,7 +91,7 @@ public final class HistoryFill implements Holdings {
   /**
    * Resumes the fill that the storage has recorded, if any.
    *
-   * @param isDue whether this start has begun the chain at a snapshot
+   * @param isDue whether this start has begun the chain at a snapshot, or on a pruned backup
    */
   public HistoryFill(
       NodeContext node,
