@@ -198,6 +198,31 @@ class L1ClientTest {
     assertTrue(one.head() >= seen);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4, 100})
+  void aProviderThatHasStoppedIsNotTakenForAReorganization(int blocks) throws Exception {
+    long seen = one.head();
+    first.lag = () -> first.head() - (seen - blocks);
+    for (int hour = 0; hour < 2; hour++) {
+      String failure = assertThrows(RpcException.class, one::head).toString();
+      assertTrue(failure.contains("but L1 has reached " + seen), failure);
+      time.sleep(Duration.ofHours(1));
+    }
+    first.lag = () -> 0;
+    assertEquals(first.head(), one.head());
+  }
+
+  @Test
+  void oneNewBlockShowsAReorganizationHoweverLongAgo() throws Exception {
+    one.head();
+    first.dropped = 5;
+    time.sleep(Duration.ofSeconds(12));
+    long last = first.head();
+    first.lag = () -> first.head() - last;
+    time.sleep(Duration.ofHours(1));
+    assertEquals(last, one.head());
+  }
+
   @Test
   void aShortLagIsOutlastedAlsoAfterAPause() throws Exception {
     long seen = one.head();

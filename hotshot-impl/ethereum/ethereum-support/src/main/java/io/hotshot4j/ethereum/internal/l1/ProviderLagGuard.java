@@ -12,15 +12,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hides the lag of back ends, by the blocks that a client has seen. An answer that lacks such a
- * block is requested again. If that does not help, and the provider is not visibly catching up, L1
- * has been reorganized or the earlier answer was false, and the new one counts. Thread-safe.
+ * block is requested again. If that does not help, the request fails, unless the provider shows
+ * that L1 has been reorganized or that the earlier answer was false. Thread-safe.
  */
 final class ProviderLagGuard {
   private static final String BLOCK = "eth_getBlockByNumber";
@@ -39,8 +40,11 @@ final class ProviderLagGuard {
 
   private record Receipt(long block, long nanos) {}
 
+  /** The highest block, and the local time at which it was first seen. */
+  private record Head(long number, long seconds) {}
+
   private final Scheduler time;
-  private final AtomicLong head = new AtomicLong();
+  private final AtomicReference<Head> head = new AtomicReference<>(new Head(0, 0));
   private volatile @Nullable Receipt newest;
   private volatile boolean isMonotonic;
 
@@ -102,7 +106,7 @@ final class ProviderLagGuard {
   private int attemptsIfEmpty(String method, List<@Nullable Object> parameters, boolean atLatest) {
     Object first = parameters.isEmpty() ? "" : parameters.get(0);
     if (method.equals(BLOCK) && first instanceof String tag && tag.matches("0x[0-9a-f]{1,15}")) {
-      return Long.decode(tag) <= head.get() ? Failure.LAGGING.attempts : 1;
+      return Long.decode(tag) <= highest().number() ? Failure.LAGGING.attempts : 1;
     }
     boolean isGetter =
         method.equals("eth_call") && first instanceof Map<?, ?> call && !call.containsKey("from");
@@ -113,11 +117,12 @@ final class ProviderLagGuard {
     Receipt receipt = newest;
     return receipt != null
         && time.nanoTime() - receipt.nanos() < LAG.toNanos()
-        && head.get() - receipt.block() < LAG_BLOCKS;
+        && highest().number() - receipt.block() < LAG_BLOCKS;
   }
 
   private long head(Endpoint provider, Duration retryTime) throws JsonException {
-    long seen = head.get();
+    Head known = highest();
+    long seen = known.number();
     long deadline = time.nanoTime() + SLOT.toNanos();
     long reported = provider.call(retryTime, HEAD).counter();
     Backoff pauses = Endpoint.pauses();
@@ -126,8 +131,8 @@ final class ProviderLagGuard {
         throw behind(provider, reported, seen);
       }
       if (time.nanoTime() - deadline >= 0) {
-        reported = headUnlessCatchingUp(provider, retryTime, reported, seen);
-        head.compareAndSet(seen, reported);
+        reported = headUnlessBehind(provider, retryTime, reported, known);
+        head.compareAndSet(known, new Head(reported, seconds()));
         break;
       }
       provider.backOff(pauses);
@@ -136,21 +141,20 @@ final class ProviderLagGuard {
   }
 
   /**
-   * A reorganized chain grows by new blocks, and a provider that lags by old ones. A block that L1
-   * cannot have reached since then, even at one a second, was a false answer.
+   * Only a reorganization puts a newer block below the one that was seen. A block that L1 cannot
+   * have reached, even at one a second, was a false answer.
    */
-  private long headUnlessCatchingUp(Endpoint provider, Duration retryTime, long before, long seen)
+  private long headUnlessBehind(Endpoint provider, Duration retryTime, long before, Head seen)
       throws JsonException {
     Optional<Json> block = block(provider, retryTime, "latest");
     if (block.isEmpty()) {
       return before;
     }
     long now = block.get().field("number").counter();
-    if (now > before && now < seen) {
-      long age = time.currentTimeMillis() / 1000 - block.get().field("timestamp").counter();
-      if (age > SLOT.toSeconds() && age >= seen - now) {
-        throw behind(provider, now, seen);
-      }
+    long made = block.get().field("timestamp").counter();
+    long missing = seen.number() - now;
+    if (missing > 0 && made <= seen.seconds() && missing <= seconds() - made) {
+      throw behind(provider, now, seen.number());
     }
     return now;
   }
@@ -162,7 +166,16 @@ final class ProviderLagGuard {
   }
 
   private long raise(long block) {
-    return head.accumulateAndGet(block, Math::max);
+    Head next = new Head(block, seconds());
+    return head.updateAndGet(old -> block > old.number() ? next : old).number();
+  }
+
+  private Head highest() {
+    return Objects.requireNonNull(head.get());
+  }
+
+  private long seconds() {
+    return time.currentTimeMillis() / 1000;
   }
 
   private Optional<Json> block(Endpoint provider, Duration retryTime, String tag)
