@@ -54,7 +54,7 @@ final class Attempt {
   /** The transactions that were offered, newest first. */
   private final Deque<Offer> sent = new ArrayDeque<>();
 
-  /** Transactions with this nonce that belong to other payments of the wallet. */
+  /** Transactions with this nonce that belong to other payments. */
   private final Set<Hash> others = new LinkedHashSet<>();
 
   private Optional<Fees> pooled;
@@ -116,6 +116,10 @@ final class Attempt {
   /** Notes the transactions of another payment with the same nonce. */
   void exclude(Attempt other) {
     other.sent.forEach(it -> others.add(it.hash()));
+  }
+
+  void exclude(Hash hash) {
+    others.add(hash);
   }
 
   boolean excludes(Hash hash) {

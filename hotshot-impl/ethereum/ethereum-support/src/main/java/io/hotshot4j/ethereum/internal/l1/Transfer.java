@@ -30,7 +30,7 @@ final class Transfer {
     OTHER_PAYMENT,
     /** The account's owner has replaced the call. */
     CANCELLATION,
-    /** It is an equal call, whose time and fees fit neither a speed-up nor another payment. */
+    /** It is an equal call, which may be a speed-up or another payment. */
     UNCLEAR
   }
 
@@ -87,7 +87,7 @@ final class Transfer {
         inDoubt = Optional.of(sender.begin(call, id));
       }
       Attempt attempt = inDoubt.get();
-      Optional<Json> receipt = settle(attempt);
+      Optional<Json> receipt = settle(attempt, inDoubt.equals(earlier));
       if (receipt.isPresent()) {
         return receipt.get();
       }
@@ -99,7 +99,8 @@ final class Transfer {
   }
 
   /** Returns a receipt, or empty once the attempt can never make the call. */
-  private Optional<Json> settle(Attempt attempt) throws IOException, InterruptedException {
+  private Optional<Json> settle(Attempt attempt, boolean isResumed)
+      throws IOException, InterruptedException {
     long end = time.nanoTime() + WAIT_FOR_FINALITY.toNanos();
     long finalized = -1;
     while (true) {
@@ -120,17 +121,24 @@ final class Transfer {
         block = receipt.field("blockNumber").counter();
       } else {
         Use use = outcome.rival().orElseThrow();
-        Rival rival = judge(attempt, use);
-        if (rival == Rival.SPEED_UP) {
-          Hash hash = use.transaction().field("hash").hash();
-          sender.tell("the account has made this payment with the transaction " + hash);
-          attempt.adopt(hash);
-          journal.put(attempt);
-          continue;
-        }
-        boolean isNews = rival != Rival.OTHER_PAYMENT && !attempt.hasFailed();
-        if (isNews || (rival == Rival.UNCLEAR && !id.isEmpty())) {
-          throw replaced(attempt, use, rival);
+        Hash hash = use.transaction().field("hash").hash();
+        switch (judge(attempt, use, isResumed)) {
+          case SPEED_UP -> {
+            sender.tell("the account has made this payment with the transaction " + hash);
+            attempt.adopt(hash);
+            journal.put(attempt);
+            continue;
+          }
+          case UNCLEAR -> throw unclear(attempt, hash);
+          case OTHER_PAYMENT -> {
+            attempt.exclude(hash);
+            journal.put(attempt);
+          }
+          case CANCELLATION -> {
+            if (!attempt.hasFailed()) {
+              throw cancelled(attempt, hash);
+            }
+          }
         }
         block = use.block();
       }
@@ -146,7 +154,7 @@ final class Transfer {
     return search.after(attempt.origin.block(), call, event);
   }
 
-  private Rival judge(Attempt attempt, Use use) throws IOException {
+  private Rival judge(Attempt attempt, Use use, boolean isResumed) throws IOException {
     Json mined = use.transaction();
     if (attempt.excludes(mined.field("hash").hash())) {
       return Rival.OTHER_PAYMENT;
@@ -161,7 +169,8 @@ final class Transfer {
     if (age <= 0 && outbids && isSame) {
       return Rival.SPEED_UP;
     }
-    if (age >= 0 && !outbids && !attempt.wasAccepted()) {
+    // Between two calls, the owner may have paid by hand, and only the clock would deny it.
+    if (age >= 0 && !outbids && !attempt.wasAccepted() && !(isSame && isResumed)) {
       return Rival.OTHER_PAYMENT;
     }
     return isSame ? Rival.UNCLEAR : Rival.CANCELLATION;
@@ -173,20 +182,31 @@ final class Transfer {
     journal.put(attempt);
   }
 
-  private IOException replaced(Attempt attempt, Use use, Rival rival) throws IOException {
-    Hash other = use.transaction().field("hash").hash();
+  private IOException cancelled(Attempt attempt, Hash other) throws IOException {
     fail(attempt);
     inDoubt = Optional.empty();
     return new IOException(
-        "the %s was replaced by %s, which %s"
-            .formatted(
-                attempt,
-                other,
-                rival == Rival.UNCLEAR
-                    ? "makes an equal payment, but may be another; check whether you meant that"
-                        + " one before paying again"
-                    : "does not make this payment. If you repeat the payment, it is sent once"
-                        + " that is final"));
+        ("the %s was replaced by %s, which does not make this payment. If you repeat the payment,"
+                + " it is sent once that is final")
+            .formatted(attempt, other));
+  }
+
+  /** A payment without an id must be able to end, or it would block every equal one. */
+  private IOException unclear(Attempt attempt, Hash other) throws IOException {
+    String problem =
+        ("the %s was replaced by %s, which makes an equal payment, but may be another; check"
+                + " whether you meant that one. ")
+            .formatted(attempt, other);
+    if (id.isEmpty()) {
+      attempt.adopt(other);
+      journal.put(attempt);
+    }
+    inDoubt = Optional.empty();
+    return new IOException(
+        problem
+            + (id.isEmpty()
+                ? "A repeat takes it as this payment and sends nothing; after that, you can pay again"
+                : "If not, pay with a new id once it is final"));
   }
 
   /** Returns the finalized block, once that is at least as high as the given one. */

@@ -45,6 +45,7 @@ final class OneAccountChain implements Rpc {
   Predicate<String> fails = method -> false;
   Runnable afterSend = () -> {};
   String refusal = "";
+  long clockLagSeconds;
 
   /** The number of mined transactions up to each block. */
   private final List<Integer> counts = new ArrayList<>(List.of(0, 0));
@@ -147,7 +148,9 @@ final class OneAccountChain implements Rpc {
         "0x%064x".formatted(number),
         "timestamp",
         Json.quantity(
-            (time.currentTimeMillis() - time.nanoTime() / 1_000_000) / 1000 + 12L * (number - 1)),
+            (time.currentTimeMillis() - time.nanoTime() / 1_000_000) / 1000
+                + 12L * (number - 1)
+                - clockLagSeconds),
         "baseFeePerGas",
         Json.quantity(baseFee),
         "transactions",

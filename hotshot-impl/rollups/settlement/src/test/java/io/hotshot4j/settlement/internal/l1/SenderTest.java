@@ -217,7 +217,7 @@ class SenderTest {
   }
 
   @Test
-  void anEqualPaymentOfAnotherProgramIsNotTakenForThisOne() throws Exception {
+  void anEqualPaymentOfAnotherProgramIsNamedAndARepeatDoesNotPay() throws Exception {
     l1.refusal = "something new";
     assertNamesHash(failure(99));
     other(
@@ -226,6 +226,34 @@ class SenderTest {
     time.sleep(Duration.ofHours(1));
     l1.refusal = "";
     assertTrue(failure(99).contains("check whether you meant that one"));
+    pay(99);
+    assertEquals(List.of(99L), l1.paid());
+    pay(99);
+    assertEquals(List.of(99L, 99L), l1.paid());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "an id"})
+  void aRepeatDoesNotPayAlthoughAnEqualPaymentSeemsOlder(String id, @TempDir Path journal)
+      throws Exception {
+    PaymentOptions options = PaymentOptions.defaults().withJournal(journal);
+    restart(options);
+    l1.refusal = "something new";
+    assertThrows(IOException.class, () -> pay(id, 99));
+    l1.refusal = "";
+    l1.clockLagSeconds = 600;
+    other(1, 2 * GWEI);
+    time.sleep(Duration.ofHours(1));
+    restart(options);
+    String named = assertThrows(IOException.class, () -> pay(id, 99)).toString();
+    assertTrue(named.contains(l1.mined.get(0).hash().toString()), named);
+    restart(options);
+    if (id.isEmpty()) {
+      pay(99);
+    } else {
+      assertThrows(IOException.class, () -> pay(id, 99));
+    }
+    assertEquals(List.of(99L), l1.paid());
   }
 
   @Test

@@ -12,13 +12,18 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.harness.VirtualTime;
 import io.hotshot4j.sim.kit.FreshSeeds;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +38,7 @@ class PaymentSearchTest {
       List.of(
           EthereumAddress.parse("0x" + "22".repeat(20)),
           EthereumAddress.parse("0x" + "33".repeat(20)));
+  private static final Pattern UNCLEAR = Pattern.compile("(0x\\w+), which makes an equal payment");
   private static final int FAULTY_CALLS = 12;
   private static final int MAX_CALLS = 40;
 
@@ -83,6 +89,8 @@ class PaymentSearchTest {
     private final Path journal;
     private final List<Order> begun = new ArrayList<>();
     private final List<Order> open = new ArrayList<>();
+    private final Set<String> named = new HashSet<>();
+    private final Set<String> counted = new HashSet<>();
     private Sender wallet;
 
     Run(long seed, Path journal) {
@@ -139,15 +147,21 @@ class PaymentSearchTest {
     private void pay(Order order) throws InterruptedException {
       note(mode + " pays " + order);
       try {
-        wallet.pay(
-            mode == Mode.JOURNAL_AND_IDS ? order.id() : "",
-            payment -> payment.send(order.to(), Bytes.EMPTY, BigInteger.ONE));
+        Json receipt =
+            wallet.pay(
+                mode == Mode.JOURNAL_AND_IDS ? order.id() : "",
+                payment -> payment.send(order.to(), Bytes.EMPTY, BigInteger.ONE));
         note("success");
-        open.remove(order);
+        close(order, receipt.field("transactionHash").text());
       } catch (IOException e) {
         note(e.toString());
-        if (e.toString().contains("check whether you meant that one")) {
-          decide(order);
+        Matcher unclear = UNCLEAR.matcher(e.toString());
+        if (unclear.find()) {
+          boolean isNews = named.add(unclear.group(1));
+          // The user first repeats blindly, which with an id fails again.
+          if (!isNews && mode == Mode.JOURNAL_AND_IDS) {
+            close(order, unclear.group(1));
+          }
         }
       } catch (UnreliableGateway.Crash e) {
         note("crash");
@@ -158,10 +172,13 @@ class PaymentSearchTest {
       }
     }
 
-    /** No clock is wrong here, so the equal payment that the wallet has found is an earlier one. */
-    private void decide(Order order) throws InterruptedException {
-      time.sleep(Duration.ofMinutes(3));
-      open.set(open.indexOf(order), new Order(order.id() + " again", order.to()));
+    /** The user looks up only what a failure has named, and pays anew if it is another order's. */
+    private void close(Order order, String hash) throws InterruptedException {
+      open.remove(order);
+      if (!counted.add(hash) && named.contains(hash)) {
+        time.sleep(Duration.ofMinutes(3));
+        open.add(new Order(order.id() + " again", order.to()));
+      }
     }
 
     private void requireNoExcess() {

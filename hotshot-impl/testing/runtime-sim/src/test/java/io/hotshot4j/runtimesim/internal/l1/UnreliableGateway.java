@@ -15,7 +15,9 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.random.RandomGenerator;
@@ -65,6 +67,9 @@ final class UnreliableGateway implements Rpc {
   private final int replacements;
   private final int reorganizations;
 
+  /** How far the wallet's clock is ahead of the chain's. */
+  private final int skewSeconds;
+
   private long hiddenUntilMillis;
 
   UnreliableGateway(ModelL1 model, Scheduler time, RandomGenerator random, EthereumKey owner) {
@@ -78,6 +83,7 @@ final class UnreliableGateway implements Rpc {
     lies = oneOf(0, 50, 90);
     replacements = oneOf(0, 0, 50);
     reorganizations = oneOf(0, 0, 50);
+    skewSeconds = oneOf(0, 0, 20, 600);
   }
 
   private int oneOf(int... values) {
@@ -132,7 +138,16 @@ final class UnreliableGateway implements Rpc {
     if (isHidden && method.equals("eth_getTransactionCount") && "pending".equals(parameters[1])) {
       return provider.answer(lag, method, parameters[0], "latest");
     }
-    return provider.answer(lag, method, parameters);
+    return skewed(provider.answer(lag, method, parameters));
+  }
+
+  private Json skewed(Json answer) {
+    if (answer.plain() instanceof Map<?, ?> block && block.get("timestamp") instanceof String at) {
+      Map<Object, Object> copy = new LinkedHashMap<>(block);
+      copy.put("timestamp", Json.quantity(Long.decode(at) - skewSeconds));
+      return Json.of("the response", copy);
+    }
+    return answer;
   }
 
   private Json send(Bytes raw) throws RpcException {
@@ -177,7 +192,7 @@ final class UnreliableGateway implements Rpc {
     pool(signed.get(random.nextInt(signed.size())));
   }
 
-  /** Speeds a transaction up or cancels it. Some wallets estimate the gas again. */
+  /** Speeds a transaction up, resends or cancels it. Some wallets estimate the gas again. */
   private void replace(Bytes raw) {
     EthereumTransaction old;
     try {
@@ -189,13 +204,15 @@ final class UnreliableGateway implements Rpc {
       return;
     }
     boolean cancels = random.nextInt(3) == 0;
+    // With neither higher fees nor a later time, nothing would tell it from an earlier payment.
+    int doublings = skewSeconds == 0 ? random.nextInt(2) : 1;
     Bytes replacement =
         new EthereumTransaction(
                 old.type(),
                 old.chainId(),
                 old.nonce(),
-                old.maxPriorityFee().shiftLeft(1),
-                old.maxFee().shiftLeft(1),
+                old.maxPriorityFee().shiftLeft(doublings),
+                old.maxFee().shiftLeft(doublings),
                 random.nextBoolean() ? old.gasLimit() : 21_000,
                 cancels ? Optional.of(owner.address()) : old.to(),
                 cancels ? BigInteger.ZERO : old.value(),
