@@ -6,6 +6,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.text.Problems;
+import java.io.Closeable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Sends the transactions of one {@link Sender#pay}, and waits until each is mined. */
+/**
+ * Sends the transactions of each {@link Sender#pay}, and waits until each is mined. It opens, locks
+ * and completes the journal.
+ */
 public final class Payment {
   /** A condition for sending. It does not apply to a transaction that L1 already has. */
   @FunctionalInterface
@@ -25,23 +30,81 @@ public final class Payment {
 
   private final Sender sender;
   private final L1Client l1;
-  private final PaymentJournal journal;
-  private final String id;
-  private final List<Hash> returned;
-  private final List<String> mined = new ArrayList<>();
-  private Optional<Transfer> current = Optional.empty();
+  private final WalletSettings settings;
 
   /**
-   * Creates the payment of one job.
-   *
-   * @param returned gets the attempts that succeed. Those in it are not resumed
+   * The attempts that have succeeded, and are not completed in the journal yet. None is resumed.
    */
-  Payment(Sender sender, L1Client l1, PaymentJournal journal, String id, List<Hash> returned) {
+  private final List<Hash> returned = new ArrayList<>();
+
+  private PaymentJournal journal = PaymentJournal.inMemory();
+  private boolean hasChosenJournal;
+
+  // These belong to the running job.
+  private final List<String> mined = new ArrayList<>();
+  private Optional<Transfer> current = Optional.empty();
+  private String id = "";
+
+  Payment(Sender sender, L1Client l1, WalletSettings settings) {
     this.sender = sender;
     this.l1 = l1;
-    this.journal = journal;
+    this.settings = settings;
+  }
+
+  PaymentJournal journal() {
+    return journal;
+  }
+
+  /** Runs a job while the journal is locked. Jobs do not nest. */
+  <T> T run(String id, Sender.Job<T> job) throws IOException, InterruptedException {
+    Closeable lock = lockJournal();
     this.id = id;
-    this.returned = returned;
+    mined.clear();
+    current = Optional.empty();
+    int before = returned.size();
+    try (lock) {
+      T result = job.run(this);
+      if (returned.size() > before) {
+        if (settings.deferred().isPresent()) {
+          settings.deferred().get().accept(this::completeLater);
+        } else {
+          complete();
+        }
+      }
+      return result;
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      returned.subList(Math.min(before, returned.size()), returned.size()).clear();
+      String sent = hashes();
+      if (sent.isEmpty()) {
+        throw e;
+      }
+      if (e instanceof InterruptedException) {
+        throw (InterruptedException) new InterruptedException("interrupted" + sent).initCause(e);
+      }
+      throw new IOException(Problems.text(e) + sent, e);
+    }
+  }
+
+  private Closeable lockJournal() throws IOException, InterruptedException {
+    if (settings.journal().isPresent() && !hasChosenJournal) {
+      journal = PaymentJournal.in(settings.journal().get(), l1, sender.chainId(), address());
+      hasChosenJournal = true;
+    }
+    return journal.lock(l1.scheduler(), sender::tell);
+  }
+
+  private void completeLater() throws IOException, InterruptedException {
+    if (!returned.isEmpty()) {
+      Closeable lock = lockJournal();
+      try (lock) {
+        complete();
+      }
+    }
+  }
+
+  private void complete() throws IOException {
+    journal.complete(it -> returned.contains(it.firstHash()));
+    returned.clear();
   }
 
   /** Appends the arguments to a creation code. */
@@ -147,10 +210,13 @@ public final class Payment {
   }
 
   /** Returns the sentences to append to a failure; empty if nothing has been sent. */
-  String hashes(boolean isDurable) {
+  private String hashes() {
     String doubt =
         ". The %s may be mined nevertheless, until a finalized block has used that nonce. To resume it, repeat the payment %s";
-    String where = isDurable ? "with the same journal" : "on the same object, not in a new process";
+    String where =
+        settings.journal().isPresent()
+            ? "with the same journal"
+            : "on the same object, not in a new process";
     return String.join("", mined)
         + current.flatMap(Transfer::inDoubt).map(it -> doubt.formatted(it, where)).orElse("");
   }

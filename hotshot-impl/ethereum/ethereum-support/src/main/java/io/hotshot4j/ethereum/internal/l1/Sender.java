@@ -1,7 +1,6 @@
 package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
@@ -10,14 +9,11 @@ import io.hotshot4j.ethereum.internal.l1.NonceSearch.Use;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
-import java.io.Closeable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -68,13 +64,7 @@ public final class Sender {
   private final Duration feeRaiseDelay;
   private final BigInteger maxGasPrice;
   private final GasBudget budget;
-  private final WalletSettings settings;
-
-  /** A wallet's attempts that have succeeded, and are not completed in the journal yet. */
-  private final List<Hash> returned = new ArrayList<>();
-
-  private PaymentJournal journal = PaymentJournal.inMemory();
-  private boolean hasChosenJournal;
+  private final Payment payment;
 
   /** A writer's last attempt, unless it is mined. */
   private Optional<Attempt> posted = Optional.empty();
@@ -96,9 +86,9 @@ public final class Sender {
     this.notices = notices;
     this.ownsAccount = ownsAccount;
     this.feeRaiseDelay = feeRaiseDelay;
-    this.settings = settings;
     this.maxGasPrice = BigInteger.valueOf(settings.maxGasPrice());
     this.budget = new GasBudget(gasPerDay, time::nanoTime);
+    this.payment = new Payment(this, l1, settings);
   }
 
   /** Returns a sender for {@link #pay} that logs its hashes. */
@@ -185,52 +175,7 @@ public final class Sender {
    * @param id unless empty, only a job with this id resumes the call, also after it has succeeded
    */
   public <T> T pay(String id, Job<T> job) throws IOException, InterruptedException {
-    Closeable lock = lockJournal();
-    Payment payment = new Payment(this, l1, journal, id, returned);
-    int before = returned.size();
-    try (lock) {
-      T result = job.run(payment);
-      if (returned.size() > before) {
-        if (settings.deferred().isPresent()) {
-          settings.deferred().get().accept(this::completeLater);
-        } else {
-          complete();
-        }
-      }
-      return result;
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      returned.subList(Math.min(before, returned.size()), returned.size()).clear();
-      String sent = payment.hashes(settings.journal().isPresent());
-      if (sent.isEmpty()) {
-        throw e;
-      }
-      if (e instanceof InterruptedException) {
-        throw (InterruptedException) new InterruptedException("interrupted" + sent).initCause(e);
-      }
-      throw new IOException(Problems.text(e) + sent, e);
-    }
-  }
-
-  private Closeable lockJournal() throws IOException, InterruptedException {
-    if (settings.journal().isPresent() && !hasChosenJournal) {
-      journal = PaymentJournal.in(settings.journal().get(), l1, chainId(), address());
-      hasChosenJournal = true;
-    }
-    return journal.lock(time, notices);
-  }
-
-  private void completeLater() throws IOException, InterruptedException {
-    if (!returned.isEmpty()) {
-      Closeable lock = lockJournal();
-      try (lock) {
-        complete();
-      }
-    }
-  }
-
-  private void complete() throws IOException {
-    journal.complete(it -> returned.contains(it.firstHash()));
-    returned.clear();
+    return payment.run(id, job);
   }
 
   /**
@@ -298,9 +243,9 @@ public final class Sender {
       long head = l1.head();
       String block = Json.quantity(head);
       long nonce = count(block);
-      boolean mayAppear = nonce < journal.next() && polls < feeRaiseDelay.dividedBy(POLL);
+      boolean mayAppear = nonce < payment.journal().next() && polls < feeRaiseDelay.dividedBy(POLL);
       if (!mayAppear && !isPendingAnywhere(nonce)) {
-        journal.restartAt(nonce);
+        payment.journal().restartAt(nonce);
         // With a stale nonce, an equal payment would otherwise have the last one's hash.
         long gas = estimate(call, block) + time.random().nextInt(1024);
         return new Attempt(call, nonce, gas, origin(id, head), Optional.empty());
@@ -350,7 +295,7 @@ public final class Sender {
       long gas = estimate(filler, "latest");
       Attempt attempt = new Attempt(filler, free, gas, origin("", l1.head()), Optional.empty());
       send(attempt, NonceSearch::recent);
-      journal.remove(attempt);
+      payment.journal().remove(attempt);
     }
   }
 
@@ -438,12 +383,12 @@ public final class Sender {
             fees,
             hash -> {
               if (!ownsAccount) {
-                journal.put(attempt);
+                payment.journal().put(attempt);
               }
               tell("sending transaction %s with nonce %d".formatted(hash, attempt.nonce));
             });
     if (isAccepted) {
-      journal.seen(attempt.nonce);
+      payment.journal().seen(attempt.nonce);
     }
     return isAccepted;
   }
@@ -453,13 +398,13 @@ public final class Sender {
     if (!attempt.isOutbid()) {
       return feePolicy.atLeast(refused.tip(), refused.cap());
     }
-    return journal.attempts().stream()
+    return payment.journal().attempts().stream()
         .filter(it -> it.nonce == attempt.nonce && !it.equals(attempt))
         .map(it -> feePolicy.after(it.lastFees()))
         .reduce(refused, Fees::max);
   }
 
-  private long chainId() throws IOException {
+  long chainId() throws IOException {
     chainId = chainId == 0 ? l1.call("eth_chainId").counter() : chainId;
     return chainId;
   }
@@ -503,15 +448,14 @@ public final class Sender {
     Optional<Json> receipt = attempt.receipt(l1);
     if (receipt.isPresent()) {
       budget.mined(attempt.nonce, Math.min(receipt.get().field("gasUsed").counter(), attempt.gas));
-      journal.seen(attempt.nonce);
+      payment.journal().seen(attempt.nonce);
     }
     if (receipt.isPresent() || !attempt.wasOffered()) {
       return Optional.of(new Outcome(receipt, Optional.empty()));
     }
     // A missing receipt proves nothing, because it may come from a back end that lags.
     Optional<Use> use = search.with(new NonceSearch(l1, address(), attempt.nonce));
-    Optional<Json> mined = use.map(Use::transaction);
-    if (use.isPresent() && (mined.isEmpty() || !attempt.has(mined.get().field("hash").hash()))) {
+    if (use.isPresent() && !attempt.has(use.get().transaction().field("hash").hash())) {
       return Optional.of(new Outcome(Optional.empty(), use));
     }
     if (isOver) {
