@@ -78,4 +78,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The tests use the test harness, which "mvn -Dpublish" does not build. -->
+      <id>harness</id>
+      <activation><property><name>!publish</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotshot4j</groupId>
+          <artifactId>hotshot-process</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

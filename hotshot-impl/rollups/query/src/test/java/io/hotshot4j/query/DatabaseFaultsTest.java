@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.harness.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -20,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,14 +72,8 @@ public abstract class DatabaseFaultsTest {
     return "f" + UUID.randomUUID().toString().replace("-", "");
   }
 
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(10);
-    }
-  }
-
   private static void awaitTrouble(Client client, Future<?> write, String part) throws Exception {
-    await(() -> write.isDone() || client.trouble().orElse("").contains(part));
+    Eventually.until(part, () -> write.isDone() || client.trouble().orElse("").contains(part));
     if (write.isDone()) {
       write.get();
     }
@@ -88,7 +82,7 @@ public abstract class DatabaseFaultsTest {
 
   private static void complete(Client client, Future<?> write) throws Exception {
     write.get();
-    await(client::isComplete);
+    Eventually.until("complete", client::isComplete);
   }
 
   /** With one session in the pool, any statement that was named is found there. */
@@ -132,12 +126,13 @@ public abstract class DatabaseFaultsTest {
 
         address.redirect(toNext);
         address.cut();
-        address.mend();
+        address.restore();
         appendAfter(clients, "read-only", () -> address.redirect(toOld));
 
         old.set("default_transaction_read_only", true);
         long written = old.number("SELECT pg_current_wal_flush_lsn() - '0/0'");
-        await(() -> next.number("SELECT pg_last_wal_replay_lsn() - '0/0'") >= written);
+        Eventually.until(
+            "replicated", () -> next.number("SELECT pg_last_wal_replay_lsn() - '0/0'") >= written);
         next.promote();
         appendAfter(clients, "read-only", () -> address.redirect(toNext));
       } finally {
@@ -191,7 +186,7 @@ public abstract class DatabaseFaultsTest {
       for (int silenced = 0; ; silenced++) {
         relay.cut();
         relay.silenceAfter(first + (long) silenced * STEPS_AT_ONCE);
-        relay.mend();
+        relay.restore();
         Future<?> write = client.append(100);
         write.get();
         boolean wasSilent = relay.endSilence();
@@ -213,11 +208,11 @@ public abstract class DatabaseFaultsTest {
       complete(client, client.append(100));
       relay.freezeAfter(64 << 10);
       Future<?> write = client.append(6_000_000);
-      await(() -> relay.isFrozen() || write.isDone());
+      Eventually.until("frozen", () -> relay.isFrozen() || write.isDone());
       int before = relay.accepted();
-      await(() -> relay.accepted() > before || write.isDone());
+      Eventually.until("reconnected", () -> relay.accepted() > before || write.isDone());
       relay.cut();
-      relay.mend();
+      relay.restore();
       complete(client, write);
     }
   }

@@ -85,7 +85,7 @@ public final class Relay implements AutoCloseable {
   }
 
   /** New connections are passed on again. */
-  public void mend() {
+  public void restore() {
     isCut = false;
     thawed.complete(null);
   }

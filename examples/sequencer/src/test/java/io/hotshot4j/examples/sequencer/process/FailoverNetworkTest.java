@@ -60,7 +60,7 @@ class FailoverNetworkTest {
       requireRunningWithoutDatabase(network);
       CompletableFuture<Void> load = CompletableFuture.runAsync(() -> submit(network));
       awaitDecisions(network);
-      access.mend();
+      access.restore();
       network.members().forEach(network::awaitReady);
       Eventually.until("the replica has blocks", () -> hasBlocks(replica));
 

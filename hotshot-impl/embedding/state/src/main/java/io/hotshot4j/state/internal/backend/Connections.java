@@ -109,7 +109,7 @@ final class Connections {
       }
     } finally {
       if (!isReusable || !UNPOOLED.contains(connection.getClass().getName()) || !keep(connection)) {
-        release(connection);
+        Watchdog.release(connection);
         // If it broke, the others probably did too, and each could take a timeout to find out.
         dropIdle();
       }
@@ -152,7 +152,7 @@ final class Connections {
   }
 
   private synchronized void dropIdle() {
-    idle.forEach(Connections::release);
+    idle.forEach(Watchdog::release);
     idle.clear();
   }
 
@@ -160,14 +160,6 @@ final class Connections {
   synchronized void close() {
     closed = true;
     dropIdle();
-  }
-
-  private static void release(Connection connection) {
-    try {
-      connection.close();
-    } catch (SQLException e) {
-      // The outcome of the call is already known.
-    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotshot4j.state.internal.backend;
 
+import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
 import io.hotshot4j.support.internal.jdbc.PgConnection;
 import io.hotshot4j.support.internal.jdbc.ServerSession;
 import io.hotshot4j.support.internal.jdbc.Watchdog;
@@ -9,10 +10,17 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Protects each use of a connection from poolers, standbys and silent servers. Thread-safe. */
 final class PostgresGuard {
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresGuard.class);
+
   private final Watchdog watchdog;
+  private final PgConnection.Finder drivers = new PgConnection.Finder();
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /** By physical connection, so that a read from a host's pool takes only one round trip. */
   private final Map<Object, ServerSession> admitted =
@@ -36,7 +44,7 @@ final class PostgresGuard {
       loan.atEnd(() -> connection.setNetworkTimeout(Runnable::run, 0));
       connection.setNetworkTimeout(Runnable::run, watchdog.millis());
     }
-    Optional<PgConnection> driver = PgConnection.of(connection);
+    Optional<PgConnection> driver = drivers.find(connection);
     if (driver.isPresent()) {
       int threshold = driver.get().prepareThreshold();
       loan.atEnd(() -> driver.get().setPrepareThreshold(threshold));
@@ -44,7 +52,7 @@ final class PostgresGuard {
     Object identity = driver.map(PgConnection::identity).orElse(connection);
     ServerSession session = admitted.get(identity);
     if (session == null) {
-      admitted.put(identity, ServerSession.admit(connection));
+      admitted.put(identity, admit(connection));
     } else if (driver.isPresent()) {
       if (!identity.equals(connection)) {
         hasSeenPool = true;
@@ -55,5 +63,21 @@ final class PostgresGuard {
     }
     // The request of a read fits into the socket's buffer.
     return writes ? watchdog.watch(connection) : connection;
+  }
+
+  /** A node may already have its state in the other schema, so it neither moves nor refuses. */
+  private ServerSession admit(Connection connection) throws SQLException {
+    ServerSession session = ServerSession.admit(connection);
+    String url = String.valueOf(connection.getMetaData().getURL());
+    Optional<String> ignored = DatabaseAddress.schemaOf(url).filter(session::ignores);
+    if (ignored.isPresent() && !hasWarned.getAndSet(true)) {
+      LOG.warn(
+          "The pooler at {} ignores currentSchema={}, so the state is in the schema {}. Remove the"
+              + " parameter, and give each node its own table prefix, or a role with its own search_path",
+          JdbcUrls.display(url),
+          ignored.get(),
+          session.schema().orElse(session.searchPath()));
+    }
+    return session;
   }
 }

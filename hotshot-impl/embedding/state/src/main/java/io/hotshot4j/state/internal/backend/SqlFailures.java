@@ -49,6 +49,11 @@ final class SqlFailures {
             .matches("(?s)\\[SQLITE_(CORRUPT|NOTADB|CONSTRAINT).*");
   }
 
+  static boolean isReadOnlyFile(SQLException failure) {
+    return "90097".equals(failure.getSQLState())
+        || String.valueOf(failure.getMessage()).startsWith("[SQLITE_READONLY");
+  }
+
   static boolean isMissingTable(SQLException failure) {
     return String.valueOf(failure.getSQLState()).matches("42P01|42S0[234]")
         || String.valueOf(failure.getMessage()).contains("no such table");

@@ -119,13 +119,20 @@ final class Tables {
   Row awaitHead(Connection connection, Dialect dialect) throws SQLException, IOException {
     String select = "SELECT id FROM " + head + " FOR UPDATE";
     String limit = "SET LOCAL idle_in_transaction_session_timeout = '%ds'";
-    execute(
-        connection,
-        switch (dialect) {
-          case SQLITE -> List.of("UPDATE " + head + " SET height = 0 WHERE id = 0");
-          case H2 -> List.of(select);
-          case POSTGRESQL -> List.of(limit.formatted(Dialect.IDLE_SECONDS), select);
-        });
+    try {
+      execute(
+          connection,
+          switch (dialect) {
+            case SQLITE -> List.of("UPDATE " + head + " SET height = 0 WHERE id = 0");
+            case H2 -> List.of(select);
+            case POSTGRESQL -> List.of(limit.formatted(Dialect.IDLE_SECONDS), select);
+          });
+    } catch (SQLException e) {
+      // A connection that cannot write cannot take the lock, nor overwrite a newer head.
+      if (!SqlFailures.isReadOnlyFile(e)) {
+        throw e;
+      }
+    }
     return head(connection);
   }
 

@@ -24,6 +24,14 @@ class H2BackendTest extends JdbcContractTest {
     return "jdbc:h2:" + directory.resolve("state") + ";MAX_COMPACT_TIME=0;WRITE_DELAY=0";
   }
 
+  @Test
+  void aReadOnlyFileGivesItsHead() throws Exception {
+    Updates.afterFirstStep(Backend.jdbc(url())).close();
+    try (StateBackend backend = Backend.jdbc(url() + ";ACCESS_MODE_DATA=r")) {
+      Updates.assertAt(1, backend);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE", ";MODE=MySQL"})
   void keepsAnInMemoryDatabase(String settings) throws Exception {

@@ -32,6 +32,7 @@ class JdbcArgumentsTest {
     "jdbc:postgresql://me:hunter2@db.invalid/state, must follow a question mark",
     "jdbc:postgresql://me:hunter2?/@db.invalid/state, must follow a question mark",
     "jdbc:postgresql://db.invalid/state;password=hunter2, must follow a question mark",
+    "jdbc:postgresql://db.invalid/state?socketTimeout=30s&password=hunter2, number of seconds",
     "jdbc:postgresql://db.invalid:port/state?password=hunter2, No JDBC driver accepts"
   })
   void rejectsAUrlWithoutShowingItsPassword(String url, String error) {

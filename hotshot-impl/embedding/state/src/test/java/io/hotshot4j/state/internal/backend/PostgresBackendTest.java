@@ -1,14 +1,19 @@
 package io.hotshot4j.state.internal.backend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.query.PgBouncer;
 import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.state.Backend;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +22,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("slow")
 class PostgresBackendTest extends JdbcContractTest {
@@ -94,6 +101,34 @@ class PostgresBackendTest extends JdbcContractTest {
 
       Updates.assertAt(2, backend);
     }
+  }
+
+  @Test
+  void warnsOnceIfAPoolerIgnoresTheSchema(@TempDir Path directory) throws Exception {
+    PostgresServer.shared()
+        .execute("CREATE ROLE %s LOGIN; ALTER SCHEMA %1$s OWNER TO %1$s".formatted(schema));
+    String[] settings = {"pool_mode = transaction", "ignore_startup_parameters = search_path"};
+    try (PgBouncer pooler = new PgBouncer(directory, url, schema, settings)) {
+      PGSimpleDataSource source = new PGSimpleDataSource();
+      source.setUrl(pooler.url());
+      source.setCurrentSchema("other");
+      assertEquals(1, schemaWarnings(Backend.jdbc(source)));
+      assertEquals(1, schemaWarnings(Backend.jdbc(pooler.url() + "&currentSchema=other")));
+      assertEquals(0, schemaWarnings(Backend.jdbc(pooler.url() + "&currentSchema=" + schema)));
+      assertEquals(0, schemaWarnings(Backend.jdbc(pooler.url())));
+    }
+  }
+
+  private static long schemaWarnings(StateBackend backend) throws IOException {
+    PrintStream original = System.err;
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try (backend) {
+      backend.head();
+    } finally {
+      System.setErr(original);
+    }
+    return log.toString(UTF_8).lines().filter(it -> it.contains("ignores currentSchema")).count();
   }
 
   @Test

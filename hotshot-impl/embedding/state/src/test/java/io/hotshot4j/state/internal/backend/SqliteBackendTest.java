@@ -53,6 +53,16 @@ class SqliteBackendTest extends JdbcContractTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"DEFERRED", "IMMEDIATE"})
+  void aReadOnlyFileGivesItsHead(String mode) throws Exception {
+    Updates.afterFirstStep(Backend.jdbc(url())).close();
+    try (StateBackend backend = Backend.jdbc(url() + "&open_mode=1&transaction_mode=" + mode)) {
+      Updates.assertAt(1, backend);
+      Updates.assertFails("SQLITE_READONLY", () -> backend.write(Updates.step(2)));
+    }
+  }
+
   /** As with Spring's SingleConnectionDataSource. */
   @Test
   void aReadOnTheSameConnectionDoesNotUndoAWrite() throws Exception {

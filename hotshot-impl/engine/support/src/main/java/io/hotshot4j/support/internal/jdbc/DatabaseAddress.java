@@ -14,20 +14,30 @@ public final class DatabaseAddress {
   /** For each host, and each step of the handshake. */
   public static final int CONNECT_SECONDS = 5;
 
+  private static final int MAX_SECONDS = Integer.MAX_VALUE / 1000;
+
   private final String url;
   private final int silenceSeconds;
   private final Properties properties = new Properties();
   private Optional<String> pinned = Optional.empty();
 
   /**
-   * Takes a URL that the caller has checked.
+   * Takes a URL whose form the caller has checked.
    *
    * @param application the name under which the server lists the connections
    * @param silenceSeconds the default of the URL's socketTimeout, after the handshake
+   * @throws IllegalArgumentException if the URL's socketTimeout is invalid
    */
   public DatabaseAddress(
       String url, Optional<char[]> password, String application, int silenceSeconds) {
-    this.silenceSeconds = silenceSeconds;
+    String timeout = parameter(url, "socketTimeout").orElse(Integer.toString(silenceSeconds));
+    if (!timeout.matches("-?\\d{1,7}") || Integer.parseInt(timeout) > MAX_SECONDS) {
+      throw new IllegalArgumentException(
+          "socketTimeout must be a number of seconds up to %s, such as %s"
+              .formatted(MAX_SECONDS, silenceSeconds));
+    }
+    // For the driver, a negative value also means no limit.
+    this.silenceSeconds = Math.max(0, Integer.parseInt(timeout));
     // Rewritten batches do not report which transactions of a block are new. The driver chooses
     // among several hosts; ServerSession checks a single one, and can name what is wrong with it.
     this.url =
@@ -55,12 +65,12 @@ public final class DatabaseAddress {
 
   /** How long an established connection may make no progress; 0 for no limit. */
   public int silenceMillis() {
-    return 1000 * parameter("socketTimeout").map(Integer::parseInt).orElse(silenceSeconds);
+    return 1000 * silenceSeconds;
   }
 
   /** The role that asks. */
   public String user() {
-    return parameter("user").orElse(System.getProperty("user.name"));
+    return parameter(url, "user").orElse(System.getProperty("user.name"));
   }
 
   /** The database's name; the driver takes that of the role if there is none. */
@@ -72,7 +82,12 @@ public final class DatabaseAddress {
 
   /** The schema of the tables, unless the server chooses it. */
   public Optional<String> schema() {
-    return parameter("currentSchema");
+    return schemaOf(url);
+  }
+
+  /** Returns the schema that a URL names. */
+  public static Optional<String> schemaOf(String url) {
+    return parameter(url, "currentSchema");
   }
 
   /**
@@ -85,8 +100,8 @@ public final class DatabaseAddress {
   }
 
   /** Returns the last value that the URL gives a parameter. */
-  public Optional<String> parameter(String name) {
-    return Stream.of(url.substring(place().length() + 1).split("&"))
+  private static Optional<String> parameter(String url, String name) {
+    return Stream.of(url.substring(url.indexOf('?') + 1).split("&"))
         .filter(each -> each.startsWith(name + "="))
         .map(each -> decoded(each.substring(name.length() + 1)))
         .reduce((first, last) -> last);

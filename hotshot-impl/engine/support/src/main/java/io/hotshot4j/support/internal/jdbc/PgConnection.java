@@ -1,26 +1,49 @@
 package io.hotshot4j.support.internal.jdbc;
 
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The driver's own connection, below any pool. The driver is optional, hence the reflection. */
 public final class PgConnection {
   private static final String INTERFACE = "org.postgresql.PGConnection";
 
-  private final Class<?> type;
+  private record Api(Class<?> type, Method process, Method getThreshold, Method setThreshold) {}
+
+  /** Looks for the driver once for each class of connection. Thread-safe. */
+  public static final class Finder {
+    private final Map<Class<?>, Optional<Api>> known = new ConcurrentHashMap<>();
+
+    /** Creates one for the connections of one source. */
+    public Finder() {}
+
+    /** Returns empty for another driver, or a wrapper that hides it. */
+    public Optional<PgConnection> find(Connection connection) throws SQLException {
+      if (!known.containsKey(connection.getClass())) {
+        known.put(connection.getClass(), lookUp(connection));
+      }
+      Optional<Api> api = known.getOrDefault(connection.getClass(), Optional.empty());
+      return api.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new PgConnection(api.get(), connection.unwrap(api.get().type())));
+    }
+  }
+
+  private final Api api;
   private final Object physical;
 
-  private PgConnection(Class<?> type, Object physical) {
-    this.type = type;
+  private PgConnection(Api api, Object physical) {
+    this.api = api;
     this.physical = physical;
   }
 
-  /** Returns empty for another driver, or a wrapper that hides it. */
-  public static Optional<PgConnection> of(Connection connection) throws SQLException {
+  private static Optional<Api> lookUp(Connection connection) throws SQLException {
     for (ClassLoader loader :
         Stream.of(
                 connection.getClass().getClassLoader(),
@@ -31,10 +54,17 @@ public final class PgConnection {
       try {
         Class<?> type = loader.loadClass(INTERFACE);
         if (connection.isWrapperFor(type)) {
-          return Optional.of(new PgConnection(type, connection.unwrap(type)));
+          return Optional.of(
+              new Api(
+                  type,
+                  type.getMethod("getBackendPID"),
+                  type.getMethod("getPrepareThreshold"),
+                  type.getMethod("setPrepareThreshold", int.class)));
         }
       } catch (ClassNotFoundException | SQLFeatureNotSupportedException e) {
         // The next loader may have it.
+      } catch (NoSuchMethodException e) {
+        throw unsupported(e);
       }
     }
     return Optional.empty();
@@ -47,26 +77,26 @@ public final class PgConnection {
 
   /** Returns the id of the server's process, as it was announced in the handshake. */
   int announcedProcess() throws SQLException {
-    return number("getBackendPID");
+    return number(api.process());
   }
 
   /** Returns after how many runs the driver keeps a statement in the session; 0 for never. */
   public int prepareThreshold() throws SQLException {
-    return number("getPrepareThreshold");
+    return number(api.getThreshold());
   }
 
   /** Applies to the statements that are created afterwards, and to commits. */
   public void setPrepareThreshold(int runs) throws SQLException {
     try {
-      type.getMethod("setPrepareThreshold", int.class).invoke(physical, runs);
+      api.setThreshold().invoke(physical, runs);
     } catch (ReflectiveOperationException e) {
       throw unsupported(e);
     }
   }
 
-  private int number(String method) throws SQLException {
+  private int number(Method method) throws SQLException {
     try {
-      return (Integer) type.getMethod(method).invoke(physical);
+      return (Integer) method.invoke(physical);
     } catch (ReflectiveOperationException e) {
       throw unsupported(e);
     }

@@ -26,7 +26,7 @@ public record ServerSession(boolean isPooled, String searchPath, Optional<String
    * @throws SQLException also if the server is read-only, since its data may then be out of date
    */
   public static ServerSession admit(Connection connection) throws SQLException {
-    Optional<PgConnection> driver = PgConnection.of(connection);
+    Optional<PgConnection> driver = new PgConnection.Finder().find(connection);
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(FACTS)) {
       row.next();
@@ -44,6 +44,11 @@ public record ServerSession(boolean isPooled, String searchPath, Optional<String
       }
       return new ServerSession(isPooled, row.getString(4), Optional.ofNullable(row.getString(5)));
     }
+  }
+
+  /** Returns whether a pooler has dropped a URL's currentSchema, which selects another schema. */
+  public boolean ignores(String wanted) {
+    return isPooled && !wanted.equals(searchPath) && !schema.equals(Optional.of(wanted));
   }
 
   private static SQLException readOnly(String message) {

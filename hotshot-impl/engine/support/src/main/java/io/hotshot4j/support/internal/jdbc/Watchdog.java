@@ -70,10 +70,10 @@ public final class Watchdog {
       }
       throw e.getCause() instanceof RuntimeException it ? it : new IllegalStateException(e);
     } catch (TimeoutException e) {
-      var unused = result.thenAccept(Watchdog::close);
+      var unused = result.thenAccept(Watchdog::release);
       throw new SQLTimeoutException("no connection within " + millis / 1000 + " s", "08001");
     } catch (InterruptedException e) {
-      var unused = result.thenAccept(Watchdog::close);
+      var unused = result.thenAccept(Watchdog::release);
       throw e;
     }
   }
@@ -89,11 +89,12 @@ public final class Watchdog {
     }
   }
 
-  private static void close(Connection connection) {
+  /** Closes a connection whose work is over, or returns it to its pool. */
+  public static void release(Connection connection) {
     try {
       connection.close();
     } catch (SQLException e) {
-      // Nobody has used it.
+      // No outcome depends on it.
     }
   }
 

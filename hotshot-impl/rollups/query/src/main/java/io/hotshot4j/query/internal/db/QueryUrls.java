@@ -47,12 +47,6 @@ public final class QueryUrls {
           "every sequencer writes to its database: remove targetServerType and readOnly from the"
               + " URL, and name the primary");
     }
-    DatabaseAddress address =
-        new DatabaseAddress(url, password, "hotshot4j sequencer", SILENCE_SECONDS);
-    if (!address.parameter("socketTimeout").orElse("0").matches("\\d{1,6}")) {
-      throw new IllegalArgumentException(
-          "socketTimeout must be a number of seconds below 1000000, such as " + SILENCE_SECONDS);
-    }
-    return address;
+    return new DatabaseAddress(url, password, "hotshot4j sequencer", SILENCE_SECONDS);
   }
 }

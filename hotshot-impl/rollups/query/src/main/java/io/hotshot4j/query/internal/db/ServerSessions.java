@@ -8,7 +8,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
-import java.util.Optional;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +28,10 @@ final class ServerSessions implements DataSource {
     Connection connection = address.connect();
     try (Statement statement = connection.createStatement()) {
       ServerSession facts = ServerSession.admit(connection);
-      if (facts.isPooled()) {
-        requireSchemaOfUrl(facts);
-      } else {
+      if (address.schema().filter(facts::ignores).isPresent()) {
+        throw new SQLException("the pooler ignores currentSchema", ServerErrors.NO_SEARCH_PATH);
+      }
+      if (!facts.isPooled()) {
         configureSession(statement, facts);
       }
       connection.setNetworkTimeout(Runnable::run, address.silenceMillis());
@@ -52,16 +52,6 @@ final class ServerSessions implements DataSource {
         PostgresDialect.limits("SESSION")
             + "SET idle_session_timeout = 0; SET default_transaction_isolation = 'read committed'"
             + address.pin(facts.schema()).map(name -> "; SET search_path = " + name).orElse(""));
-  }
-
-  /** A pooler may be configured to drop the parameter, which would select another schema. */
-  private void requireSchemaOfUrl(ServerSession facts) throws SQLException {
-    Optional<String> wanted = address.schema();
-    if (wanted.isPresent()
-        && !wanted.get().equals(facts.searchPath())
-        && !wanted.equals(facts.schema())) {
-      throw new SQLException("the pooler ignores currentSchema", ServerErrors.NO_SEARCH_PATH);
-    }
   }
 
   /** The address has the timeouts. */

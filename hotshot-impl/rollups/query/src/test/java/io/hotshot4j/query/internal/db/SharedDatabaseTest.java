@@ -154,13 +154,13 @@ class SharedDatabaseTest {
         assertTrue(backlog.trouble().orElseThrow().startsWith("cannot use the query database"));
         QueryException e = assertThrows(QueryException.class, () -> database.reader().blockAt(1));
         assertTrue(e.isTransient());
-        relay.mend();
+        relay.restore();
         awaitAll(database, backlog);
 
         relay.freeze();
         log.decide(20, backlog);
         await(() -> database.trouble().isPresent());
-        relay.mend();
+        relay.restore();
         awaitAll(database, backlog);
       }
     }
