@@ -137,6 +137,37 @@ test("deposits and claims have the calldata of the vectors", async (t) => {
   );
 });
 
+test("recipients at which a withdrawal would be lost are refused", async (t) => {
+  const addresses = [..."abcdef1"].map((digit) => `0x${digit.repeat(40)}`);
+  const [bridge, light, table, foreignTable, contract, account, unreadable] = addresses;
+  const ofBridge = wallet({ "lightClient()": BigInt(light) }).wallet;
+  async function request(call) {
+    const { to = bridge, data } = call.params?.[0] ?? {};
+    if (to === bridge) return ofBridge.request(call);
+    if (to === account) return "0x";
+    if (to === contract) throw { code: -32603, data: { message: "execution reverted" } };
+    if (to === unreadable) throw { code: 4900, message: "disconnected" };
+    if (data === toFunctionSelector("nextSeal()")) return uint(1, 64);
+    return uint(to === table ? BigInt(light) : 1, 32);
+  }
+  const options = { wallet: { request }, l1: { bridge, chainId: 1 } };
+  const { checkRecipient } = await script(t, [], options);
+  for (const [to, reason] of [
+    [uint(0, 20), /zero address/],
+    [uint(65_535, 20), /precompiled/],
+    [bridge.replaceAll("a", "A"), /is the bridge/],
+    [light, /is the light client/],
+    [table, /is the stake table/],
+    [uint(1, 32), /40 hex digits/],
+    [unreadable, { code: "wallet" }],
+  ]) {
+    await assert.rejects(checkRecipient(to), reason);
+  }
+  for (const to of [foreignTable, contract, account, uint(65_536, 20)]) {
+    assert.equal(await checkRecipient(to), to);
+  }
+});
+
 test("claims are listed by amount, without those of others or repeated ones", async (t) => {
   const page = (index, to = 1) => ({
     claims: [{ encoded: concat([uint(index, 8), uint(to, 20), uint(index, 8), uint(0, 20)]) }],

@@ -36,6 +36,7 @@ import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.rollup.L1Wallet;
 import io.hotshot4j.rollup.Rollup;
+import io.hotshot4j.rollup.RollupClient;
 import io.hotshot4j.rollup.SettledProof;
 import io.hotshot4j.settlement.LightClient;
 import io.hotshot4j.settlement.Settlement;
@@ -355,6 +356,40 @@ class StateRollupTest {
     assertEquals(Optional.of(Bytes.ofLong(1_000)), proof.verify(block.header(), ALICE));
     finalizeL1();
     Eventually.until("settled", () -> rollup.settledHeight() >= credited, rollup::problem);
+  }
+
+  @Test
+  void aClientRefusesRecipientsAtWhichAWithdrawalWouldBeLost() throws Exception {
+    String payer = funded(1);
+    Genesis genesis = genesis(1);
+    String bridge = Rollup.deploy(l1, payer, genesis);
+    Bytes light = new Contract(rpc, EthereumAddress.parse(bridge)).read("lightClient()", 1);
+    RollupClient client =
+        own(
+            RollupClient.builder(genesis, List.of(l1))
+                .account(payer)
+                .bridge(bridge, List.of(l1))
+                .build());
+    Map<String, String> refused =
+        Map.of(
+            "zero address", "0x%040x".formatted(0),
+            "precompiled", "0x%040x".formatted(65_535),
+            "is the bridge", bridge,
+            "is the light client", Contract.addressAt(light, 0).toString(),
+            "is the stake table", StakeTable.deploy(l1, payer, bridge, StakeTerms.open(1, 1)),
+            "40 hex digits", "0x12");
+    refused.forEach(
+        (reason, to) -> {
+          String message =
+              assertThrows(IllegalArgumentException.class, () -> client.checkRecipient(to))
+                  .toString();
+          assertTrue(message.contains(reason), message);
+        });
+    String contract = "0x" + "c0".repeat(20);
+    rpc.call("anvil_setCode", contract, "0x60006000fd"); // It has no getters.
+    for (String to : List.of(contract, "0x%040x".formatted(65_536))) {
+      assertEquals(to, client.checkRecipient(to));
+    }
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.PaymentOptions;
+import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.Payment;
@@ -15,6 +16,7 @@ import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
@@ -252,6 +254,31 @@ public final class L1Wallet implements AutoCloseable {
 
   EthereumAddress bridge() {
     return bridge.address();
+  }
+
+  Optional<String> objectionToRecipient(EthereumAddress to) throws IOException {
+    Bytes lightClient = bridge.terms().bridge().lightClient();
+    Optional<Bytes> table =
+        isStakeTable(to, lightClient) ? Optional.of(to.bytes()) : Optional.empty();
+    return new Recipients(() -> Optional.of(lightClient), table)
+        .objectionTo(to.bytes(), Optional.of(bridge.address().bytes()));
+  }
+
+  /** No contract names the stake table, so the address itself is asked. */
+  private boolean isStakeTable(EthereumAddress address, Bytes lightClient) throws IOException {
+    if (l1.call("eth_getCode", address.toString(), "latest").bytes().isEmpty()) {
+      return false;
+    }
+    Contract contract = new Contract(l1, address);
+    try {
+      contract.read("nextSeal()", 2);
+      return contract
+          .read("lightClient()", 1)
+          .slice(12, EthereumAddress.LENGTH)
+          .equals(lightClient);
+    } catch (Contract.Refused e) {
+      return false;
+    }
   }
 
   /** Verifies the bridge with the members of whichever epoch it was deployed in. */

@@ -226,6 +226,24 @@ public final class RollupClient implements AutoCloseable {
     l1.verifyWithAny(verifier.epochs());
   }
 
+  /**
+   * Refuses an address at which a withdrawal would be lost: zero, a precompiled contract, the
+   * bridge, its light client or their stake table. Pass each recipient through this before you
+   * {@link #sign} the call. It needs {@link Builder#bridge}, and later releases may refuse more.
+   *
+   * @return the address in lowercase, as calls have it
+   * @throws IllegalArgumentException with the reason, if the address is refused or malformed
+   * @throws IOException if the providers fail
+   */
+  public String checkRecipient(String address) throws IOException {
+    EthereumAddress to = EthereumAddress.parse("the recipient", address);
+    Optional<String> objection = required(wallet, "bridge").objectionToRecipient(to);
+    if (objection.isPresent()) {
+      throw new IllegalArgumentException(objection.get());
+    }
+    return "0x" + to.bytes().toHex();
+  }
+
   /** Deposits with {@link #client} as the data. */
   public long deposit(long gwei) throws IOException, InterruptedException {
     return deposit(gwei, client().encoded());

@@ -1,5 +1,5 @@
 // The bridge on L1, as in doc/spec/wallets.md#deposits-and-claims.
-import { isAddressEqual, parseAbi, parseEventLogs, size } from "viem";
+import { isAddressEqual, pad, parseAbi, parseEventLogs, size, toFunctionSelector } from "viem";
 import * as actions from "viem/actions";
 import { Reader, check, hex } from "./bytes.js";
 import { RollupError, walletFailure } from "./errors.js";
@@ -81,6 +81,32 @@ export class Bridge {
   async isPaid(index) {
     await this.#verify();
     return this.#read("paid", [index]);
+  }
+
+  /** Returns what an address is, if ether would be lost there. @param {Hex} to */
+  async objectionTo(to) {
+    if (BigInt(to) < 65_536n) return "the zero address, or reserved for precompiled contracts";
+    if (to === hex(this.address)) return "the bridge";
+    await this.#verify();
+    const light = hex(await this.#read("lightClient"));
+    if (to === light) return "the light client";
+    // No contract names the stake table, so the address itself is asked.
+    const seals = size(await this.#probe(to, "nextSeal()")) === 64;
+    if (seals && (await this.#probe(to, "lightClient()")) === pad(light)) return "the stake table";
+    return null;
+  }
+
+  /** Returns no bytes if the address lacks the getter. @param {Hex} to @param {string} getter */
+  async #probe(to, getter) {
+    try {
+      const { data } = await actions.call(this.client, { to, data: toFunctionSelector(getter) });
+      return hex(data ?? "0x");
+    } catch (error) {
+      for (let cause = /** @type {any} */ (error); cause; cause = cause.cause) {
+        if (/revert/i.test(`${cause.message} ${cause.data?.message ?? cause.data}`)) return "0x";
+      }
+      return walletFailure(error);
+    }
   }
 
   /** @param {string} functionName @param {unknown[]} args @returns {Promise<any>} */

@@ -54,7 +54,7 @@ export async function connect(options) {
   }
 
   function bridge() {
-    check(l1?.bridge && l1.chainId, "deposits and claims need l1.bridge and l1.chainId");
+    check(l1?.bridge && l1.chainId, "this function needs l1.bridge and l1.chainId");
     return new Bridge(signer(), l1, genesisHash);
   }
 
@@ -141,6 +141,15 @@ export async function connect(options) {
     return { index, transaction };
   }
 
+  /** Returns the address, unless a withdrawal to it would be lost. @param {string} address */
+  async function checkRecipient(address) {
+    check(/^0x[0-9a-f]{40}$/i.test(address), "a recipient must be 0x and 40 hex digits");
+    const to = hex(address);
+    const what = await bridge().objectionTo(to);
+    check(!what, `a withdrawal to ${to} would be lost: it is ${what}`);
+    return to;
+  }
+
   /** The largest come first, because anybody can send an account many tiny withdrawals. */
   async function* claims(from = 0n) {
     const largest = [];
@@ -170,7 +179,7 @@ export async function connect(options) {
   const claim = async (claim, progress = () => {}) => bridge().claim(claim, progress);
 
   const account = client && hex(client.account.address);
-  return { account, sign, submit, call, prove, get, rows, deposit, claims, claim };
+  return { account, sign, submit, call, prove, get, rows, deposit, checkRecipient, claims, claim };
 }
 
 /** @param {Provider | LocalAccount} wallet @param {string} [url] */
