@@ -23,7 +23,7 @@ record UnsettledHold(NodeRun run) implements SigningHold {
   @Override
   public Optional<String> reason(List<Block> locked) {
     return Optional.of(
-        "this node was forced to rejoin and has settled before, so it signs nothing until L1's latest"
+        "this node may have lost blocks and has settled before, so it signs nothing until L1's latest"
             + " state is shown to be in its chain; start it with its L1 options");
   }
 }

@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * One node of a state machine that runs as a rollup on Ethereum (L1). It delivers the deposits of a
@@ -71,6 +72,9 @@ public final class Rollup<R> implements AutoCloseable {
   private final ReplicatedState<R> state;
   private final StateKind kind;
   private final BridgeAccess account;
+
+  /** The settled height that this node has last asked the payers to replace. */
+  private final AtomicLong unprovable = new AtomicLong();
 
   private Rollup(Builder<R> builder) {
     settlement = builder.signing.members(members).build();
@@ -265,7 +269,8 @@ public final class Rollup<R> implements AutoCloseable {
    *
    * @throws IOException if the provider fails, or the light client has no state yet
    * @throws RequestException if this node does not {@linkplain StateBuilder#history retain} that
-   *     height any more, or has not reached it
+   *     height any more, as after a snapshot, or has not reached it. In the first case the call
+   *     makes a new state due, so try again after the payer's next round
    */
   public SettledProof proveSettled(Bytes key) throws IOException {
     AcceptedState accepted =
@@ -282,6 +287,7 @@ public final class Rollup<R> implements AutoCloseable {
       if (e.reason() != RequestException.Reason.NOT_RETAINED) {
         throw e;
       }
+      demandStateAbove(accepted.height());
       throw new RequestException(
           e.reason(),
           false,
@@ -291,6 +297,16 @@ public final class Rollup<R> implements AutoCloseable {
     }
     Bytes encoded = proof.state().write(new CanonicalWriter(4096)).toBytes();
     return new SettledProof(accepted.state(proof.block()), accepted.slot(), encoded);
+  }
+
+  /** A linearizable read puts a request into a block, which every payer counts as activity. */
+  private void demandStateAbove(long settled) {
+    if (unprovable.getAndSet(settled) != settled) {
+      var unused =
+          state
+              .read(Consistency.LINEARIZABLE, any -> true)
+              .exceptionally(failure -> unprovable.compareAndSet(settled, 0));
+    }
   }
 
   /** The node's futures complete in bounded time. */

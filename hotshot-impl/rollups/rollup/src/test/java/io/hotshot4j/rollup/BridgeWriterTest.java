@@ -270,6 +270,29 @@ class BridgeWriterTest {
   }
 
   @Test
+  void aSettledStateThatTheNodeLacksMakesAnotherDue() throws Exception {
+    post(writer, OneMember.OTHER);
+    execute(OneMember.OTHER);
+    Settlement settlement = rollup.ethereum.find(Settlement.class).orElseThrow();
+    OwnChain chain = settlement.find(SignatureExchange.class).orElseThrow().chain();
+    StateDemand demand =
+        new StateDemand(rollup.ethereum.find(BridgeAccess.class).orElseThrow()::isIdle);
+    long applied =
+        rollup
+            .ethereum
+            .find(BridgeAccess.class)
+            .orElseThrow()
+            .proveLatest()
+            .join()
+            .block()
+            .height()
+            .value();
+    long before = Math.max(applied, demand.lastActivity(chain));
+    assertThrows(RequestException.class, () -> rollup.proveSettled(Bytes.ofUtf8("last")));
+    Eventually.until("activity", () -> demand.lastActivity(chain) > before);
+  }
+
+  @Test
   void saysWhyASettledKeyCannotBeProved() throws Exception {
     Bytes key = Bytes.ofUtf8("last");
     assertTrue(

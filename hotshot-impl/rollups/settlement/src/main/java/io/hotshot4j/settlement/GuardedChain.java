@@ -11,6 +11,7 @@ import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,11 @@ record GuardedChain(Settlement node, LightClient.Settings settings, boolean isFo
       throw new IOException(node.guard.reason().orElse("the node was held"));
     }
     return node.exchange().requireRunning().chain();
+  }
+
+  @Override
+  public OptionalLong restoredHeight() {
+    return node.guard.restoredHeight();
   }
 
   @Override

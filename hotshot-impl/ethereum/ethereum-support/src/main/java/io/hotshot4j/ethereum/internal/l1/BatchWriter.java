@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
+import io.hotshot4j.ethereum.internal.l1.Destination.Urgency;
 import io.hotshot4j.ethereum.internal.l1.L1Fault.Kind;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class BatchWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+  private static final Duration URGENCY_POLL = Duration.ofSeconds(1);
 
   /** After a transaction, so many more rounds read L1, which may yet reorganize it away. */
   private static final int WATCHED_ROUNDS = 2;
@@ -88,7 +90,7 @@ public final class BatchWriter implements AutoCloseable {
     this.sender = sender;
     this.destination = destination;
     standby = new WriterStandby(l1, () -> this.interval);
-    worker = new Worker(l1.scheduler(), "hotshot-l1-writer", this::round, this::failed);
+    worker = new Worker(l1.scheduler(), "hotshot-l1-writer", this::roundAndWatch, this::failed);
   }
 
   /** Makes this writer confirm an inbox after each round in which L1 answers, and returns it. */
@@ -162,6 +164,29 @@ public final class BatchWriter implements AutoCloseable {
     }
   }
 
+  /**
+   * While an urgent call is expected, this spends the delay itself, so that it can cut it short.
+   */
+  private Duration roundAndWatch() throws InterruptedException {
+    boolean wasUrgent = isUrgent();
+    Duration left = round();
+    while (left.compareTo(URGENCY_POLL) > 0
+        && !worker.isClosed()
+        && destination.urgency(writtenUntil) == Urgency.EXPECTED) {
+      l1.scheduler().sleep(URGENCY_POLL);
+      left = left.minus(URGENCY_POLL);
+    }
+    if (wasUrgent || !isUrgent()) {
+      return left;
+    }
+    retry = FIRST_RETRY;
+    return Duration.ZERO;
+  }
+
+  private boolean isUrgent() {
+    return destination.urgency(writtenUntil) == Urgency.NOW;
+  }
+
   private Duration write() throws InterruptedException {
     int providers = l1.providers().size();
     try {
@@ -169,7 +194,7 @@ public final class BatchWriter implements AutoCloseable {
         LOG.info("writing batches to {} from account {}", contract.address(), sender.address());
         hasLoggedAccount = true;
       }
-      if (!destination.isIdle()) {
+      if (isUrgent() || !destination.isIdle()) {
         quietRounds = Math.min(quietRounds, 0);
       } else if (quietRounds >= providers) {
         return interval;
@@ -179,7 +204,7 @@ public final class BatchWriter implements AutoCloseable {
       l1.prefer(turn);
       Optional<Duration> sooner = post();
       confirm();
-      if (confirming.failure.filter(it -> it.kind() == Kind.PROVIDER).isPresent()) {
+      if (isUrgent() || confirming.failure.filter(it -> it.kind() == Kind.PROVIDER).isPresent()) {
         return sooner.orElseGet(this::nextRetry);
       }
       retry = FIRST_RETRY;
@@ -286,6 +311,7 @@ public final class BatchWriter implements AutoCloseable {
 
   private boolean isLeftToAnother(long height) throws IOException {
     return height > 0
+        && !isUrgent()
         && standby.leaves(
             WriterStandby.Duty.POST, Math.max(height, writtenUntil + 1), isAnotherPending());
   }
@@ -339,6 +365,7 @@ public final class BatchWriter implements AutoCloseable {
         succeeded(isState ? "light client updated" : "batch written", receipt.get(), posting);
     if (succeeded) {
       (isState ? stateUpdates : batches).incrementAndGet();
+      standby.onWritten();
     } else {
       standby.claim(ownIfReverted);
     }

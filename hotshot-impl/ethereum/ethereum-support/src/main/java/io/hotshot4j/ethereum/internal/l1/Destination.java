@@ -4,6 +4,19 @@ import java.io.IOException;
 
 /** What a {@link BatchWriter} needs to know about the kind of contract that it writes to. */
 public interface Destination extends Batches {
+  /** Whether a call must wait for neither the interval nor another writer. */
+  enum Urgency {
+    NONE,
+    /** Such a call may become possible at any moment. */
+    EXPECTED,
+    NOW
+  }
+
+  /** Returns the urgency while the contract is at a height. Sends no request. */
+  default Urgency urgency(long written) {
+    return Urgency.NONE;
+  }
+
   /**
    * Returns the HotShot height up to which the contract is written. A round calls this before
    * {@link #next}, and again after its transaction.

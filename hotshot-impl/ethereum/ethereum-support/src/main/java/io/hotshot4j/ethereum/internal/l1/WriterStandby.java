@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
@@ -12,6 +13,9 @@ import java.util.function.Supplier;
  * Keeps the writers of one contract from racing, without any message between them. The writer that
  * wrote last is active, and so is one that has seen nobody write. The others stand by, and send a
  * call only after it has been due for longer than an active writer needs.
+ *
+ * <p>Anyone can post a state, so an <em>established</em> writer ignores some states of others, and
+ * twice as many after each takeover. The limit lets one of two established writers yield.
  */
 final class WriterStandby {
   private static final long MAX_BLOCK_SECONDS = 12;
@@ -24,6 +28,15 @@ final class WriterStandby {
 
   /** For signatures, and polls for receipts. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
+
+  /** A call in the pending block is mined by then, unless it was sent only to be seen there. */
+  private static final Duration PENDING = Duration.ofSeconds(2 * MAX_BLOCK_SECONDS);
+
+  /** Writers that start or take over together have seen each other by then. */
+  private static final Duration ALONE = Duration.ofMinutes(2);
+
+  private static final int FIRST_TOLERANCE = 8;
+  private static final int MAX_DOUBLINGS = 7;
 
   /** The kinds of call, which become due independently. */
   enum Duty {
@@ -49,6 +62,15 @@ final class WriterStandby {
   /** Whether the last wait has run out, until no confirm is due. */
   private boolean hasTakenOver;
 
+  /** When this writer's first call since it stood by was mined. */
+  private OptionalLong aloneSinceNanos = OptionalLong.empty();
+
+  private boolean isEstablished;
+  private int takeovers;
+
+  /** How many states of others this writer has ignored since its last takeover. */
+  private int ignored;
+
   WriterStandby(L1Client l1, Supplier<Duration> interval) {
     this.l1 = l1;
     this.interval = interval;
@@ -61,7 +83,25 @@ final class WriterStandby {
   /** Takes note of the contract's height, as the provider with an index reports it. */
   void onRead(int index, long written) {
     provider = index;
+    if (written > own && isTolerant()) {
+      ignored++;
+      own = written;
+    }
     isStandby = written > own;
+    if (isStandby) {
+      aloneSinceNanos = OptionalLong.empty();
+    } else if (aloneSinceNanos.isPresent()) {
+      isEstablished |= l1.scheduler().nanoTime() - aloneSinceNanos.getAsLong() >= ALONE.toNanos();
+    }
+  }
+
+  private boolean isTolerant() {
+    return isEstablished && ignored < (FIRST_TOLERANCE << takeovers);
+  }
+
+  /** Takes note that a call of this writer was mined. */
+  void onWritten() {
+    aloneSinceNanos = OptionalLong.of(aloneSinceNanos.orElseGet(l1.scheduler()::nanoTime));
   }
 
   long own() {
@@ -88,10 +128,10 @@ final class WriterStandby {
   /**
    * Returns whether a call that is due should still be left to another writer.
    *
-   * @param isPending whether another writer's call waits to be mined, which doubles the wait
+   * @param isPending whether another writer's call waits to be mined, which prolongs the wait
    */
   boolean leaves(Duty duty, long height, boolean isPending) throws IOException {
-    isStandby |= isPending;
+    isStandby |= isPending && !isTolerant();
     // After a second wait, a busy node could no longer prove the state.
     if (!isStandby || (duty == Duty.CONFIRM && hasTakenOver)) {
       return false;
@@ -102,7 +142,12 @@ final class WriterStandby {
       wait = new Wait(height, l1.scheduler().nanoTime(), newWait().toNanos());
       waits.put(key, wait);
     }
-    hasTakenOver = left(wait) + (isPending ? wait.nanos() : 0) <= 0;
+    hasTakenOver = left(wait) + (isPending ? PENDING.toNanos() : 0) <= 0;
+    if (hasTakenOver) {
+      isEstablished |= takeovers > 0; // A third party may never leave it alone.
+      takeovers = Math.min(takeovers + 1, MAX_DOUBLINGS);
+      ignored = 0;
+    }
     return !hasTakenOver;
   }
 
@@ -113,6 +158,7 @@ final class WriterStandby {
     Duration delay = interval.get().dividedBy(waits.isEmpty() ? 1 : l1.providers().size());
     return waits.values().stream()
         .map(this::left)
+        .map(nanos -> nanos > 0 ? nanos : nanos + PENDING.toNanos())
         .filter(nanos -> nanos > 0)
         .map(Duration::ofNanos)
         .reduce(delay, BinaryOperator.minBy(Duration::compareTo));

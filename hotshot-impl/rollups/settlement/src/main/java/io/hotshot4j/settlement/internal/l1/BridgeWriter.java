@@ -89,6 +89,11 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
   }
 
   @Override
+  public Urgency urgency(long written) {
+    return updates.urgency(written);
+  }
+
+  @Override
   public boolean isUnconfirmed(long height) {
     return unconfirmed.filter(it -> heightOf(it) <= height).isPresent();
   }

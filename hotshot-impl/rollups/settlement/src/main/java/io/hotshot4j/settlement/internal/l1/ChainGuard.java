@@ -19,13 +19,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds a node after a forced rejoin. Any other node keeps voting, because no provider may stop
- * blocks, but signs nothing for contracts while it seems to be on a second chain. A {@link
- * GuardRounds} reads L1. One instance serves all runs of a node. Thread-safe.
+ * Holds a node after a forced rejoin or a recovery from backups. Any other node keeps voting,
+ * because no provider may stop blocks, but signs nothing for contracts while it seems to be on a
+ * second chain. A {@link GuardRounds} reads L1. One instance serves all runs of a node.
+ * Thread-safe.
  */
 public final class ChainGuard implements SigningHold {
   private static final Logger LOG = LoggerFactory.getLogger(ChainGuard.class);
@@ -37,6 +39,7 @@ public final class ChainGuard implements SigningHold {
   private volatile boolean hasProvider;
   private volatile Optional<String> reason = Optional.empty();
   private volatile Map<BlockHeight, Hash> rootsAfterHold = Map.of();
+  private volatile OptionalLong restored = OptionalLong.empty();
   private volatile List<Block> locked = List.of();
   private volatile Optional<NodeRun> run = Optional.empty();
   private volatile Optional<String> contradiction = Optional.empty();
@@ -131,6 +134,14 @@ public final class ChainGuard implements SigningHold {
     return rootsAfterHold;
   }
 
+  /**
+   * Returns the height above which blocks are newer than the last hold: the maximum during a hold,
+   * and empty if there was none.
+   */
+  public OptionalLong restoredHeight() {
+    return isHeld() ? OptionalLong.of(Long.MAX_VALUE) : restored;
+  }
+
   List<Block> locked() {
     return locked;
   }
@@ -177,7 +188,10 @@ public final class ChainGuard implements SigningHold {
     contradiction = Optional.empty();
   }
 
-  synchronized void release(Collection<Newest> states) throws IOException {
+  synchronized void release(Collection<Newest> states, long decided) throws IOException {
+    restored =
+        OptionalLong.of(
+            locked.stream().mapToLong(it -> it.height().value()).reduce(decided, Math::max));
     Map<BlockHeight, Hash> roots = new LinkedHashMap<>();
     states.stream()
         .filter(it -> it.height() > 0)

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 public final class GuardRounds {
   private static final String MISSING =
       ". Start a member that has the missing blocks. If none has them, restore a newer backup, such as"
-          + " a fresh one of an observer, and force the rejoin again";
+          + " a fresh one of an observer, and repeat the forced rejoin or the recovery";
   private static final String SECOND_CHAIN =
       ". If they are right, this is a second chain: keep the key, restore a backup of a node that has"
           + " the settled blocks, and rejoin";
@@ -108,7 +108,7 @@ public final class GuardRounds {
       guard.known().addMatch(address);
     }
     hasMatched = true;
-    guard.release(highest.values());
+    guard.release(highest.values(), node.comparison().height());
   }
 
   /** Reads in the order in which a state moves: the pool, the pending block, the latest one. */

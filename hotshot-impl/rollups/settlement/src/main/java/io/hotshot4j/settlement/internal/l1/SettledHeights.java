@@ -10,6 +10,7 @@ import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -29,6 +30,11 @@ public final class SettledHeights implements FinalityPoller.Reader {
   public interface Source {
     /** Throws if the node is not running. */
     OwnChain chain() throws IOException;
+
+    /** Returns {@link ChainGuard#restoredHeight}. */
+    default OptionalLong restoredHeight() {
+      return OptionalLong.empty();
+    }
 
     /** Returns a comparison with that chain as it is now. By default it remembers no conflict. */
     default Comparison comparison() throws IOException {

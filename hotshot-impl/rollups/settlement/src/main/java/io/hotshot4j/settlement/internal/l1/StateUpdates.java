@@ -87,6 +87,22 @@ public final class StateUpdates implements Destination {
     return batch.stateHeight();
   }
 
+  /** A signed state of lost blocks can be posted until the light client has passed its height. */
+  @Override
+  public Urgency urgency(long written) {
+    OptionalLong restored = node.restoredHeight();
+    if (restored.isEmpty() || written > restored.getAsLong()) {
+      return Urgency.NONE;
+    }
+    try {
+      return chain().decidedHeight().getAsLong() > restored.getAsLong()
+          ? Urgency.NOW
+          : Urgency.EXPECTED;
+    } catch (IOException e) {
+      return Urgency.EXPECTED; // The node is held, or restarts.
+    }
+  }
+
   @Override
   public boolean isIdle() throws IOException {
     if (heartbeat.isEmpty() || demand.isDue(chain(), settled, heartbeat.get())) {
@@ -122,7 +138,9 @@ public final class StateUpdates implements Destination {
                   settled = newest;
                   boolean isDue = heartbeat.map(it -> demand.isDue(chain, newest, it)).orElse(true);
                   long height =
-                      isDue || isWanted.test(newest) ? chosen.orElseGet(() -> top(chain)) : 0;
+                      isDue || urgency(newest) == Urgency.NOW || isWanted.test(newest)
+                          ? chosen.orElseGet(() -> top(chain))
+                          : 0;
                   scheduler.sleep(height > newest ? HEAD_START : Duration.ZERO);
                   return height;
                 });

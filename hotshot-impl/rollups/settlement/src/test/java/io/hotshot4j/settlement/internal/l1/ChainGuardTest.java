@@ -81,9 +81,11 @@ class ChainGuardTest implements SettledHeights.Source {
     second.latest = NONE;
     assertHeld(rounds, "height 7");
     assertEquals(Map.of(), guard.rootsAfterHold());
+    assertEquals(Long.MAX_VALUE, guard.restoredHeight().orElseThrow());
     decided = 7;
     assertReleased(rounds);
     assertEquals(Map.of(new BlockHeight(7), Hash.ZERO), guard.rootsAfterHold());
+    assertEquals(7, guard.restoredHeight().orElseThrow());
   }
 
   @Test

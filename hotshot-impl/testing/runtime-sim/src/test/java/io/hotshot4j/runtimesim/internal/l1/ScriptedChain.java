@@ -43,6 +43,7 @@ import io.hotshot4j.settlement.internal.l1.Committees;
 import io.hotshot4j.settlement.internal.l1.Confirmations;
 import io.hotshot4j.settlement.internal.l1.InboxContract;
 import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.Certificates;
@@ -91,6 +92,8 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
 
   long retained = Long.MAX_VALUE;
   long withdrawals;
+  OptionalLong restoredHeight = OptionalLong.empty();
+  boolean isHalted;
 
   private final Kind kind;
 
@@ -136,7 +139,9 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
 
   /** Ethereum finalizes every 384 s, and each time the chain gets an entry without messages. */
   private Duration idle() {
-    decide(height() % 13 == 0 ? List.of(entry(List.of())) : List.of(), false);
+    if (!isHalted) {
+      decide(height() % 13 == 0 ? List.of(entry(List.of())) : List.of(), false);
+    }
     return Duration.ofSeconds(30);
   }
 
@@ -240,7 +245,17 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
     StateUpdates updates =
         new StateUpdates(
             time,
-            () -> chain,
+            new SettledHeights.Source() {
+              @Override
+              public OwnChain chain() {
+                return chain;
+              }
+
+              @Override
+              public OptionalLong restoredHeight() {
+                return restoredHeight;
+              }
+            },
             () -> this,
             Optional.of(l1.bridge).filter(any -> interval.isEmpty()));
     Destination destination =

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -245,6 +246,62 @@ class WriterPaceTest {
     payer.close();
     chain.payer(1, ON_DEMAND);
     assertAtMost(ROUND - 60, chain.withdraw());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theFirstNewBlockAfterAHoldIsPostedAtOnce(Kind kind) throws Exception {
+    for (Optional<Duration> interval : List.of(ON_DEMAND, Optional.of(Duration.ofHours(1)))) {
+      ScriptedChain chain = chain(kind);
+      chain.isHalted = true;
+      chain.restoredHeight = OptionalLong.of(Long.MAX_VALUE);
+      chain.payer(1, interval);
+      minutes(chain, 1);
+      long restored = chain.transact();
+      chain.postAsThirdParty(restored); // The payer stands by.
+      chain.restoredHeight = OptionalLong.of(restored);
+      chain.l1.resetCounts();
+      assertEquals(0, minutes(chain, 10));
+      assertAtMost(150, chain.l1.requests);
+      chain.isHalted = false;
+      chain.secondsUntil(() -> chain.height() > restored);
+      assertAtMost(16, chain.secondsUntilSettled(restored + 1));
+      assertEquals(0, minutes(chain, 10));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("slow")
+  void statesOfAThirdPartyDelayAnEstablishedPayerEverMoreRarely(Kind kind) throws Exception {
+    ScriptedChain chain = chain(kind);
+    open(chain, ON_DEMAND);
+    List<Integer> delayed = new ArrayList<>();
+    for (int state = 1; state <= 30; state++) {
+      chain.time.sleep(Duration.ofSeconds(20));
+      chain.postAsThirdParty(chain.transact());
+      if (chain.withdraw() > ROUND) {
+        delayed.add(state);
+      }
+    }
+    assertEquals(List.of(9, 26), delayed);
+  }
+
+  @Test
+  @Tag("slow")
+  void oneOfTwoEstablishedPayersStandsBy() throws Exception {
+    ScriptedChain chain = chain(Kind.EVM);
+    List<BatchWriter> payers = List.of(open(chain, ON_DEMAND), chain.payer(2, ON_DEMAND));
+    minutes(chain, 5);
+    for (int i = 0; i < 20; i++) {
+      chain.withdraw();
+    }
+    List<Long> gas = payers.stream().map(BatchWriter::gasUsedToday).toList();
+    for (int i = 0; i < 6; i++) {
+      assertAtMost(ROUND, chain.withdraw());
+    }
+    assertEquals(
+        1, IntStream.of(0, 1).filter(i -> payers.get(i).gasUsedToday() > gas.get(i)).count());
   }
 
   @Test
