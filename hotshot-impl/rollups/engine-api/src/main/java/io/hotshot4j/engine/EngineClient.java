@@ -9,11 +9,13 @@ import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.text.Setting;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** The connection to one execution client. It connects on demand, and again after a failure. */
@@ -166,6 +168,11 @@ public final class EngineClient implements AutoCloseable {
     } catch (JsonException e) {
       return Optional.of("cannot check the bridge's exit address: " + e.getMessage());
     }
+  }
+
+  /** Returns the number of the execution block with a hash, if the client has it. Blocks. */
+  public OptionalLong numberOf(Hash block) throws IOException {
+    return api.anchor(block).stream().mapToLong(it -> it.id().number()).findAny();
   }
 
   private BlockId block(String numberOrTag) {

@@ -384,6 +384,17 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
+   * Call this before you give this node's signature on a state to a writer outside the network.
+   * After a forced rejoin or a recovery from backups, the node is then held until it has compared
+   * its chain with a light client.
+   *
+   * @throws IOException if that cannot be recorded in the node's home
+   */
+  public void recordSignedState() throws IOException {
+    guard.recordSignedState();
+  }
+
+  /**
    * Returns the roots that L1 showed when this process ended the hold after a forced rejoin, or
    * none. They can confirm a restored root if no member is left to {@link #confirm} it.
    */

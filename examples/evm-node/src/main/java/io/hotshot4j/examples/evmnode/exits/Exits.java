@@ -25,17 +25,24 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The transfers to a bridge's exit address, with their proofs. It copies them from the blocks that
- * are about to be pruned into a directory, and never deletes them. Any thread reads.
+ * are about to be pruned into a directory, and never deletes them. An {@link ExitFetch} adds those
+ * of skipped blocks. Thread-safe.
  */
 public final class Exits implements Pruner.Guard {
   private static final Logger LOG = LoggerFactory.getLogger(Exits.class);
+  private static final Pattern BLOCK_FILE = Pattern.compile("block-(\\d{1,18})");
 
   /**
    * A transfer in its HotShot block.
@@ -43,7 +50,16 @@ public final class Exits implements Pruner.Guard {
    * @param entry the payload's entry, with its namespace
    * @param proof its encoded {@code TransactionProof}
    */
-  record Transfer(Block block, Bytes entry, Bytes proof) {}
+  record Transfer(Block block, Bytes entry, Bytes proof) {
+    static Transfer read(Block block, CanonicalReader in) throws DecodeException {
+      int most = in.remaining();
+      return new Transfer(block, in.bytes(most, "entry"), in.bytes(most, "proof"));
+    }
+
+    long length() {
+      return (long) entry.length() + proof.length();
+    }
+  }
 
   private final Path directory;
   private final KeptPaths paths;
@@ -83,15 +99,16 @@ public final class Exits implements Pruner.Guard {
   }
 
   /** Reads no block twice, because a node with a full disk prunes its payloads first. */
-  private void copy(ChainReader chain, long until) throws IOException, DecodeException {
+  private synchronized void copy(ChainReader chain, long until)
+      throws IOException, DecodeException {
     long oldest = chain.oldest();
     long copied = number("copied");
-    if (copied > 0 && copied < oldest) {
+    long complete = copied > 0 ? copied : number("fetched");
+    if (complete > 0 && complete < oldest) {
       write("skipped", oldest);
       write("copied", oldest);
       LOG.warn(
-          "this node cannot prove withdrawals below block {} any more, because it has skipped"
-              + " blocks; they must be claimed through another node",
+          "this node has skipped blocks, and fetches the proofs of withdrawals below block {} from the members",
           oldest);
     }
     long from = Math.max(oldest, copied);
@@ -153,24 +170,88 @@ public final class Exits implements Pruner.Guard {
     return ExecutionBlock.of(block.payload().orElse(Payload.EMPTY));
   }
 
-  /** The file has the block, and then the index, entry and proof of each transfer. */
   private void copy(ArchivedBlock block, Bytes exit) throws IOException, DecodeException {
-    Optional<ExecutionBlock> execution = execution(block);
-    List<Bytes> all = execution.map(ExecutionBlock::transactions).orElse(List.of());
-    int[] found =
+    SortedMap<Integer, Transfer> found = transfersIn(block, exit);
+    if (!found.isEmpty()) {
+      store(execution(block).orElseThrow().number(), found);
+    }
+  }
+
+  /** Returns a stored block's transfers to an address, by their indexes. */
+  static SortedMap<Integer, Transfer> transfersIn(ArchivedBlock block, Bytes exit)
+      throws DecodeException {
+    List<Bytes> all = execution(block).map(ExecutionBlock::transactions).orElse(List.of());
+    int[] indexes =
         IntStream.range(0, all.size()).filter(i -> recipient(all.get(i)).equals(exit)).toArray();
-    if (found.length == 0) {
-      return;
+    SortedMap<Integer, Transfer> found = new TreeMap<>();
+    if (indexes.length > 0) {
+      NamespaceTree tree = NamespaceTree.of(block.payload().orElseThrow());
+      for (int index : indexes) {
+        // The block's fields come before its transactions.
+        Bytes entry = tree.payload().transactions().get(index + 1).bytes();
+        Bytes proof = tree.proveTransaction(index + 1).write(new CanonicalWriter(512)).toBytes();
+        found.put(index, new Transfer(block.block(), entry, proof));
+      }
     }
-    NamespaceTree tree = NamespaceTree.of(block.payload().orElseThrow());
-    CanonicalWriter writer = block.block().write(new CanonicalWriter(4096));
-    for (int index : found) {
-      // The block's fields come before its transactions.
-      writer.i32(index).bytes(tree.payload().transactions().get(index + 1).bytes());
-      writer.bytes(tree.proveTransaction(index + 1).write(new CanonicalWriter(512)).toBytes());
+    return found;
+  }
+
+  /** The file has the block, and then the index, entry and proof of each transfer. */
+  private void store(long number, SortedMap<Integer, Transfer> all) throws IOException {
+    CanonicalWriter writer = blockOf(all).write(new CanonicalWriter(4096));
+    all.forEach((index, it) -> writer.i32(index).bytes(it.entry()).bytes(it.proof()));
+    write(mark(blockOf(all).height().value()), Bytes.EMPTY);
+    write(transfers(number), writer.toBytes());
+  }
+
+  static Block blockOf(SortedMap<Integer, Transfer> transfers) {
+    return transfers.values().iterator().next().block();
+  }
+
+  /** Stores a peer's verified transfer, whose path is in the tree of {@code size} blocks. */
+  synchronized void adopt(long number, int index, ExitFrame.Item item, long size)
+      throws IOException, DecodeException {
+    if (size < number("copied")) {
+      throw new IOException("pruning has passed the tree of the proof");
     }
-    write(transfers(execution.orElseThrow().number()), writer.toBytes());
-    write(mark(block.height()), Bytes.EMPTY);
+    paths.adopt(item.transfer().block(), item.path(), size);
+    SortedMap<Integer, Transfer> all = kept(number);
+    if (all.putIfAbsent(index, item.transfer()) == null) {
+      store(number, all);
+    }
+  }
+
+  /** A node that has never fetched may have begun with a snapshot. */
+  boolean needsFetch() throws IOException, DecodeException {
+    return number("fetched") < Math.max(1, skipped()) && base() > 1;
+  }
+
+  /** Returns the height below which transfers may be missing. */
+  long beginFetch() throws IOException, DecodeException {
+    DurableFiles.createDirectories(directory);
+    return Math.max(base(), skipped());
+  }
+
+  void endFetch(long below) throws IOException {
+    write("fetched", below);
+  }
+
+  long skipped() throws IOException, DecodeException {
+    return number("skipped");
+  }
+
+  /** Returns the lowest height whose block and tree are stored. */
+  long base() {
+    return Math.max(chain().oldest(), chain().provableFrom());
+  }
+
+  ChainReader chain() {
+    return stored.get();
+  }
+
+  /** Returns the exit address if it is known, or no bytes if the inbox is not a bridge. */
+  Optional<Bytes> address() throws IOException {
+    return read(directory.resolve("address")).or(named);
   }
 
   /** Returns the recipient of a transaction of type 0, 1 or 2, and otherwise no bytes. */
@@ -193,40 +274,78 @@ public final class Exits implements Pruner.Guard {
 
   /** Returns a copied transfer, by the number of its execution block and its index in that. */
   Optional<Transfer> find(long number, long index) throws IOException, DecodeException {
+    return index > Integer.MAX_VALUE
+        ? Optional.empty()
+        : Optional.ofNullable(kept(number).get((int) index));
+  }
+
+  /** Returns the copied transfers of an execution block, by their indexes. */
+  SortedMap<Integer, Transfer> kept(long number) throws IOException, DecodeException {
+    SortedMap<Integer, Transfer> all = new TreeMap<>();
     Optional<CanonicalReader> file = read(transfers(number)).map(CanonicalReader::new);
     if (file.isPresent()) {
-      CanonicalReader reader = file.get();
-      Block block = Block.read(reader);
-      while (reader.remaining() > 0) {
-        int at = reader.i32();
-        int most = reader.remaining();
-        Transfer transfer =
-            new Transfer(block, reader.bytes(most, "entry"), reader.bytes(most, "proof"));
-        if (at == index) {
-          return Optional.of(transfer);
-        }
+      Block block = Block.read(file.get());
+      do {
+        all.put(file.get().i32(), Transfer.read(block, file.get()));
+      } while (file.get().remaining() > 0);
+    }
+    return all;
+  }
+
+  /** Returns the numbers of the execution blocks with copies, from a HotShot height on. */
+  List<Long> numbersFrom(long height) throws IOException, DecodeException {
+    List<Long> all;
+    try (Stream<Path> files = Files.list(directory)) {
+      all =
+          files
+              .map(it -> BLOCK_FILE.matcher(it.getFileName().toString()))
+              .filter(Matcher::matches)
+              .map(it -> Long.valueOf(it.group(1)))
+              .sorted()
+              .toList();
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
+    int low = 0;
+    int high = all.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (blockOf(kept(all.get(middle))).height().value() < height) {
+        low = middle + 1;
+      } else {
+        high = middle;
       }
     }
-    return Optional.empty();
+    return all.subList(low, all.size());
   }
 
   /**
    * Returns the proof that a transfer's block is below a stored one.
    *
-   * @throws ApiError if this node will never have one
+   * @throws ApiError if this node has lost it, and no member has supplied it yet
    */
   BlockProof prove(Transfer transfer, long until) throws IOException, DecodeException {
-    long height = transfer.block().height().value();
+    return path(transfer.block(), until)
+        .orElseThrow(
+            () ->
+                ApiError.of(
+                    410,
+                    "proof_lost",
+                    "this node has skipped blocks since the transfer, and no member has supplied its proof yet; ask another node"));
+  }
+
+  /** Returns a block's path below a stored one, unless that was lost with skipped blocks. */
+  Optional<BlockProof> path(Block block, long until) throws IOException, DecodeException {
+    long height = block.height().value();
+    long base = base();
     try {
-      return paths.prove(stored.get(), height, until);
+      return Optional.of(
+          height >= base ? chain().proofOf(height, until) : paths.prove(chain(), height, until));
     } catch (QueryException e) {
-      if (e.isTransient() || height >= number("skipped")) {
+      if (e.isTransient() || height >= skipped() || until < base || base != base()) {
         throw e;
       }
-      throw ApiError.of(
-          410,
-          "proof_lost",
-          "this node has skipped blocks since the transfer and cannot prove it; ask another node");
+      return Optional.empty();
     }
   }
 

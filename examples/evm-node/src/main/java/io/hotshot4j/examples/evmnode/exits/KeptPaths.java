@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.evmnode.exits;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -7,6 +8,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.file.DurableFiles;
@@ -36,12 +38,29 @@ record KeptPaths(Path directory) {
       long index = height >> level;
       if (hasKept(level - 1, 2 * index, isKept) || hasKept(level - 1, 2 * index + 1, isKept)) {
         Hash left = peak(chain.treeBelow(height), level - 1, 2 * index);
-        Hash right = ending(chain, height, level - 1);
-        byte[] both =
-            new CanonicalWriter(2 * Hash.LENGTH).hash(left).hash(right).toBytes().toByteArray();
-        DurableFiles.rewrite(file(level, index), out -> out.write(both));
+        write(level, index, left, ending(chain, height, level - 1));
       }
     }
+  }
+
+  /** Keeps a block's verified path in a tree. {@link #add} must follow from that size on. */
+  void adopt(Block block, BlockProof proof, long size) throws IOException {
+    long height = block.height().value();
+    Hash own = BlockTree.leafHash(block.commitment());
+    for (int level = 1; height >> level < size >> level; level++) {
+      Hash sibling = proof.path().get(level - 1);
+      long side = (height >> (level - 1)) & 1;
+      if (!Files.exists(file(level, height >> level))) {
+        write(level, height >> level, side == 0 ? own : sibling, side == 0 ? sibling : own);
+      }
+      own = MerklePath.root(own, side, 2, List.of(sibling)).orElseThrow();
+    }
+  }
+
+  private void write(int level, long index, Hash left, Hash right) throws IOException {
+    byte[] both =
+        new CanonicalWriter(2 * Hash.LENGTH).hash(left).hash(right).toBytes().toByteArray();
+    DurableFiles.rewrite(file(level, index), out -> out.write(both));
   }
 
   private boolean hasKept(int level, long index, LongPredicate isKept) {

@@ -15,6 +15,7 @@ import io.hotshot4j.engine.ExecutionBlock;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.evmnode.bridge.Funding;
+import io.hotshot4j.examples.evmnode.exits.ExitExchange;
 import io.hotshot4j.examples.evmnode.exits.ExitRoute;
 import io.hotshot4j.examples.evmnode.exits.Exits;
 import io.hotshot4j.examples.evmnode.http.BlockRoute;
@@ -27,6 +28,7 @@ import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
+import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.program.internal.seats.TableSettings;
@@ -100,11 +102,14 @@ public final class EngineExecution implements Execution {
   }
 
   @Override
-  public void keepIn(Path directory, Pruner pruner, NodeGateway node) {
+  public List<NodeExtension> keepIn(Path directory, Pruner pruner, NodeGateway node) {
     Exits kept =
         new Exits(directory, pruner::stored, () -> node.l1Follower().flatMap(L1Follower::exit));
     pruner.copyWith(kept);
     exits = Optional.of(kept);
+    return List.of(
+        new ExitExchange(
+            kept, client::numberOf, () -> position.isPresent() && node.trustsBlockTree()));
   }
 
   @Override

@@ -67,7 +67,7 @@ class PrunedBridgeTest {
       l1.finalizeAll();
       DepositTest.awaitGwei(chain, joined, ALICE, 5);
       assertProves(chain, joined, transfer(chain, member, 2), 2);
-      assertTrue(joined.ask("/v0/evm/exit/" + first + "/0/1").toString().contains("not_kept"));
+      assertProves(chain, joined, first, 1);
 
       joined.stop();
       joined.startRetaining(RETAINED, options[0]);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
@@ -31,6 +32,7 @@ import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProxyProvider;
 import io.hotshot4j.harness.ProxyProvider.Fault;
+import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.LightClientCalls;
 import java.io.IOException;
 import java.net.URI;
@@ -195,6 +197,32 @@ class BatchWriterTest {
     }
     assertEquals(writtenUntil(), next);
     assertTrue(next > 1);
+  }
+
+  @Test
+  void aForcedSequencerIsHeldUntilItHasReadTheWritersLightClient() throws Exception {
+    hotshot = closing(HotshotNetwork.single(directory.resolve("single"), Availability.ALL));
+    client = closing(HotShotClient.of(hotshot.genesis(), hotshot.addresses(0)));
+    Deployment deployment = Anvils.deployment(chain);
+    EthereumAddress lightClient =
+        deployment.lightClient(Membership.of(hotshot.genesis()), List.of());
+    rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, hotshot.genesis().hash());
+    long height = order();
+    try (BatchWriter writer = writer(0, chain.url())) {
+      Eventually.until("it is written", () -> writer.writtenUntil() > height);
+    }
+    hotshot.force(0, Optional.empty());
+    Eventually.retryUntil(
+        "the hold",
+        () -> hotshot.node(0).gateway().readiness().toString().contains("signed-states"));
+    hotshot.force(
+        0, Optional.of(Ethereum.builder(List.of(chain.url())).lightClient(lightClient.toString())));
+    Eventually.retryUntil(
+        "the release",
+        () -> {
+          chain.call("evm_mine");
+          return hotshot.node(0).gateway().readiness().ready();
+        });
   }
 
   @Test

@@ -91,7 +91,7 @@ final class HotshotNetwork implements AutoCloseable {
 
   /** Starts the node with the next index. After the members, it is an observer. */
   Sequencer add() {
-    Sequencer node = Sequencer.start(settings(nodes.size(), Optional.empty()));
+    Sequencer node = Sequencer.start(settings(nodes.size(), Optional.empty(), false));
     nodes.add(node);
     return node;
   }
@@ -99,8 +99,14 @@ final class HotshotNetwork implements AutoCloseable {
   /** Restarts a node, on another port, with a follower of L1. */
   void follow(int index, Ethereum.Builder follower) {
     nodes.get(index).close();
-    nodes.set(index, Sequencer.start(settings(index, Optional.of(follower))));
+    nodes.set(index, Sequencer.start(settings(index, Optional.of(follower), false)));
     Eventually.retryUntil("it is ready", () -> nodes.get(index).gateway().readiness().ready());
+  }
+
+  /** Restarts a node with a forced rejoin, and does not wait for it. */
+  void force(int index, Optional<Ethereum.Builder> l1) {
+    nodes.get(index).close();
+    nodes.set(index, Sequencer.start(settings(index, l1, true)));
   }
 
   Sequencer node(int index) {
@@ -119,7 +125,8 @@ final class HotshotNetwork implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + nodes.get(index).port());
   }
 
-  private SequencerSettings settings(int index, Optional<Ethereum.Builder> follower) {
+  private SequencerSettings settings(
+      int index, Optional<Ethereum.Builder> follower, boolean isForced) {
     return new SequencerSettings(
         OptionalLong.of(0),
         Optional.of("127.0.0.1"),
@@ -136,8 +143,8 @@ final class HotshotNetwork implements AutoCloseable {
         Optional.empty(),
         Optional.of(directory.resolve("node-" + index)),
         Optional.empty(),
-        StartMode.JOINING,
-        false,
+        isForced ? StartMode.REJOINING : StartMode.JOINING,
+        isForced,
         true,
         Duration.ZERO,
         NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,

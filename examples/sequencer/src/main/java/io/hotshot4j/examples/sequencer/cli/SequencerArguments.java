@@ -42,7 +42,9 @@ final class SequencerArguments {
               "--host",
               "ESPRESSO_SEQUENCER_API_HOST",
               "--l1-provider",
-              "ESPRESSO_SEQUENCER_L1_PROVIDER"));
+              "ESPRESSO_SEQUENCER_L1_PROVIDER",
+              "--light-client",
+              "ESPRESSO_SEQUENCER_LIGHT_CLIENT"));
 
   @Option(
       names = "--chain-id",

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import com.google.common.base.Throwables;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.program.internal.ProgramException;
@@ -57,10 +58,19 @@ public final class SequencerProgram extends NodeProgram {
       paramLabel = "URL",
       converter = Converters.Provider.class,
       description =
-          "Comma-separated JSON-RPC URLs of L1, for --l1-inbox. The node fails over among them."
+          "Comma-separated JSON-RPC URLs of L1, for --l1-inbox and --light-client. The node fails over among them."
               + " Members must not share a provider. If a URL holds a key, use the variable or"
               + " --config: other users of this machine can read options. [default: none]")
   private @Nullable URI provider;
+
+  @Option(
+      names = "--light-client",
+      paramLabel = "ADDRESS",
+      converter = Converters.Account.class,
+      description =
+          "Address of the light client on L1 to which an adaptor posts. After a forced rejoin or a"
+              + " recovery from backups, the node signs only once that contract's latest state is in its chain. [default: none]")
+  private @Nullable EthereumAddress lightClient;
 
   private SequencerProgram() {}
 
@@ -85,9 +95,18 @@ public final class SequencerProgram extends NodeProgram {
   @Override
   public Integer call() throws IOException {
     SequencerSettings settings = settings();
-    if (provider != null && l1Inbox().isEmpty()) {
+    if (lightClient != null) {
+      settings
+          .l1()
+          .orElseThrow(
+              () ->
+                  new ParameterException(
+                      program(), "--light-client requires --l1-provider, the JSON-RPC URL of L1"))
+          .lightClient(lightClient.toString());
+    } else if (provider != null && l1Inbox().isEmpty()) {
       throw new ParameterException(
-          program(), "--l1-provider requires --l1-inbox, the address of the inbox contract");
+          program(),
+          "--l1-provider requires --l1-inbox, the address of the inbox contract, or --light-client");
     }
     if (settings.port() != 0) {
       prepare(settings);

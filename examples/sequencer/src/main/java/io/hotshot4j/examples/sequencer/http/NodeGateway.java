@@ -23,6 +23,7 @@ import io.hotshot4j.program.internal.members.MemberGateway;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.SettlementTree;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +101,9 @@ public interface NodeGateway extends MemberGateway {
   default boolean maySignStates() {
     return true;
   }
+
+  /** Durably records that a signature on a state is about to leave this node. */
+  default void recordSignedState() throws IOException {}
 
   /** Returns the follower of a node that has {@code --l1-inbox}. */
   default Optional<L1Follower> l1Follower() {

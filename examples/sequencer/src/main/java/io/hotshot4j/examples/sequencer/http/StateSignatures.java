@@ -110,6 +110,12 @@ record StateSignatures(Chain chain, Verdicts verdicts, NodeGateway node) {
     if (!node.trustsBlockTree()) { // After the read: a snapshot withdraws the trust first.
       throw Lookups.cannotTell("database", "the members have not confirmed its block tree");
     }
+    try {
+      node.recordSignedState();
+    } catch (IOException e) {
+      throw ApiError.unavailable(
+          "not_running", "this node signs no state, because it cannot write to its directory");
+    }
     Json.write(
         context,
         new Signed(

@@ -6,11 +6,13 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.examples.sequencer.http.ExecutionApi;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.Pruner;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -38,8 +40,12 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   /**
    * Provides the query database of a node with a state directory, so that what must outlast pruning
    * can be copied. Called once, before {@link #register}.
+   *
+   * @return the extensions that the node needs for those copies
    */
-  default void keepIn(Path directory, Pruner pruner, NodeGateway node) {}
+  default List<NodeExtension> keepIn(Path directory, Pruner pruner, NodeGateway node) {
+    return List.of();
+  }
 
   /** Logs a newly decided block. */
   void log(DecidedBlock block);

@@ -5,6 +5,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.examples.sequencer.http.ApiServer;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.server.internal.log.LogOutput;
@@ -12,6 +13,7 @@ import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import io.hotshot4j.transport.cdn.CdnRefusedException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,8 +62,11 @@ public final class Sequencer implements AutoCloseable {
           .state()
           .needs(() -> database.trouble().or(() -> execution.flatMap(Execution::trouble)));
       execution.ifPresent(it -> it.bindTo(gateway.registry().registry()));
-      state.ifPresent(
-          home -> execution.ifPresent(it -> it.keepIn(home.path(), database.pruner(), gateway)));
+      List<NodeExtension> keepers =
+          state
+              .flatMap(
+                  home -> execution.map(it -> it.keepIn(home.path(), database.pruner(), gateway)))
+              .orElse(List.of());
       database.pruner().retain(settings.retention());
       database.expect(
           state.map(StoredChain::heightOf).orElse(() -> 0),
@@ -70,6 +75,7 @@ public final class Sequencer implements AutoCloseable {
           new SequencerExtension(settings, identity, state, database, payloads, gateway, execution);
       identity.genesis().ifPresent(participation::learn);
       Node.Builder node = participation.builder();
+      keepers.forEach(node::with);
       if (state.isPresent()) {
         NodeHome home = state.get();
         gateway.registry().watchDisk(home.path());

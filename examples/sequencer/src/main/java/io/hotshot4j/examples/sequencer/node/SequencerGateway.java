@@ -33,6 +33,7 @@ import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.SettlementTree;
 import io.hotshot4j.transport.tcp.MeshStatus;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -272,6 +273,11 @@ public final class SequencerGateway implements NodeGateway {
   @Override
   public boolean trustsBlockTree() {
     return trustsTree.getAsBoolean();
+  }
+
+  @Override
+  public void recordSignedState() throws IOException {
+    settlement.orElseThrow().recordSignedState();
   }
 
   @Override

@@ -60,6 +60,7 @@ class OptionVariablesTest {
           Map.entry("--key-password-file", List.of("a", "b")),
           Map.entry("--l1-inbox", List.of("0x" + "7".repeat(40), "0x" + "8".repeat(40))),
           Map.entry("--l1-provider", List.of("http://a:1", "https://b/key")),
+          Map.entry("--light-client", List.of("0x" + "7".repeat(40), "0x" + "8".repeat(40))),
           Map.entry("--log-file", List.of("a", "b")),
           Map.entry("--log-file-size", List.of("7M", "8G")),
           Map.entry("--log-files", List.of("7", "8")),

@@ -30,6 +30,7 @@ class VariablesTest {
         --key-password-file=ESPRESSO_SEQUENCER_KEY_PASSWORD_FILE
         --l1-inbox=ESPRESSO_SEQUENCER_L1_INBOX
         --l1-provider=ESPRESSO_SEQUENCER_L1_PROVIDER
+        --light-client=ESPRESSO_SEQUENCER_LIGHT_CLIENT
         --log-file=ESPRESSO_SEQUENCER_LOG_FILE
         --log-file-size=ESPRESSO_SEQUENCER_LOG_FILE_SIZE
         --log-files=ESPRESSO_SEQUENCER_LOG_FILES

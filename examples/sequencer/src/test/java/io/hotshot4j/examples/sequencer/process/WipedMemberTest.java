@@ -4,6 +4,8 @@ import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.harness.ProcessNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,32 @@ class WipedMemberTest {
         .await(
             "node " + node + " signs",
             () -> network.api(node).body("/readyz").toString().contains("member"));
+  }
+
+  @Test
+  void aMemberThatHasSignedAStateIsHeldUntilItsOperatorDecides(@TempDir Path directory)
+      throws IOException {
+    Path backup = directory.resolve("backup");
+    try (ProcessNetwork network = new ProcessNetwork(directory, 1, "--start-delay=0s")) {
+      network.start();
+      submit(network, 1, 1);
+      awaitAll(network, 1);
+      network.api(1).required("/v0/state-signature/block/1");
+      tools(network.state(1)).backupWithKey(backup);
+      network.sequencer(1).kill();
+      ProcessNetwork.wipe(network.state(1));
+      tools(network.state(1)).restore(backup);
+      network.start(1, "--force-rejoin");
+      network
+          .sequencer(1)
+          .await("the hold", () -> network.sequencer(1).log().contains("signed-states"));
+      network.sequencer(1).kill();
+      Files.delete(network.state(1).resolve("signed-states"));
+      network.start(1, "--force-rejoin");
+      awaitMember(network, 1);
+      submit(network, 1, 1);
+      awaitAll(network, 1);
+    }
   }
 
   @Test

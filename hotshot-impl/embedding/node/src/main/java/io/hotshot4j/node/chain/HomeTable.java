@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  */
 final class HomeTable {
   private static final String EXITS_MARK = "exits/copied";
+  private static final String FETCHED_MARK = "exits/fetched";
   private static final String EXTENSIONS = "extensions/";
 
   /** How a restored node gets a file. A name that ends with a slash covers a whole directory. */
@@ -41,11 +42,13 @@ final class HomeTable {
     COPIED(
         "executed-block-tree",
         EXITS_MARK,
+        FETCHED_MARK,
         "exits/",
         "tree-from-peer",
         "tree-confirmed",
         "end-signatures",
         HomeNames.LIGHT_CLIENTS,
+        HomeNames.SIGNED_STATES,
         TreeFiles.NAME + "/",
         EXTENSIONS),
 
@@ -133,7 +136,7 @@ final class HomeTable {
           name + "/",
           path,
           (inner, file) -> {
-            if (!inner.equals(EXITS_MARK) && !isScratch(inner)) {
+            if (!inner.equals(EXITS_MARK) && !inner.equals(FETCHED_MARK) && !isScratch(inner)) {
               walk(inner, file, visitor);
             }
           });

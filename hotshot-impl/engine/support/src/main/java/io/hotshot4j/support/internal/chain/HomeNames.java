@@ -5,6 +5,9 @@ public final class HomeNames {
   /** The file that a node has once it has been connected to L1 for settlement. */
   public static final String LIGHT_CLIENTS = "light-clients";
 
+  /** The empty file that a node has once it has signed a state for a writer outside the network. */
+  public static final String SIGNED_STATES = "signed-states";
+
   /** The start of the name of the file in which a writer counts its daily gas. */
   public static final String GAS_BUDGET = "gas-budget";
 

@@ -42,7 +42,7 @@ public final class OptionGroups {
           new Group(
               "Consensus",
               "protocol-version|commit-votes|change-patience|allow-uncertified-end|spin-wait|vote-broadcast-limit"),
-          new Group("L1", "l1-.*|stake-table"),
+          new Group("L1", "l1-.*|light-client|stake-table"),
           new Group("Logging", "log-.*"),
           new Group("General", "config|help|version"));
 

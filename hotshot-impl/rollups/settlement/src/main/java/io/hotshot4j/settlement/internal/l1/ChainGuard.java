@@ -9,9 +9,11 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
 import io.hotshot4j.support.internal.chain.HomeNames;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -37,6 +39,7 @@ public final class ChainGuard implements SigningHold {
 
   private volatile KnownLightClients known = new KnownLightClients();
   private volatile boolean hasProvider;
+  private volatile boolean hasSigned;
   private volatile Optional<String> reason = Optional.empty();
   private volatile Map<BlockHeight, Hash> rootsAfterHold = Map.of();
   private volatile OptionalLong restored = OptionalLong.empty();
@@ -50,6 +53,7 @@ public final class ChainGuard implements SigningHold {
   /** Reads the node's notes, before its engine starts. */
   public void open(NodeRun next) {
     run = Optional.of(next);
+    hasSigned = next.file(HomeNames.SIGNED_STATES).filter(it -> !Files.notExists(it)).isPresent();
     try {
       Optional<Path> file = next.file(HomeNames.LIGHT_CLIENTS);
       known = file.isPresent() ? new KnownLightClients(file.get()) : known;
@@ -75,6 +79,28 @@ public final class ChainGuard implements SigningHold {
     }
   }
 
+  /**
+   * Durably records that a light client may have this chain's states, without this node knowing it.
+   */
+  public synchronized void recordSignedState() throws IOException {
+    Optional<Path> file = run.flatMap(it -> it.file(HomeNames.SIGNED_STATES));
+    if (!hasSigned && file.isPresent()) {
+      DurableFiles.rewrite(file.get(), out -> {});
+      hasSigned = true;
+    }
+  }
+
+  /** Returns why a hold cannot end without a light client, if it cannot. */
+  Optional<String> needForLightClient() {
+    return run.filter(any -> hasSigned)
+        .flatMap(it -> it.file(HomeNames.SIGNED_STATES))
+        .map(
+            file ->
+                ("it has signed states for a writer such as an adaptor, so start it with its L1 options (%s and that writer's light client)."
+                        + " If no contract has this chain's states, stop it and delete %s")
+                    .formatted(Setting.L1_PROVIDER, file));
+  }
+
   private NodeException unusable(IOException cause) {
     return new NodeException(
         "cannot use "
@@ -87,15 +113,18 @@ public final class ChainGuard implements SigningHold {
   @Override
   public Optional<String> atStart(boolean isForced, BlockHeight decided) {
     locked = List.of();
-    hasMissedHold = isForced && !known.exists();
+    hasMissedHold = isForced && !known.exists() && !hasSigned;
     if (known.isSecondChain() && contradiction.isEmpty()) {
       contradict("it has found that it is on a second chain, and no provider has shown otherwise");
     }
-    if (known.isHeld() || (isForced && known.exists())) {
+    if (known.isHeld() || (isForced && !hasMissedHold)) {
       if (!hasProvider) {
         explain(
-            "it has settled before, so start it with its L1 options (%s and the contracts)"
-                .formatted(Setting.L1_PROVIDER));
+            needForLightClient()
+                .filter(any -> known.matched().isEmpty())
+                .orElse(
+                    "it has settled before, so start it with its L1 options (%s and the contracts)"
+                        .formatted(Setting.L1_PROVIDER)));
       } else if (reason.isEmpty()) {
         explain("it is asking its providers");
       }

@@ -104,6 +104,10 @@ public final class GuardRounds {
     if (failures.size() == l1.providers().size()) {
       throw new IOException(String.join("; ", failures));
     }
+    Optional<String> need = guard.needForLightClient();
+    if (highest.isEmpty() && need.isPresent()) {
+      throw new IOException(need.get());
+    }
     for (EthereumAddress address : highest.keySet()) {
       guard.known().addMatch(address);
     }

@@ -58,6 +58,7 @@ class ChainGuardTest implements SettledHeights.Source {
   private long decided = 5;
   private long lowest;
   private int restarts;
+  private Optional<EthereumAddress> lightClient = Optional.of(EthereumAddress.ZERO);
   @TempDir private Path home;
 
   ChainGuardTest() {
@@ -71,6 +72,25 @@ class ChainGuardTest implements SettledHeights.Source {
 
   private static Newest at(long height) {
     return new Newest(1, height, 10 * height, Hash.ZERO);
+  }
+
+  @Test
+  void aNodeThatHasSignedForAnAdaptorNeedsItsLightClient() throws IOException {
+    start(true, false);
+    guard.recordSignedState();
+    assertEquals(Optional.empty(), guard.reason(), "a request holds no running node");
+    start(false, false);
+    assertEquals(Optional.empty(), guard.reason());
+    start(true, false);
+    assertTrue(guard.reason().orElseThrow().contains("signed-states"));
+    lightClient = Optional.empty();
+    assertHeld(start(true, true), "that writer's light client");
+    lightClient = Optional.of(EthereumAddress.ZERO);
+    first.latest = at(7);
+    GuardRounds rounds = start(true, true);
+    assertHeld(rounds, "height 7");
+    decided = 7;
+    assertReleased(rounds);
   }
 
   @Test
@@ -217,21 +237,23 @@ class ChainGuardTest implements SettledHeights.Source {
     L1Client l1 = new L1Client(List.of(first, second), time);
     guard = new ChainGuard();
     guard.open(
-        proxy(
-            NodeRun.class,
-            name ->
-                switch (name) {
-                  case "file" -> Optional.of(home.resolve("notes"));
-                  case "find" -> Optional.of(l1).filter(any -> hasL1);
-                  default -> restarts++;
-                }));
+        (NodeRun)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {NodeRun.class},
+                (self, method, given) ->
+                    switch (method.getName()) {
+                      case "file" -> Optional.of(home.resolve((String) given[0]));
+                      case "find" -> Optional.of(l1).filter(any -> hasL1);
+                      default -> restarts++;
+                    }));
     guard.atStart(isForced, new BlockHeight(decided));
     Sender payer = Sender.wallet(l1, Payer.of("%064x".formatted(1)));
     return new GuardRounds(
         guard,
         l1,
         new GuardRounds.Contracts(
-            Optional.of(EthereumAddress.ZERO),
+            lightClient,
             Optional.empty(),
             Optional.of(payer),
             false,
