@@ -207,6 +207,12 @@ public final class ChainGuard implements SigningHold {
     }
   }
 
+  void holdAgain(String why) throws IOException {
+    known.setHeld(true);
+    explain(why);
+    reason.ifPresent(run.orElseThrow()::restart);
+  }
+
   void onSecondChain(String why) throws IOException {
     contradict(why);
     known.setSecondChain(true);

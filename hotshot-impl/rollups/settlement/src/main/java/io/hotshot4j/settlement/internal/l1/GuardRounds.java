@@ -75,6 +75,8 @@ public final class GuardRounds {
     try {
       if (guard.isHeld()) {
         tryToRelease();
+      } else if (awaitsNewBlock()) {
+        lookForLostState();
       } else if (!hasMatched) {
         lookForSecondChain();
       }
@@ -84,7 +86,32 @@ public final class GuardRounds {
         guard.onBlocksMissing();
       }
     }
-    return guard.isHeld() || !hasMatched;
+    return guard.isHeld() || !hasMatched || awaitsNewBlock();
+  }
+
+  private boolean awaitsNewBlock() {
+    try {
+      return !highest.isEmpty() && node.comparison().height() <= guard.restoredHeight().orElse(-1);
+    } catch (IOException e) {
+      return true; // The node restarts.
+    }
+  }
+
+  /** The other members may take long to end their holds, and anyone can post a state meanwhile. */
+  private void lookForLostState() throws IOException {
+    for (Rpc provider : l1.providers()) {
+      try {
+        for (EthereumAddress address : List.copyOf(highest.keySet())) {
+          note(open(provider, address), "latest");
+        }
+        requireHighest();
+      } catch (IOException e) {
+        if (showsMissingBlocks(e) && awaitsNewBlock()) {
+          guard.holdAgain(explain(e));
+          return;
+        }
+      }
+    }
   }
 
   /** One current provider must show that nothing is missing, and none the opposite. */

@@ -109,6 +109,24 @@ class ChainGuardTest implements SettledHeights.Source {
   }
 
   @Test
+  void aLostStateThatIsPostedBeforeTheFirstNewBlockRenewsTheHold() {
+    GuardRounds rounds = start(true, true);
+    assertReleased(rounds);
+    second.latest = at(7);
+    assertHeld(rounds, "height 7");
+    assertEquals(1, restarts);
+
+    rounds = start(false, true);
+    assertHeld(rounds, "height 7");
+    decided = 7;
+    assertReleased(rounds);
+    decided = 8;
+    second.latest = at(9);
+    assertFalse(rounds.run());
+    assertEquals(1, restarts);
+  }
+
+  @Test
   void oneProviderMustBeCurrentAndOfThisNetwork() {
     GuardRounds rounds = start(true, true);
     first.lags = true;
@@ -230,7 +248,9 @@ class ChainGuardTest implements SettledHeights.Source {
   }
 
   private void assertReleased(GuardRounds rounds) {
-    assertFalse(rounds.run(), guard.reason()::toString);
+    boolean goesOn = rounds.run();
+    assertEquals(Optional.empty(), guard.reason());
+    assertEquals(guard.restoredHeight().isPresent(), goesOn, "it reads on only after a hold");
   }
 
   private GuardRounds start(boolean isForced, boolean hasL1) {
