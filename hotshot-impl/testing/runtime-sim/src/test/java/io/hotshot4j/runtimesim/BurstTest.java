@@ -73,6 +73,12 @@ class BurstTest {
     run(BurstPlan.of(9138));
   }
 
+  /** In this seed, the forwards alone would fit on the origin's link, but not with their copies. */
+  @Test
+  void copiesCountTowardsTheBacklog() {
+    run(BurstPlan.of(10_070));
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {2, 8, 10, 12, 16, 18, 31, 40})
   void fixedSeeds(long seed) {

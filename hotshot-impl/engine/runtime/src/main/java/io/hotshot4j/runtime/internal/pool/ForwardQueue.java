@@ -69,7 +69,7 @@ final class ForwardQueue {
 
   private long sharedBytes;
 
-  /** The forwarded bytes that a slow link would still have to send. */
+  /** The bytes of forwards and copies that a slow link would still have to send. */
   private final TransitBytes sent = new TransitBytes(1);
 
   /** The last large transaction that was sent to the same member again, while it is pending. */
@@ -214,7 +214,9 @@ final class ForwardQueue {
     if (!hasRoom(member, 0)) {
       return false;
     }
-    lagging.onSent(member, bytes, nanoTime.getAsLong());
+    long now = nanoTime.getAsLong();
+    lagging.onSent(member, bytes, now);
+    sent.add(bytes, now);
     return true;
   }
 
