@@ -41,6 +41,8 @@ open module io.hotshot4j.program {
       io.hotshot4j.server;
   exports io.hotshot4j.program.internal.options to
       io.hotshot4j.server;
+  exports io.hotshot4j.program.internal.recovery to
+      io.hotshot4j.server;
   exports io.hotshot4j.server.internal.log to
       io.hotshot4j.server;
 

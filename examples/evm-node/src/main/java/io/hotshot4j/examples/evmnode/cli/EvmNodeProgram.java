@@ -42,7 +42,7 @@ import picocli.CommandLine.Mixin;
       "  evm-node deposit AMOUNT     move ether from L1 to the chain",
       "  evm-node withdraw AMOUNT    move it back",
       "  evm-node members propose | show | approve | submit | status",
-      "  evm-node inspect | check | backup | restore | export | import"
+      "  evm-node inspect | check | backup | restore | recover | export | import"
     })
 public final class EvmNodeProgram extends NodeProgram {
   static final String NAME = "evm-node";

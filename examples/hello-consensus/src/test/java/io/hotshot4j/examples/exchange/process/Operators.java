@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,23 +87,58 @@ final class Operators implements AutoCloseable {
   }
 
   void start(int node, int version, String... options) {
-    List<String> command =
-        Program.java(
-            "-Dversion=" + version,
-            "-cp",
-            PackagedJar.CLASS_PATH,
-            AuditedExchange.class.getName(),
-            "run",
-            "--home=" + home(node),
-            "--l1-poll-interval=500ms",
-            "--port=" + (firstPort + node),
-            "--operator-port=" + (firstPort + NODES + node),
-            "--peer-port=" + meshPort(node),
-            "--peers=127.0.0.1:" + meshPort(0) + ",127.0.0.1:" + meshPort(1));
+    List<String> command = program(version);
+    command.addAll(List.of("run", "--home=" + home(node)));
+    command.addAll(usualOptions(node));
     command.addAll(List.of(options));
+    launch(node, command);
+  }
+
+  /** Stops a node, and gives a shell the commands that {@code recover} has printed for it. */
+  void follow(int node, String advice, Path backup) {
+    process(node).kill();
+    String script =
+        advice
+            .lines()
+            .filter(it -> it.startsWith("    "))
+            .collect(Collectors.joining("\n"))
+            .replace(" exchange run ", " exec \"$@\" run ")
+            .replace(" exchange ", " \"$@\" ");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "BACKUP=" + backup,
+                "OPTIONS=" + String.join(" ", usualOptions(node)),
+                "sh",
+                "-ec",
+                script,
+                "sh"));
+    command.addAll(program(1));
+    launch(node, command);
+  }
+
+  private static List<String> program(int version) {
+    return Program.java(
+        "-Dversion=" + version, "-cp", PackagedJar.CLASS_PATH, AuditedExchange.class.getName());
+  }
+
+  private List<String> usualOptions(int node) {
+    List<String> options =
+        new ArrayList<>(
+            List.of(
+                "--l1-poll-interval=500ms",
+                "--port=" + (firstPort + node),
+                "--operator-port=" + (firstPort + NODES + node),
+                "--peer-port=" + meshPort(node),
+                "--peers=127.0.0.1:" + meshPort(0) + ",127.0.0.1:" + meshPort(1)));
     if (node == 0) {
-      command.addAll(List.of("--payer-file=" + file("payer"), "--l1-post-interval=2s"));
+      options.addAll(List.of("--payer-file=" + file("payer"), "--l1-post-interval=2s"));
     }
+    return options;
+  }
+
+  private void launch(int node, List<String> command) {
     Program program = new Program("node " + node, file(node + ".log"), command);
     nodes.put(node, program);
     program.start(environment);

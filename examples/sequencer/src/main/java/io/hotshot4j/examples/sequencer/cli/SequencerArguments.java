@@ -8,6 +8,7 @@ import io.hotshot4j.program.internal.cli.Storage;
 import io.hotshot4j.program.internal.options.ApiArguments;
 import io.hotshot4j.program.internal.options.EpochArguments;
 import io.hotshot4j.program.internal.options.NodeConverters;
+import io.hotshot4j.program.internal.options.Retain;
 import io.hotshot4j.program.internal.options.StartArguments;
 import io.hotshot4j.query.Retention;
 import java.nio.file.Path;
@@ -163,10 +164,7 @@ final class SequencerArguments {
       defaultValue = "all",
       paramLabel = "BLOCKS|TIME",
       converter = ToRetention.class,
-      description =
-          "Blocks to retain, with their transactions: 'all', a number of recent blocks such as"
-              + " 1000000 (at least 1000), or a duration such as 30d or 90min (at least 1h). Older blocks"
-              + " are pruned from this node. [default: all]")
+      description = Retain.HELP + " [default: all]")
   Retention retention = Retention.ALL;
 
   @Option(

@@ -45,6 +45,7 @@ import picocli.CommandLine.ParameterException;
       "  sequencer check DIR          verify its chain",
       "  sequencer backup DIR FILE    back it up, even while the sequencer runs",
       "  sequencer restore FILE DIR   create it from a backup",
+      "  sequencer recover DIR URL... print the next step of its recovery",
       "  sequencer export DIR FILE    export its chain for another node",
       "  sequencer import FILE DIR    create it from an exported chain",
       "  sequencer resubmit DIR       submit its pending transactions to another node",

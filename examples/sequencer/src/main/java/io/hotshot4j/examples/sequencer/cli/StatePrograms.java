@@ -4,9 +4,13 @@ import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.commands.BackupProgram;
+import io.hotshot4j.program.internal.commands.ExportProgram;
+import io.hotshot4j.program.internal.commands.ImportProgram;
+import io.hotshot4j.program.internal.commands.MemberKey;
 import io.hotshot4j.program.internal.commands.MembersProgram;
 import io.hotshot4j.program.internal.commands.RestoreProgram;
 import io.hotshot4j.program.internal.commands.StateProgram;
+import io.hotshot4j.program.internal.recovery.RecoverProgram;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -57,11 +61,15 @@ final class StatePrograms {
           case "check" -> Optional.of(new SequencerCheck());
           case "backup" -> Optional.of(new BackupProgram(SequencerChain::tools));
           case "restore" -> Optional.of(new RestoreProgram(SequencerChain::tools));
+          case "recover" ->
+              Optional.of(
+                  new RecoverProgram(SequencerChain::tools, "--existing-network --storage"));
           case "resubmit" -> Optional.of(new ResubmitProgram());
-          case "export" -> Optional.of(new ExportProgram(out));
-          case "import" -> Optional.of(new ImportProgram(in));
+          case "export" -> Optional.of(new ExportProgram(SequencerChain::tools, out));
+          case "import" -> Optional.of(new ImportProgram(SequencerChain::tools, in));
           default -> Optional.empty();
         };
-    return program.map(found -> Programs.commandLine(found, names, Map.of(), environment));
+    Map<String, String> variables = name.equals("recover") ? MemberKey.variables(names) : Map.of();
+    return program.map(found -> Programs.commandLine(found, names, variables, environment));
   }
 }

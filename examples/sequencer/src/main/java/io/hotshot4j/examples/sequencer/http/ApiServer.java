@@ -8,6 +8,7 @@ import io.hotshot4j.program.internal.http.ReaderTimeout;
 import io.hotshot4j.program.internal.http.Throttle;
 import io.hotshot4j.program.internal.http.WebServer;
 import io.hotshot4j.program.internal.members.MemberRoutes;
+import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.query.ChainReader;
 import io.javalin.config.JavalinConfig;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -96,6 +97,10 @@ public final class ApiServer implements AutoCloseable {
           new Dispersals(decided, node, large).register(config.routes, BASE);
           new StateSignatures(decided, verdicts, node).register(config.routes, BASE);
           new MemberRoutes(node, large).register(config.routes, BASE);
+          Reporter.serve(
+              config.routes,
+              large,
+              height -> node.recoveryReport(height).orElseThrow(node::notStarted));
           new ClientInfoRoutes(chain, node).register(config.routes, BASE);
           new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);
           new EpochRoutes(decided, node, large).register(config.routes, BASE);

@@ -20,6 +20,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.program.internal.l1.L1Report;
 import io.hotshot4j.program.internal.members.MemberGateway;
+import io.hotshot4j.program.internal.recovery.NodeReport;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.SettlementTree;
@@ -117,6 +118,11 @@ public interface NodeGateway extends MemberGateway {
 
   /** Returns the decided L1 position, with or without a follower; empty before the first batch. */
   default Optional<L1Position> l1Position() {
+    return Optional.empty();
+  }
+
+  /** Returns the report for the command {@code recover}, if the engine runs. */
+  default Optional<NodeReport> recoveryReport(long askedHeight) {
     return Optional.empty();
   }
 

@@ -11,6 +11,7 @@ import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.support.internal.chain.BlockAge;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
@@ -37,9 +38,6 @@ import org.slf4j.LoggerFactory;
 final class Retainer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Retainer.class);
   private static final Duration FAR_AHEAD = Duration.ofHours(1);
-
-  /** With a retention by age, a member fetches this many blocks whatever their timestamps. */
-  private static final long MIN_HISTORY = 100_000;
 
   private final SequencerSettings settings;
   private final Optional<Path> directory;
@@ -94,10 +92,9 @@ final class Retainer implements AutoCloseable {
                 latest.header().timestampMillis() - block.header().timestampMillis()));
   }
 
-  /** A halt adds to the timestamps but not to the age, so an age is covered generously. */
   static boolean fetches(Retention retention, long blocksAbove, Duration timeAbove) {
     return retention.isByAge()
-        ? blocksAbove <= MIN_HISTORY || timeAbove.dividedBy(2).compareTo(retention.age()) <= 0
+        ? BlockAge.mayCover(retention.age(), blocksAbove, timeAbove)
         : blocksAbove <= retention.blocks();
   }
 

@@ -7,6 +7,7 @@ import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.settlement.Ethereum;
@@ -49,6 +50,7 @@ public final class Sequencer implements AutoCloseable {
               PoolLimits.defaults(),
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()::deriveSecret));
+      gateway.reportsWith(new Reporter(identity.key().publicKey(), settings.epochs()));
       gateway.readsL1With(settings.l1().map(Ethereum.Builder::build), execution);
       Optional<LogPayloads> payloads =
           state

@@ -27,6 +27,8 @@ import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.program.internal.members.MembersStatus;
 import io.hotshot4j.program.internal.metrics.Meters;
+import io.hotshot4j.program.internal.recovery.NodeReport;
+import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.Settlement;
@@ -57,6 +59,7 @@ public final class SequencerGateway implements NodeGateway {
   private volatile Optional<Execution> execution = Optional.empty();
   private volatile Optional<Links> links = Optional.empty();
   private volatile Optional<Members> members = Optional.empty();
+  private volatile Optional<Reporter> reporter = Optional.empty();
   private volatile Optional<Place> place = Optional.empty();
 
   /** The network that a node belongs to, and its part in it. */
@@ -106,6 +109,19 @@ public final class SequencerGateway implements NodeGateway {
   @Override
   public Optional<L1Position> l1Position() {
     return execution.flatMap(Execution::l1Position).or(() -> members.flatMap(Members::l1Position));
+  }
+
+  void reportsWith(Reporter source) {
+    reporter = Optional.of(source);
+  }
+
+  @Override
+  public Optional<NodeReport> recoveryReport(long askedHeight) {
+    Readiness now = readiness();
+    return state
+        .running()
+        .flatMap(
+            node -> reporter.map(it -> it.report(node, now.ready(), now.detail(), askedHeight)));
   }
 
   Meters registry() {

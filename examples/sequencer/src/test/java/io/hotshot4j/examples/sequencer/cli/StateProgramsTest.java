@@ -202,7 +202,9 @@ class StateProgramsTest {
     assertTrue(text.contains("2, from block 3") && text.contains("checkpoint  2:" + end), text);
     good("backup", changed, temporary.resolve("backup"));
     text = good("restore", temporary.resolve("backup"), temporary.resolve("restored"));
-    assertTrue(text.contains("epoch 2, which has 2 members") && text.contains("--force"), text);
+    assertTrue(
+        text.contains("epoch 2, which has 2 members") && text.contains("'sequencer recover "),
+        text);
 
     Path file = temporary.resolve("chain");
     Path other = temporary.resolve("other");

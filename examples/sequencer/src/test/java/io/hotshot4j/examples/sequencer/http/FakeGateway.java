@@ -26,6 +26,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.program.internal.members.MembersStatus;
+import io.hotshot4j.program.internal.recovery.NodeReport;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.EthereumStatus;
 import io.hotshot4j.settlement.StakeStatus;
@@ -101,6 +102,25 @@ final class FakeGateway implements NodeGateway {
     running = true;
     refilling = false;
     member = OptionalInt.of(0);
+  }
+
+  @Override
+  public Optional<NodeReport> recoveryReport(long askedHeight) {
+    String key = "12".repeat(32);
+    String block = "1:0x" + key;
+    return Optional.of(
+        new NodeReport(
+            "0x" + key,
+            key,
+            1,
+            List.of(new NodeReport.Seat(key, 1)),
+            null,
+            block,
+            block,
+            NodeReport.Safety.LOST,
+            NodeReport.State.HELD,
+            new NodeReport.Plan(true, block, List.of(key)),
+            "held"));
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -176,6 +177,13 @@ class ProductionRecipesTest {
                     .map(answer -> answer.body().toString())
                     .filter(body -> body.contains("--recover-from")));
     String block = advice.replaceFirst("(?s).*--recover-from (\\d+:0x\\w{64}).*", "$1");
+    String urls =
+        members.stream()
+            .map(it -> "http://127.0.0.1:" + it.port(API))
+            .collect(Collectors.joining(" "));
+    String next =
+        lost.get(1).set("NODES", urls).run(Recipe.of("recovery.md", "sequencer recover")).output();
+    assertTrue(next.contains("$OPTIONS --recover-from " + block), next);
     members.forEach(Operator::stop);
     Recipe recover = Recipe.of("recovery.md", "--recover-from");
     List<Program> nodes =

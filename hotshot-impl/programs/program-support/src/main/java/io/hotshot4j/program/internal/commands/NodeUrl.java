@@ -26,7 +26,7 @@ public final class NodeUrl {
   }
 
   /** Parses an address to which a route can be appended. */
-  static final class Http implements ITypeConverter<URI> {
+  public static final class Http implements ITypeConverter<URI> {
     @Override
     public URI convert(String value) {
       String refusal = "'" + value + "' is not a URL such as http://localhost:50000";

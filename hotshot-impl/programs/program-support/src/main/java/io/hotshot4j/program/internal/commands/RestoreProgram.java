@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -21,8 +20,8 @@ import picocli.CommandLine.Parameters;
     description =
         "Verifies all checksums of a backup and creates a state directory from it. A member started"
             + " on that directory rejoins, as with --rejoin: it signs nothing until a quorum of"
-            + " other members has reported its progress. In a network of one to three members, start"
-            + " it once with --force-rejoin.")
+            + " other members has reported its progress. Afterwards,"
+            + " '${bundle:program} recover' says how to start it.")
 public final class RestoreProgram extends ChainProgram {
   @Parameters(
       index = "0",
@@ -57,31 +56,19 @@ public final class RestoreProgram extends ChainProgram {
     sayEpoch(restored[0]);
     String whose = restored[0].member().map(PublicKey::toString).orElse("this node");
     if (hadKey) {
-      say("kept key.pem, which must be the key of " + whose);
+      say("kept key.pem; the backup is from " + whose);
     } else if (!restored[0].hasKey()) {
-      say("copy the key of " + whose + " to key.pem in that directory, or specify it with --key");
+      say(
+          "copy the key of "
+              + whose
+              + ", or of the node that takes over its blocks, to key.pem in that directory, or specify it with --key");
     }
     say(
-        "make sure that no other process uses that key, then start the node "
-            + (restored[0].needsForce()
-                ? "as usual if the members have changed since the backup. Otherwise start it"
-                    + " once with --force-rejoin, because the other members are not a quorum. Blocks"
-                    + " decided after the backup are lost unless another member has them"
-                : "as usual"));
-    Committee committee = restored[0].present().committee();
-    boolean smallNetwork =
-        IntStream.range(0, committee.size()).anyMatch(committee::isInEveryQuorum);
-    if (smallNetwork && !restored[0].needsForce()) {
-      say(
-          "to replace a member without which the others are not a quorum, use that member's key"
-              + " instead and start once with --force-rejoin");
-    }
-    if (smallNetwork) {
-      say("if no member has its state, stop all observers until the chain grows again");
-    }
+        "make sure that no other process uses the key. For the next step, run "
+            + names().command("recover " + to + " URL...")
+            + " with the URLs of all nodes");
   }
 
-  /** The advice that follows holds for these members only. */
   private void sayEpoch(Restored restored) {
     Membership present = restored.present();
     if (present.epoch().equals(Epoch.FIRST)) {

@@ -23,8 +23,8 @@ public abstract class Arguments {
     return parse(option, () -> split(value).stream().map(Arguments::key).toList());
   }
 
-  /** A shortened key, as in some log lines, would deny nobody. */
-  private static PublicKey key(String hex) {
+  /** Parses a whole key. A shortened key, as in some log lines, would deny nobody. */
+  public static PublicKey key(String hex) {
     if (!hex.matches("(0[xX])?\\p{XDigit}{64}")) {
       throw new IllegalArgumentException(
           "each key must be 64 hex digits, as 'members status' prints them");

@@ -11,6 +11,7 @@ import io.hotshot4j.program.internal.http.Json;
 import io.hotshot4j.program.internal.http.Throttle;
 import io.hotshot4j.program.internal.http.WebServer;
 import io.hotshot4j.program.internal.metrics.Meters;
+import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.typed.Codec;
@@ -97,6 +98,18 @@ public final class RollupApi implements AutoCloseable {
         new NetworkRoutes(served.node, served.bridge, served.calls, served.tables);
     routes.get("/v0/info", network::info);
     routes.get("/v0/claims", network::claims);
+    Reporter.serve(
+        routes,
+        new Throttle(2),
+        height ->
+            served
+                .reporter
+                .orElseThrow(() -> ApiError.unavailable("unavailable", "this node has no report"))
+                .report(
+                    served.node.engine(),
+                    served.node.readiness().isReady(),
+                    served.node.readiness().detail(),
+                    height));
     routes.get("/readyz", network::ready);
     routes.get("/healthz", context -> Json.write(context, Map.of("status", "alive")));
     routes.get(
@@ -168,6 +181,7 @@ public final class RollupApi implements AutoCloseable {
     private Optional<NetworkRoutes.Bridge> bridge = Optional.empty();
     private Optional<Codec<?>> calls = Optional.empty();
     private List<Table<?, ?>> tables = List.of();
+    private Optional<Reporter> reporter = Optional.empty();
     private Optional<Path> page = Optional.empty();
     private PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private Duration heartbeat = Duration.ofSeconds(5);
@@ -179,6 +193,12 @@ public final class RollupApi implements AutoCloseable {
     /** Serves the claims of the node's rollup, and names its bridge. */
     public Builder bridge(Rollup<?> rollup, String address) {
       bridge = Optional.of(new NetworkRoutes.Bridge(rollup, address));
+      return this;
+    }
+
+    /** Serves the report that the command {@code recover} reads. */
+    public Builder recovery(Reporter source) {
+      reporter = Optional.of(source);
       return this;
     }
 

@@ -5,12 +5,17 @@ import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.commands.BackupProgram;
 import io.hotshot4j.program.internal.commands.CheckProgram;
+import io.hotshot4j.program.internal.commands.ExportProgram;
+import io.hotshot4j.program.internal.commands.ImportProgram;
 import io.hotshot4j.program.internal.commands.KeyProgram;
 import io.hotshot4j.program.internal.commands.MemberKey;
 import io.hotshot4j.program.internal.commands.MembersProgram;
 import io.hotshot4j.program.internal.commands.RestoreProgram;
 import io.hotshot4j.program.internal.commands.StakesProgram;
+import io.hotshot4j.program.internal.recovery.RecoverProgram;
 import io.hotshot4j.state.ReplicatedState;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +37,16 @@ import picocli.CommandLine.Parameters;
       "  keys       create a member's key, or print its entry",
       "  genesis    write the genesis of a new network",
       "  deploy     create the bridge and its light client on L1",
-      "  run        run a node, or recover one",
+      "  run        run a node",
       "  members    show or change the members",
       "  stakes     manage the stake table on L1",
       "  approve    consent to an upgrade, or to the refund of a stuck deposit",
       "  backup     back up a node's home, even while the node runs",
       "  restore    create a home from a backup",
       "  check      verify the chain in a home",
+      "  recover    print the next step of a node's recovery, and what it loses",
+      "  export     write the chain in a home to a file that anyone can verify",
+      "  import     create a home from an exported chain",
       "  bundle     write the JavaScript client for a web page"
     })
 public final class Commands extends Program {
@@ -81,6 +89,17 @@ public final class Commands extends Program {
           case "backup" -> plain.apply(new BackupProgram(ReplicatedState::chainTools));
           case "restore" -> plain.apply(new RestoreProgram(ReplicatedState::chainTools));
           case "check" -> plain.apply(new CheckProgram(ReplicatedState::chainTools));
+          case "recover" ->
+              Programs.commandLine(
+                  new RecoverProgram(ReplicatedState::chainTools, "run --home"),
+                  names,
+                  MemberKey.variables(names),
+                  environment);
+          case "export" ->
+              plain.apply(
+                  new ExportProgram(
+                      ReplicatedState::chainTools, new FileOutputStream(FileDescriptor.out)));
+          case "import" -> plain.apply(new ImportProgram(ReplicatedState::chainTools, System.in));
           case "bundle" -> plain.apply(new BundleProgram(rollup.page()));
           default -> plain.apply(new Commands()).setUnmatchedOptionsArePositionalParams(true);
         };
@@ -92,6 +111,6 @@ public final class Commands extends Program {
   public Integer call() {
     throw noSuchCommand(
         words,
-        "dev, keys, genesis, deploy, run, members, stakes, approve, backup, restore, check or bundle");
+        "dev, keys, genesis, deploy, run, members, stakes, approve, backup, restore, check, recover, export, import or bundle");
   }
 }

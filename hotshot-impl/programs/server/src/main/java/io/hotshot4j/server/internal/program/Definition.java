@@ -22,7 +22,6 @@ public record Definition(
   private static final Map<Setting, String> SETTINGS =
       Map.of(
           Setting.EXISTING_NETWORK, "the default start mode, without --first-start",
-          Setting.RETENTION, "this program has no option for that",
           Setting.STORAGE, "--home",
           Setting.L1_INBOX, "--bridge",
           Setting.NODE_URLS, "--node");

@@ -15,7 +15,10 @@ import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.Guards;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.program.internal.metrics.Meters;
+import io.hotshot4j.program.internal.options.AgeRetention;
 import io.hotshot4j.program.internal.options.MeshSettings;
+import io.hotshot4j.program.internal.options.Retain;
+import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.server.internal.api.RollupApi;
 import io.hotshot4j.server.internal.api.StartingApi;
@@ -88,7 +91,7 @@ final class RollupNode implements AutoCloseable {
                 new OperatorRoutes(rollup, key, UUID.randomUUID().toString())
                     .serve(given.operatorPort));
       }
-      serve(definition, given, api);
+      serve(definition, given, api, key.publicKey());
     } catch (RuntimeException e) {
       parts.close();
       throw e;
@@ -129,6 +132,14 @@ final class RollupNode implements AutoCloseable {
     String database = "jdbc:sqlite:" + home.path().resolve("machine-state.db").toUri();
     StateBuilder<?> node = ReplicatedState.builder(machine, Backend.jdbc(database));
     Optional.ofNullable(given.genesis).map(GenesisFile::read).ifPresent(node::genesis);
+    Retain retain = given.retain;
+    if (retain != null) {
+      retain
+          .age()
+          .ifPresentOrElse(
+              age -> node.with(new AgeRetention(age)),
+              () -> node.options(it -> it.withRetainedBlocks(retain.blocks())));
+    }
     return node.home(home)
         .crypto(Ed25519.suite(key))
         .transport(local -> MeshTransport.open(mesh.options(local)))
@@ -148,7 +159,8 @@ final class RollupNode implements AutoCloseable {
     return builder.gasPerDay(given.gas.gasPerDay()).maxGasPrice(given.gas.maxGasPrice());
   }
 
-  private void serve(Definition definition, RunArguments given, ApiSettings settings) {
+  private void serve(
+      Definition definition, RunArguments given, ApiSettings settings, PublicKey key) {
     ReplicatedState<?> node = rollup.state();
     Meters meters = parts.open(Meters::new);
     meters.watchDisk(given.home);
@@ -159,6 +171,7 @@ final class RollupNode implements AutoCloseable {
     RollupApi.Builder api =
         RollupApi.of(node)
             .bridge(rollup, String.valueOf(given.bridge))
+            .recovery(new Reporter(key, given.epochs.get(given.start)))
             .tables(definition.tables())
             .metrics(meters.registry());
     if (definition.machine() instanceof TypedMachine<?, ?> typed) {

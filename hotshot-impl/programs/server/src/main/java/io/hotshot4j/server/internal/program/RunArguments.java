@@ -9,6 +9,7 @@ import io.hotshot4j.program.internal.options.ApiArguments;
 import io.hotshot4j.program.internal.options.EpochArguments;
 import io.hotshot4j.program.internal.options.MeshArguments;
 import io.hotshot4j.program.internal.options.NodeConverters;
+import io.hotshot4j.program.internal.options.Retain;
 import io.hotshot4j.program.internal.options.StartArguments;
 import io.hotshot4j.program.internal.options.TimingArguments;
 import java.nio.file.Path;
@@ -42,6 +43,13 @@ final class RunArguments {
       description =
           "Genesis file. A new node needs it, keeps a copy, and rejects any other from then on.")
   @Nullable Path genesis;
+
+  @Option(
+      names = "--retain",
+      paramLabel = "BLOCKS|TIME",
+      converter = Retain.Converter.class,
+      description = Retain.HELP + " [default: the last hour, from 64 MiB to 1 GiB]")
+  @Nullable Retain retain;
 
   @Option(
       names = "--port",

@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.ContextInitializer;
 import ch.qos.logback.core.joran.spi.JoranException;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.http.Http;
@@ -18,6 +21,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.server.RollupProgram;
+import io.hotshot4j.state.StateSummary;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.typed.Counters;
@@ -41,6 +45,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +60,8 @@ import picocli.CommandLine;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CommandsTest {
   private static final String SECRET = "5ec2e7".repeat(10) + "abcd";
-  private static final StateMachine<String> MACHINE = (state, call, block) -> Outcome.done("done");
+  private static final StateMachine<String> MACHINE =
+      (state, call, block) -> Outcome.done("call " + state.add("calls", 1));
   private static final Definition BANK =
       new Definition("bank", MACHINE, List.of(), Optional.empty());
 
@@ -74,7 +80,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 12 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 15 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */
@@ -213,6 +219,9 @@ class CommandsTest {
         "2 | looks like a secret | deploy --payer SECRET",
         "1 | ROLLUP_PAYER | deploy",
         "2 | expected upgrade, rules or refund | approve all 1 --key ~/a/key.pem --url URL",
+        "2 | at least 1000 | run --home ~/a --retain 5",
+        "2 | 64 hex digits | recover ~/a --absent 12",
+        "2 | is not a URL | recover ~/a nowhere",
         "2 | from 0 to 9 | dev --accounts 10",
       })
   void badInputGetsOneLineAndStartsNothing(int status, String message, String command)
@@ -279,6 +288,107 @@ class CommandsTest {
       assertEquals(0, l1.field("undelivered").integer());
       assertTrue(Files.exists(directory.resolve("a?b/machine-state.db")));
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void recoverReadsTheDirectoryAndTheNodeAndChangesNothing() throws IOException {
+    setUp("a");
+    advises("no report from " + url(port), "a");
+    Files.createDirectory(directory.resolve("b"));
+    advises("the key is missing", "b");
+    try (RollupNode node = start("--home ~/a --genesis ~/genesis.json --first-start --retain 2d")) {
+      Eventually.until("readiness", () -> node.rollup().state().readiness().isReady());
+      call(node, 1);
+      advises("this node is ready", "a");
+      advises("running on another directory", "b --key ~/a/key.pem");
+      assertTrue(succeed("recover ~/a").contains("add its URL"));
+      refused(1, "is not a member", "recover ~/a --absent " + "12".repeat(32));
+    }
+    Map<Path, Bytes> before = contents();
+    advises("stopped, and has its state", "a");
+    advises("$OPTIONS --rejoin", "a --copied");
+    assertEquals(before, contents());
+    Path record = directory.resolve("a/consensus/safety");
+    Files.write(record, new byte[(int) Files.size(record)]);
+    advises("$OPTIONS --rejoin", "a");
+    Files.delete(record);
+    advises("$OPTIONS --rejoin", "a");
+    Files.writeString(directory.resolve("a/genesis.json"), "{");
+    advises("a file is damaged", "a");
+  }
+
+  @Test
+  @Tag("slow")
+  void anybodyReplaysTheStateFromAnArchive() throws IOException {
+    replayArchive(false);
+  }
+
+  @Test
+  @Tag("full")
+  @Timeout(900)
+  void anArchiveKeepsWhatTheMembersPrune() throws IOException {
+    replayArchive(true);
+  }
+
+  private void replayArchive(boolean untilPruned) throws IOException {
+    setUp("a");
+    succeed("keys ~/archive/key.pem");
+    int mesh = FreePorts.next();
+    String network = " --genesis ~/genesis.json --peers 127.0.0.1:" + mesh;
+    StateSummary expected;
+    try (RollupNode member =
+            start(
+                "--home ~/a --first-start --retain 1000 --peer-observers 1 --peer-port "
+                    + mesh
+                    + network);
+        RollupNode archive =
+            start("--home ~/archive --retain all --port " + FreePorts.next() + network)) {
+      Eventually.until("readiness", () -> archive.rollup().state().readiness().isReady());
+      // The log prunes segments of 64 MiB.
+      for (int i = 0; i < (untilPruned ? 300 : 3); i++) {
+        call(member, 240_000);
+      }
+      do {
+        call(member, 1);
+        expected = member.rollup().state().summary();
+        awaitHeight(archive, expected.height().value() - 200);
+        assertTrue(expected.height().value() < 5_000, "the member does not prune");
+      } while (untilPruned
+          && member.rollup().state().engine().decided(new BlockHeight(1)).isPresent());
+      awaitHeight(archive, expected.height().value());
+    }
+    succeed("export ~/archive ~/chain --to " + expected.height());
+    assertTrue(succeed("import ~/chain ~/replay --genesis ~/genesis.json").contains("blocks 1 to"));
+    succeed("keys ~/replay/key.pem");
+    try (RollupNode replay = start("--home ~/replay --retain all")) {
+      awaitHeight(replay, expected.height().value());
+      assertEquals(expected.commitment(), replay.rollup().state().summary().commitment());
+    }
+  }
+
+  private static void call(RollupNode node, int bytes) {
+    node.rollup().state().execute(Transaction.of(Bytes.wrap(new byte[bytes]))).join();
+  }
+
+  private static void awaitHeight(RollupNode node, long height) {
+    Eventually.until(
+        "height " + height, () -> node.rollup().state().summary().height().value() >= height);
+  }
+
+  private void advises(String words, String arguments) {
+    String advice = succeed("recover ~/" + arguments + " " + url(port));
+    assertTrue(advice.contains(words), advice);
+  }
+
+  private Map<Path, Bytes> contents() throws IOException {
+    Map<Path, Bytes> contents = new HashMap<>();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        contents.put(file, Bytes.wrap(Files.readAllBytes(file)));
+      }
+    }
+    return contents;
   }
 
   @Test

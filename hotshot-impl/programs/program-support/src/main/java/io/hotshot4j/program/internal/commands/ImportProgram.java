@@ -1,11 +1,9 @@
-package io.hotshot4j.examples.sequencer.cli;
+package io.hotshot4j.program.internal.commands;
 
-import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.program.internal.commands.ChainProgram;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.program.internal.options.NodeConverters;
 import io.hotshot4j.support.internal.text.Problems;
@@ -14,6 +12,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Parameters;
         "Verifies every block of an exported chain and creates a state directory from it, or"
             + " extends an earlier import. A node started on that directory fetches only the"
             + " remaining blocks from the network.")
-final class ImportProgram extends ChainProgram {
+public final class ImportProgram extends ChainProgram {
   private final InputStream standardInput;
 
   @Parameters(
@@ -35,7 +34,7 @@ final class ImportProgram extends ChainProgram {
       description = "File written by '${bundle:program} export', or - for standard input.")
   private @Nullable Path file;
 
-  @Parameters(index = "1", paramLabel = "DIR", description = "State directory of a new sequencer.")
+  @Parameters(index = "1", paramLabel = "DIR", description = "State directory of a new node.")
   private @Nullable Path directory;
 
   @Option(
@@ -55,8 +54,8 @@ final class ImportProgram extends ChainProgram {
               + " protects against a chain that former members have forged.")
   private @Nullable Checkpoint checkpoint;
 
-  ImportProgram(InputStream standardInput) {
-    super(SequencerChain::tools);
+  public ImportProgram(Function<Path, ChainTools> tools, InputStream standardInput) {
+    super(tools);
     this.standardInput = standardInput;
   }
 

@@ -1,16 +1,16 @@
-package io.hotshot4j.examples.sequencer.cli;
+package io.hotshot4j.program.internal.commands;
 
-import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
-import io.hotshot4j.program.internal.commands.ChainProgram;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,10 +22,10 @@ import picocli.CommandLine.Parameters;
     description =
         "Writes the decided blocks of a state directory, with their certificates, to a file that"
             + " any new node of the network can import. The node may be running.")
-final class ExportProgram extends ChainProgram {
+public final class ExportProgram extends ChainProgram {
   private final OutputStream standardOutput;
 
-  @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a sequencer.")
+  @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a node.")
   private @Nullable Path directory;
 
   @Parameters(
@@ -48,8 +48,8 @@ final class ExportProgram extends ChainProgram {
       description = "Last block to export. [default: the latest block]")
   private @Nullable Long to;
 
-  ExportProgram(OutputStream standardOutput) {
-    super(SequencerChain::tools);
+  public ExportProgram(Function<Path, ChainTools> tools, OutputStream standardOutput) {
+    super(tools);
     this.standardOutput = standardOutput;
   }
 

@@ -1,0 +1,91 @@
+package io.hotshot4j.program.internal.options;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.support.internal.chain.BlockAge;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a node from pruning the blocks within an age. Its own thread reads their timestamps. */
+public final class AgeRetention implements NodeExtension {
+  private static final Logger LOG = LoggerFactory.getLogger(AgeRetention.class);
+
+  /** A search reads a few thousand blocks, so it is repeated only this often within the age. */
+  private static final int SEARCHES = 30;
+
+  private final Duration age;
+  private volatile long keptFrom;
+
+  public AgeRetention(Duration age) {
+    this.age = age;
+  }
+
+  @Override
+  public void prepare(Node.Builder node) {
+    node.engine(it -> it.retainedHistory(this::mayCover));
+  }
+
+  private boolean mayCover(Block block, Block latest) {
+    return BlockAge.mayCover(
+        age,
+        latest.height().value() - block.height().value(),
+        Duration.ofMillis(latest.header().timestampMillis() - block.header().timestampMillis()));
+  }
+
+  @Override
+  public ConsensusStorage wrapStorage(NodeRun run, ConsensusStorage storage) {
+    return limit(storage);
+  }
+
+  ConsensusStorage limit(ConsensusStorage storage) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public void prune(View view, BlockHeight height) {
+        super.prune(view, new BlockHeight(Math.min(height.value(), keptFrom)));
+      }
+    };
+  }
+
+  @Override
+  public void attach(NodeRun run, HotShotNode engine) {
+    ScheduledExecutorService thread =
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("retain"));
+    run.<AutoCloseable>own(thread::shutdown);
+    Runnable search =
+        () -> {
+          try {
+            update(
+                engine.status().appliedHeight().value(),
+                height ->
+                    engine
+                        .decided(new BlockHeight(height))
+                        .map(it -> it.block().header().timestampMillis()));
+          } catch (RuntimeException e) {
+            if (!thread.isShutdown()) {
+              LOG.warn("cannot apply the retention; trying again: {}", Problems.describe(e));
+            }
+          }
+        };
+    thread.scheduleWithFixedDelay(search, 0, age.toSeconds() / SEARCHES, TimeUnit.SECONDS);
+  }
+
+  /** Blocks below the log use up no age, so those that the node still fetches are kept. */
+  void update(long height, LongFunction<Optional<Long>> timestamps) {
+    keptFrom = BlockAge.cutoff(age, 0, height, it -> timestamps.apply(it).orElse(0L));
+  }
+}

@@ -1,0 +1,268 @@
+package io.hotshot4j.program.internal.recovery;
+
+import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.program.internal.recovery.NodeReport.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Puts a diagnosis into words.
+ *
+ * @param failures the URLs that gave no report, each with the reason
+ */
+record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
+  private static final String NOTHING = "nothing.";
+  private static final String NO_BLOCK =
+      "no decided block. Clients resubmit their pending transactions.";
+  private static final String AGAIN = "Then run this command again, with this node's URL too.";
+
+  private record Parts(String situation, String next, String loss) {}
+
+  String text() {
+    Parts parts = parts(facts.advice());
+    List<String> lines = new ArrayList<>();
+    facts.nodes().forEach(it -> lines.add(describe(it)));
+    for (String key : facts.silent()) {
+      lines.add(
+          "member "
+              + key
+              + (facts.absent().contains(key)
+                  ? ": no answer; taken for lost because of --absent"
+                  : ": no answer; its state is unknown"));
+    }
+    failures.forEach(it -> lines.add("no report from " + it));
+    lines.add("\nSituation: " + parts.situation());
+    lines.add("Loses: " + parts.loss());
+    lines.add("Next: " + parts.next().stripTrailing());
+    if (parts.next().contains("$OPTIONS")) {
+      lines.add(
+          "\n$OPTIONS stands for the node's other usual options, such as --config FILE, without any for a first start, a rejoin or a recovery.");
+    }
+    return String.join("\n", lines).strip();
+  }
+
+  private String describe(NodeReport node) {
+    boolean isMember = facts.isMember(node.key());
+    return "%s %s%s: height %s%s; %s"
+        .formatted(
+            isMember ? "member" : "observer",
+            node.key(),
+            facts.isOwn(node) ? " (this node)" : "",
+            node.height(),
+            isMember ? ", safety record " + node.safety().name().toLowerCase(Locale.ROOT) : "",
+            // The node's own hints at a recovery are guesses, which could contradict the advice.
+            node.detail().replaceAll("; if [^;]*--(recover-from|force-rejoin)[^;]*", ""));
+  }
+
+  private Parts parts(Advice advice) {
+    String nodes = String.join(", ", advice.nodes());
+    String problem = facts.directory().problem();
+    return switch (advice.situation()) {
+      case UNFINISHED_RESTORE ->
+          new Parts(
+              "a restore or import has not finished: " + problem,
+              "unless it is still running, repeat the import, or " + restore(),
+              NOTHING);
+      case DAMAGED_RECORD ->
+          rejoin("the safety record is unusable: " + problem.replaceFirst(";.*", ""));
+      case COPIED -> rejoin("the directory is a copy, so its safety record may be outdated.");
+      case DAMAGED_FILES ->
+          new Parts(
+              "a file is damaged: " + problem,
+              "apply that remedy, if there is one. The node repairs what it can rebuild or fetch, so "
+                  + start("")
+                  + "Only if it refuses to start, move its state aside:"
+                  + steps.clear()
+                  + AGAIN,
+              "nothing by a start. Without its state, the node counts as a lost disk.");
+      case NO_KEY ->
+          new Parts(
+              "the key is missing.",
+              "check that the disk is mounted. Copy the key from its backup to "
+                  + steps.key()
+                  + ", or name it with --key, and run this command again."
+                  + " If it is lost or stolen, a quorum of the others replaces the member: see '"
+                  + steps.program()
+                  + " members propose --help'. Without the keys of a quorum, the network ends.",
+              NOTHING);
+      case NO_OWN_ANSWER ->
+          new Parts(
+              "this node is running, but none of the URLs gave its report.",
+              "add its URL. If it is still starting, wait.",
+              NOTHING);
+      case RUNS_ELSEWHERE ->
+          new Parts(
+              "a node with this key is running on another directory.",
+              "do not start this one: two nodes with one key act as a Byzantine member."
+                  + " To move the node here, stop it, disable its service, copy its whole directory, and run this command again.",
+              NOTHING);
+      case OTHER_CHAIN ->
+          new Parts(
+              "the members continue a chain that lacks this node's last block.",
+              stop()
+                  + "reset any state that it keeps elsewhere, move its blocks aside, and start it:"
+                  + steps.clear().stripTrailing()
+                  + steps.start(checkpoint()),
+              "the blocks that only this node has. Resubmit their transactions, and never restore a backup that has them.");
+      case CHAINS_DIFFER ->
+          new Parts(
+              "these nodes have different blocks at the same height: " + nodes,
+              "find those whose backup has blocks that an earlier recovery gave up. If this node is one, "
+                  + stop()
+                  + "move its state aside:"
+                  + steps.clear()
+                  + AGAIN,
+              "the blocks of the abandoned chain.");
+      case STOPPED ->
+          new Parts(
+              "this node is stopped, and has its state.",
+              "if the directory comes from a disk snapshot or an older copy, run this command with --copied instead. Otherwise "
+                  + start("")
+                  + AGAIN,
+              NOTHING);
+      case LOST_DISK ->
+          new Parts(
+              "this node has lost its state, and gets it from the members.",
+              "make sure that no other process uses its key, and "
+                  + start(checkpoint())
+                  + "If the others prune, do not retain all blocks. Wait until it is ready before you replace another disk. "
+                  + AGAIN,
+              NO_BLOCK);
+      case READY -> new Parts("this node is ready.", "nothing.", NOTHING);
+      case RECOVERED ->
+          new Parts(
+              "this node is ready, and the recovery is over.",
+              "once all members are ready, remove the recovery's options from its configuration, and start the observers.",
+              NOTHING);
+      case NOT_READY ->
+          new Parts(
+              "this node is not ready, but needs no recovery.",
+              "wait, or remove the cause that its line above names. If the members are not ready, run this command on one of them.",
+              NOTHING);
+      case UNREACHABLE -> unreachable(advice.nodes());
+      case TOO_FEW_KEYS ->
+          new Parts(
+              "the members that can take part are not a quorum.",
+              "start an absent member, which needs only its key: "
+                  + nodes
+                  + ". If those keys are lost, archive the chain and create a new network:"
+                  + steps.export(),
+              "nothing with a quorum of keys. A new network gives up ALL FUNDS IN A BRIDGE.");
+      case NO_BLOCKS ->
+          new Parts(
+              "no node has a block.",
+              "if this network has never run, start each member once with --first-start. Otherwise "
+                  + restore(),
+              NOTHING);
+      case LATER_BLOCKS ->
+          new Parts(
+              "observers have later blocks than any member: " + nodes,
+              "take a backup of the highest one with '"
+                  + steps.program()
+                  + " backup DIR FILE'. On one member, "
+                  + restore(),
+              NOTHING);
+      case JOINT_RECOVERY ->
+          new Parts(
+              "the members with safety records are not a quorum, but have a third of the stake.",
+              "never restore, clear or rejoin those members. " + join(advice),
+              NO_BLOCK);
+      case FROM_BACKUPS ->
+          new Parts(
+              "the members with safety records have less than a third of the stake.",
+              "if any backup or stopped node has a later block, restore that first. Keep every other node with later blocks stopped, and check the clocks. "
+                  + join(advice),
+              loss(advice));
+      case RECOVERING ->
+          new Parts("this node takes part in the recovery.", waitFor(advice), loss(advice));
+      case HELD ->
+          new Parts(
+              "the recovery is held until L1's latest state is known to be in the chain, so that no bridge pays twice. The lines above give the reason of "
+                  + nodes,
+              "if L1 has a height or an epoch that no node has reached, or another chain, the backups are too old. For any other reason, remove it or wait. With a newer backup, on one member, "
+                  + restore(),
+              "nothing while it is held. If no copy has the settled blocks, the chain stays halted.");
+    };
+  }
+
+  private Parts unreachable(List<String> unknown) {
+    String others =
+        "Have all other members started as usual, on an empty directory if need be, and give this command their URLs.";
+    if (facts.runs()) {
+      return new Parts(
+          "members have not answered, and may still have their state: "
+              + String.join(", ", unknown),
+          "keep this node running. "
+              + others
+              + " Only if one cannot take part, name it with --absent KEY.",
+          NOTHING);
+    }
+    return new Parts(
+        "this node has no safety record, and no quorum with records has answered.",
+        "make sure that its disk is mounted and no other process uses its key. Then "
+            + (facts.directory().height() == 0
+                ? restore() + " Without a backup, skip the first line."
+                : start(checkpoint()) + AGAIN)
+            + "\n"
+            + others,
+        NOTHING);
+  }
+
+  private Parts rejoin(String situation) {
+    return new Parts(
+        situation,
+        "make sure that no other process uses its key, and "
+            + start(("--rejoin " + checkpoint()).strip())
+            + "Use --rejoin for this start only. Then run this command again, without --copied.",
+        "the safety record, but no block.");
+  }
+
+  private String join(Advice advice) {
+    return "Every member needs the same options. Stop this node and start it with them:"
+        + steps.start(advice.plan().orElseThrow())
+        + "Keep them until the members are ready. Run this command again to see the progress.";
+  }
+
+  private static String waitFor(Advice advice) {
+    return advice.nodes().isEmpty()
+        ? "wait. If this lasts, do what the members' lines above say."
+        : "have %s restarted with %s"
+            .formatted(
+                String.join(", ", advice.nodes()), Steps.options(advice.plan().orElseThrow()));
+  }
+
+  private String loss(Advice advice) {
+    Plan plan = advice.plan().orElseThrow();
+    if (!plan.fromBackups()) {
+      return NO_BLOCK;
+    }
+    return "ALL BLOCKS ABOVE HEIGHT "
+        + Checkpoint.parse(plan.block()).height()
+        + ", whose heights are used again. Whoever has kept a signed state of the lost blocks can post it until L1 passes its height,"
+        + " and a bridge then pays its withdrawals. A node without L1 options is not held, so compare that height with the light client's yourself."
+        + (failures.isEmpty() && plan.absent().isEmpty()
+            ? ""
+            : " This takes the nodes that have not answered for lost. If one has its disk, start it instead: it may save these blocks.");
+  }
+
+  private String restore() {
+    return stop()
+        + "set BACKUP to the newest backup of any node that you trust, restore it, and start as usual:"
+        + steps.restore().stripTrailing()
+        + steps.start(checkpoint())
+        + AGAIN;
+  }
+
+  private String start(String options) {
+    return (facts.runs() ? "restart" : "start") + " the node:" + steps.start(options);
+  }
+
+  private String stop() {
+    return facts.runs() ? "stop the node, " : "";
+  }
+
+  private String checkpoint() {
+    return facts.latest().map(NodeReport::checkpoint).map(it -> "--checkpoint " + it).orElse("");
+  }
+}

@@ -1,0 +1,205 @@
+package io.hotshot4j.program.internal.recovery;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.program.internal.recovery.Directory.Condition;
+import io.hotshot4j.program.internal.recovery.NodeReport.Plan;
+import io.hotshot4j.program.internal.recovery.NodeReport.Safety;
+import io.hotshot4j.program.internal.recovery.NodeReport.Seat;
+import io.hotshot4j.program.internal.recovery.NodeReport.State;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the next step, as a pure function of these facts. It never chooses a forced rejoin,
+ * because a joint recovery covers the same cases and loses no more.
+ *
+ * @param answers the reports of the nodes that have answered
+ * @param absent the members that the operator has declared unable to take part
+ * @param isCopy whether the operator has declared the directory to be an older copy
+ */
+record Diagnosis(
+    Directory directory, List<NodeReport> answers, Set<String> absent, boolean isCopy) {
+  Advice advice() {
+    return ofDirectory().map(Advice::of).orElseGet(this::ofNetwork);
+  }
+
+  private Optional<Situation> ofDirectory() {
+    return switch (directory.condition()) {
+      case UNFINISHED -> Optional.of(Situation.UNFINISHED_RESTORE);
+      case DAMAGED_RECORD -> Optional.of(Situation.DAMAGED_RECORD);
+      case DAMAGED -> Optional.of(Situation.DAMAGED_FILES);
+      case RUNNING, STOPPED -> ofProcess();
+    };
+  }
+
+  private Optional<Situation> ofProcess() {
+    if (directory.key().isEmpty()) {
+      return Optional.of(Situation.NO_KEY);
+    }
+    if (runs() != answers.stream().anyMatch(this::isOwn)) {
+      return Optional.of(runs() ? Situation.NO_OWN_ANSWER : Situation.RUNS_ELSEWHERE);
+    }
+    return Optional.of(Situation.COPIED).filter(any -> isCopy && hasRecord());
+  }
+
+  private Advice ofNetwork() {
+    if (nodes().isEmpty()) {
+      return Advice.of(Situation.UNREACHABLE);
+    }
+    Predicate<NodeReport> differs = it -> own().filter(it::contradicts).isPresent();
+    if (stake(differs.and(it -> it.state() == State.READY)) >= third()) {
+      return Advice.about(Situation.OTHER_CHAIN, keys(differs));
+    }
+    boolean hasQuorum =
+        stake(it -> it.safety() == Safety.INTACT && it.state() != State.HELD)
+            >= committee().quorum();
+    if (hasQuorum
+        || !isMember(directory.key().orElseThrow())
+        || own().filter(it -> it.state() == State.READY).isPresent()) {
+      return Advice.of(alone());
+    }
+    List<String> split =
+        keys(
+            it ->
+                nodes().stream().anyMatch(other -> it.contradicts(other) || other.contradicts(it)));
+    if (!split.isEmpty()) {
+      return Advice.about(Situation.CHAINS_DIFFER, split);
+    }
+    if (!runs()) {
+      // A usual start is always safe, and lets the other operators see this node.
+      return Advice.about(hasRecord() ? Situation.STOPPED : Situation.UNREACHABLE, unknown());
+    }
+    return unknown().isEmpty() ? jointly() : Advice.about(Situation.UNREACHABLE, unknown());
+  }
+
+  /** The node needs nothing from the other operators. */
+  private Situation alone() {
+    if (!runs()) {
+      boolean hasState =
+          isMember(directory.key().orElseThrow()) ? hasRecord() : directory.height() > 0;
+      return hasState ? Situation.STOPPED : Situation.LOST_DISK;
+    }
+    NodeReport own = own().orElseThrow();
+    if (own.state() != State.READY) {
+      return Situation.NOT_READY;
+    }
+    return own.plan() == null ? Situation.READY : Situation.RECOVERED;
+  }
+
+  /** Every member has answered or is declared absent, and the intact ones are no quorum. */
+  private Advice jointly() {
+    if (stake(any -> true) < committee().quorum()) {
+      return Advice.about(Situation.TOO_FEW_KEYS, silent());
+    }
+    NodeReport highest =
+        nodes().stream()
+            .filter(it -> isMember(it.key()))
+            .max(Comparator.comparingLong(NodeReport::height))
+            .orElseThrow();
+    boolean fromBackups =
+        stake(it -> it.safety() != Safety.LOST && it.state() != State.HELD) < third();
+    List<String> ahead = keys(it -> it.height() > highest.height());
+    if (fromBackups && !ahead.isEmpty()) {
+      return Advice.about(Situation.LATER_BLOCKS, ahead);
+    }
+    if (fromBackups && highest.height() == 0) {
+      return Advice.of(Situation.NO_BLOCKS);
+    }
+    if (fromBackups && stake(it -> it.safety() != Safety.LOST) >= third()) {
+      // A held member shows no floor, so only the end of its hold tells whether it is a survivor.
+      return Advice.about(Situation.HELD, keys(it -> it.state() == State.HELD));
+    }
+    Plan plan = new Plan(fromBackups, highest.decided(), silent());
+    List<String> toRestart = keys(it -> isMember(it.key()) && !plan.equals(it.plan()));
+    if (toRestart.contains(directory.key().orElseThrow())) {
+      return new Advice(
+          fromBackups ? Situation.FROM_BACKUPS : Situation.JOINT_RECOVERY,
+          toRestart,
+          Optional.of(plan));
+    }
+    // A member that is behind is held only until it has caught up.
+    List<String> held = keys(it -> it.state() == State.HELD && it.height() == highest.height());
+    return held.isEmpty()
+        ? new Advice(Situation.RECOVERING, toRestart, Optional.of(plan))
+        : Advice.about(Situation.HELD, held);
+  }
+
+  boolean runs() {
+    return directory.condition() == Condition.RUNNING;
+  }
+
+  boolean isOwn(NodeReport node) {
+    return directory.key().equals(Optional.of(node.key()));
+  }
+
+  private Optional<NodeReport> own() {
+    return nodes().stream().filter(this::isOwn).findFirst();
+  }
+
+  private boolean hasRecord() {
+    return own().filter(it -> it.safety() != Safety.LOST).isPresent();
+  }
+
+  /** Returns one report for each key. Of two, the one with the better record counts. */
+  List<NodeReport> nodes() {
+    Map<String, NodeReport> byKey = new LinkedHashMap<>();
+    answers.forEach(
+        it ->
+            byKey.merge(
+                it.key(), it, BinaryOperator.minBy(Comparator.comparing(NodeReport::safety))));
+    directory.stored().filter(any -> !runs()).ifPresent(it -> byKey.putIfAbsent(it.key(), it));
+    return List.copyOf(byKey.values());
+  }
+
+  /** Returns a report with the latest epoch. */
+  Optional<NodeReport> latest() {
+    return Stream.concat(directory.stored().stream(), answers.stream())
+        .max(Comparator.comparingLong(NodeReport::epoch));
+  }
+
+  private List<Seat> members() {
+    return latest().map(NodeReport::members).orElse(List.of());
+  }
+
+  boolean isMember(String key) {
+    return members().stream().anyMatch(it -> it.key().equals(key));
+  }
+
+  /** Returns the other members that have not answered. */
+  List<String> silent() {
+    List<String> known = keys(any -> true);
+    return members().stream()
+        .map(Seat::key)
+        .filter(it -> !known.contains(it) && !directory.key().equals(Optional.of(it)))
+        .toList();
+  }
+
+  private List<String> unknown() {
+    return silent().stream().filter(it -> !absent.contains(it)).toList();
+  }
+
+  private List<String> keys(Predicate<NodeReport> condition) {
+    return nodes().stream().filter(condition).map(NodeReport::key).toList();
+  }
+
+  private long stake(Predicate<NodeReport> condition) {
+    List<String> keys = keys(condition);
+    return members().stream().filter(it -> keys.contains(it.key())).mapToLong(Seat::stake).sum();
+  }
+
+  private Committee committee() {
+    return NodeReport.committee(members());
+  }
+
+  /** Returns the least stake that overlaps every quorum. */
+  private long third() {
+    return committee().totalStake() - committee().quorum() + 1;
+  }
+}

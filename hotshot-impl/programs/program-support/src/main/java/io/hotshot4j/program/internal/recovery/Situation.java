@@ -1,0 +1,27 @@
+package io.hotshot4j.program.internal.recovery;
+
+/** The situations that need different steps. {@link AdviceText} explains each one. */
+enum Situation {
+  UNFINISHED_RESTORE,
+  DAMAGED_RECORD,
+  DAMAGED_FILES,
+  NO_KEY,
+  NO_OWN_ANSWER,
+  RUNS_ELSEWHERE,
+  COPIED,
+  OTHER_CHAIN,
+  CHAINS_DIFFER,
+  STOPPED,
+  LOST_DISK,
+  READY,
+  RECOVERED,
+  NOT_READY,
+  UNREACHABLE,
+  TOO_FEW_KEYS,
+  NO_BLOCKS,
+  JOINT_RECOVERY,
+  LATER_BLOCKS,
+  FROM_BACKUPS,
+  RECOVERING,
+  HELD
+}

@@ -1,0 +1,191 @@
+package io.hotshot4j.program.internal.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Lists;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.program.internal.recovery.Directory.Condition;
+import io.hotshot4j.program.internal.recovery.NodeReport.Plan;
+import io.hotshot4j.program.internal.recovery.NodeReport.Safety;
+import io.hotshot4j.program.internal.recovery.NodeReport.Seat;
+import io.hotshot4j.program.internal.recovery.NodeReport.State;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A node is written as its record (Intact, Waiting, Lost), its height, and flags: ready, held, on a
+ * fork, started for a joint recovery or one from backups at height 9, or an observer. A silent
+ * member is "?", or "-" if it is declared absent. The first node has the directory.
+ */
+class DiagnosisTest {
+  private static final List<String> KEYS =
+      IntStream.range(0, 7)
+          .mapToObj(it -> Ed25519.insecureKeyPair(it).publicKey().toString())
+          .toList();
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          UNFINISHED     | L0 I9 I9 I9           | UNFINISHED_RESTORE | bank restore "$BACKUP"
+          DAMAGED_RECORD | L5 I9 I9 I9           | DAMAGED_RECORD     | $OPTIONS --rejoin
+          DAMAGED        | I5 I9 I9 I9           | DAMAGED_FILES      | Only if it refuses
+          STOPPED        | I5 I9 I9 I9           | STOPPED            | --copied
+          STOPPED        | I5 ? ? ?              | STOPPED            | its state is unknown
+          STOPPED        | I9 L0 L0 L0           | STOPPED            | --home '/my node' $OPTIONS
+          STOPPED        | L0 I9 I9 I9           | LOST_DISK          | no decided block
+          STOPPED        | L0 I9 I9 I9 I9 I9 ?   | LOST_DISK          | no decided block
+          STOPPED        | L0 ? ? ?              | UNREACHABLE        | bank restore
+          STOPPED        | L5o I9 I9             | STOPPED            | bank run
+          STOPPED        | I5f I9r I9r I9r       | OTHER_CHAIN        | mktemp
+          STOPPED        | I5 I9rf I9r I9r       | STOPPED            | bank run
+          RUNNING        | L9f L9 L9 L9          | CHAINS_DIFFER      | mktemp
+          RUNNING        | I9r ? ? ?             | READY              | Next: nothing
+          RUNNING        | I12rb I12 I12 I12     | RECOVERED          | remove
+          RUNNING        | L5 I9 I9 I9           | NOT_READY          | wait
+          RUNNING        | L9 I9 I9 ?            | UNREACHABLE        | --absent
+          RUNNING        | L9 L9 L9 ?            | UNREACHABLE        | --absent
+          RUNNING        | L9 I9 I9 -            | JOINT_RECOVERY     | --recover-without
+          RUNNING        | L5 L0 I8 I9           | JOINT_RECOVERY     | --recover-from 9:
+          RUNNING        | L9 W9j W9j W9j        | JOINT_RECOVERY     | --recover-from 9:
+          RUNNING        | L9b L9b I9b I9b       | JOINT_RECOVERY     | --recover-from 9:
+          RUNNING        | L0 I9                 | JOINT_RECOVERY     | --recover-from 9:
+          RUNNING        | L0 L0 I9              | JOINT_RECOVERY     | --recover-from 9:
+          RUNNING        | L0 L0 L0 L0 I9 I9 I9  | JOINT_RECOVERY     | --recover-from 9:
+          RUNNING        | L9j L9 I9j I9j        | RECOVERING         | restarted with --recover-from 9:
+          RUNNING        | L0 L0 L0 L0 L0 I9 I9  | FROM_BACKUPS       | --recover-from-backups 9:
+          RUNNING        | L5 L0 L9 L7           | FROM_BACKUPS       | until L1 passes its height
+          RUNNING        | L5 L0 L0 I9 I9o       | FROM_BACKUPS       | ABOVE HEIGHT 9
+          RUNNING        | L9                    | FROM_BACKUPS       | --recover-from-backups 9:
+          RUNNING        | L9 L9 L9 -            | FROM_BACKUPS       | have not answered for lost
+          RUNNING        | L9 L9bh L9bh L9bh     | FROM_BACKUPS       | --recover-from-backups 9:
+          RUNNING        | L9bh L12 L9bh L9bh    | FROM_BACKUPS       | --recover-from-backups 12:
+          RUNNING        | L9bh L9bh L9bh L9bh   | HELD               | bank restore
+          RUNNING        | L9 L9 I9bh I9bh       | HELD               | wait
+          RUNNING        | L5bh L9b L9b L9b      | RECOVERING         | wait
+          RUNNING        | L5 L5 L5 L5 I9o       | LATER_BLOCKS       | bank backup
+          RUNNING        | L0 L0 L0 L0           | NO_BLOCKS          | bank restore
+          RUNNING        | I9 I9 - -             | TOO_FEW_KEYS       | bank export
+          """)
+  void findsTheSituation(Condition condition, String nodes, Situation expected, String words) {
+    Diagnosis facts = facts(condition, nodes);
+    assertEquals(expected, facts.advice().situation());
+    Path home = Path.of("/my node");
+    String text =
+        new AdviceText(
+                facts, List.of(), new Steps("bank", "run --home", home, home.resolve("key.pem")))
+            .text();
+    assertTrue(text.contains(words), text);
+  }
+
+  @Test
+  void givesUpBlocksOnlyIfAllAreAccountedForAndTooFewSurvive() {
+    List<String> kinds = List.of("I9", "W9", "I9bh", "L9", "?", "-");
+    for (List<String> nodes : Lists.cartesianProduct(kinds.subList(0, 4), kinds, kinds, kinds)) {
+      Advice advice = facts(Condition.RUNNING, String.join(" ", nodes)).advice();
+      if (advice.plan().filter(Plan::fromBackups).isPresent()) {
+        assertFalse(nodes.contains("?"), nodes::toString);
+        assertTrue(nodes.stream().filter(it -> it.matches("[IW].*")).count() < 2, nodes::toString);
+      }
+    }
+  }
+
+  @Test
+  void countsStakeAndEachKeyOnce() {
+    assertEquals(
+        Situation.JOINT_RECOVERY, facts(Condition.RUNNING, "I9 L0 L0 L0", 2).advice().situation());
+    Diagnosis once = facts(Condition.RUNNING, "I9 L0 L0 L0");
+    List<NodeReport> twice =
+        Stream.concat(once.answers().stream(), once.answers().stream()).toList();
+    assertEquals(Situation.FROM_BACKUPS, situation(once.directory(), twice, false));
+  }
+
+  @Test
+  void checksTheKeyAndTheProcessFirst() {
+    Diagnosis running = facts(Condition.RUNNING, "I9 I9 I9 I9");
+    Diagnosis stopped = facts(Condition.STOPPED, "I9 I9 I9 I9");
+    assertEquals(Situation.RUNS_ELSEWHERE, situation(stopped.directory(), running.answers(), true));
+    assertEquals(Situation.NO_OWN_ANSWER, situation(running.directory(), stopped.answers(), false));
+    assertEquals(Situation.COPIED, situation(stopped.directory(), stopped.answers(), true));
+    assertEquals(
+        Situation.NO_KEY, situation(Directory.unusable(Condition.STOPPED, ""), List.of(), false));
+  }
+
+  @Test
+  void aReportHasOnlyBlocksAndKeysInTheValuesOfCommands() {
+    assertThrows(
+        IllegalArgumentException.class, () -> new Plan(true, block(9, false) + " x", List.of()));
+    assertThrows(IllegalArgumentException.class, () -> new Seat(KEYS.get(0) + " x", 1));
+  }
+
+  private static Situation situation(
+      Directory directory, List<NodeReport> answers, boolean isCopy) {
+    return new Diagnosis(directory, answers, Set.of(), isCopy).advice().situation();
+  }
+
+  private static Diagnosis facts(Condition condition, String text) {
+    return facts(condition, text, 1);
+  }
+
+  private static Diagnosis facts(Condition condition, String text, long ownStake) {
+    List<String> nodes = List.of(text.split(" ", -1));
+    List<Seat> members =
+        IntStream.range(0, nodes.size())
+            .filter(it -> !nodes.get(it).contains("o"))
+            .mapToObj(it -> new Seat(KEYS.get(it), it == 0 ? ownStake : 1))
+            .toList();
+    List<NodeReport> reports = new ArrayList<>();
+    Set<String> absent = new HashSet<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      if (nodes.get(i).equals("-")) {
+        absent.add(KEYS.get(i));
+      } else if (!nodes.get(i).equals("?")) {
+        reports.add(report(KEYS.get(i), nodes.get(i), members, height(nodes.get(0))));
+      }
+    }
+    Directory directory =
+        new Directory(condition, Optional.of(KEYS.get(0)), Optional.of(reports.get(0)), "");
+    return new Diagnosis(
+        directory,
+        reports.subList(condition == Condition.RUNNING ? 0 : 1, reports.size()),
+        absent,
+        false);
+  }
+
+  private static NodeReport report(String key, String node, List<Seat> members, long asked) {
+    boolean isFork = node.contains("f");
+    return new NodeReport(
+        "genesis",
+        key,
+        1,
+        members,
+        null,
+        block(height(node), isFork),
+        asked <= height(node) ? block(asked, isFork) : null,
+        node.startsWith("I") ? Safety.INTACT : node.startsWith("W") ? Safety.WAITING : Safety.LOST,
+        node.contains("r") ? State.READY : node.contains("h") ? State.HELD : State.NOT_READY,
+        node.matches(".*[jb].*") ? new Plan(node.contains("b"), block(9, false), List.of()) : null,
+        "");
+  }
+
+  private static long height(String node) {
+    return Long.parseLong(node.replaceAll("\\D", ""));
+  }
+
+  private static String block(long height, boolean isFork) {
+    return "%d:0x%064x".formatted(height, isFork ? height + 100 : height);
+  }
+}
