@@ -73,6 +73,13 @@ class BurstTest {
     run(BurstPlan.of(9138));
   }
 
+  /** For minutes at a time, no other leader has a large payload that would prove the links slow. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 3})
+  void theOnlyDaMemberGetsTheTimeoutThatItNeeds(long seed) {
+    run(new BurstPlan(seed, 7, 1, 0, 2 * Links.MEGABIT, false, 12, 500_000, true));
+  }
+
   /** In this seed, the forwards alone would fit on the origin's link, but not with their copies. */
   @Test
   void copiesCountTowardsTheBacklog() {
