@@ -165,6 +165,28 @@ class ExitFetchTest {
     assertEquals(Map.of(), own.exits.kept(121));
   }
 
+  @Test
+  void aDamagedFrameIsRefusedOrDecodesToItself() throws Exception {
+    Exits.Transfer real = Objects.requireNonNull(Exits.transfersIn(blocks.get(21), EXIT).get(1));
+    Page page = new Page(Place.FIRST, new Place(27, 0), 30, List.of(new Item(real, path(21, 30))));
+    for (ExitFrame frame : List.of(page, new Request(EXIT, Place.FIRST, 27, 30))) {
+      Bytes whole = frame.encoded();
+      for (int at = 1; at < whole.length(); at++) {
+        Bytes cut = whole.slice(0, at);
+        assertThrows(DecodeException.class, () -> ExitFrame.decode(cut));
+        for (int mask : new int[] {1, 0x7f, 0x80}) {
+          byte[] damaged = whole.toByteArray();
+          damaged[at] ^= (byte) mask;
+          try {
+            assertEquals(Bytes.wrap(damaged), ExitFrame.decode(Bytes.wrap(damaged)).encoded());
+          } catch (DecodeException e) {
+            // Any other exception fails the test.
+          }
+        }
+      }
+    }
+  }
+
   private final class Node {
     final Exits exits;
     long oldest = 1;
