@@ -133,13 +133,6 @@ final class ReplicaState {
     return memberIndex.isPresent() && committee.isInEveryQuorum(memberIndex.getAsInt());
   }
 
-  /** Whether no payload is certified without this member, so that it could stop them all. */
-  boolean isInEveryDaQuorum(int member) {
-    return dispersed()
-        && daCommittee.contains(member)
-        && daCommittee.totalStake() - committee.member(member).stake() < daCommittee.quorum();
-  }
-
   /**
    * Whether this member is in every quorum, and its lock is from before it lost its record. After a
    * forced rejoin, it may then still learn of later blocks than its timeout names (L7c).

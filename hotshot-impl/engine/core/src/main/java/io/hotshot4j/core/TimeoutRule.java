@@ -4,10 +4,8 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.Transit;
 import io.hotshot4j.core.rules.LeaderSchedule;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -112,21 +110,13 @@ final class TimeoutRule {
   /**
    * Returns the least timeout for a payload of this length. It follows from the views with large
    * payloads alone, because the quick views between them say nothing about the bandwidth.
-   *
-   * @param isTrusted whether a leader's own views are evidence enough
    */
-  long payloadTimeoutNanos(int bytes, long now, IntPredicate isTrusted) {
+  long payloadTimeoutNanos(int bytes, long now) {
     long transit = Transit.nanos(bytes);
     if (transit == 0) {
       return 0;
     }
-    ToLongFunction<Turn> duration =
-        turn -> now - turn.payloadExpiryNanos < 0 ? turn.payloadNanos : 0;
-    long proven =
-        IntStream.range(0, turns.length)
-            .filter(isTrusted)
-            .mapToLong(leader -> duration.applyAsLong(turns[leader]))
-            .reduce(provenNanos(duration), Math::max);
+    long proven = provenNanos(turn -> now - turn.payloadExpiryNanos < 0 ? turn.payloadNanos : 0);
     return Math.min(FACTOR * Math.min(proven, transit), maximumNanos);
   }
 

@@ -140,7 +140,7 @@ final class ViewSchedule {
       clock.onProposal(state.now);
       setLeaderActive(true);
       payloadBytes = bytes;
-      payloadTimeoutNanos = rule.payloadTimeoutNanos(bytes, state.now, state::isInEveryDaQuorum);
+      payloadTimeoutNanos = rule.payloadTimeoutNanos(bytes, state.now);
       if (!state.hasGivenUp() && !rule.isShortened(state.leader(), state.pacemaker.failedViews())) {
         grantedNanos = OptionalLong.of(timeoutNanos());
       }

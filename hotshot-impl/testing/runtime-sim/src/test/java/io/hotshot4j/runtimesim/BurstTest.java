@@ -73,10 +73,10 @@ class BurstTest {
     run(BurstPlan.of(9138));
   }
 
-  /** For minutes at a time, no other leader has a large payload that would prove the links slow. */
+  /** Forwards that the other leaders cannot propose would fill the link that supplies them. */
   @ParameterizedTest
   @ValueSource(longs = {1, 3})
-  void theOnlyDaMemberGetsTheTimeoutThatItNeeds(long seed) {
+  void theOnlyDaMemberProposesItsBurstItself(long seed) {
     run(new BurstPlan(seed, 7, 1, 0, 2 * Links.MEGABIT, false, 12, 500_000, true));
   }
 

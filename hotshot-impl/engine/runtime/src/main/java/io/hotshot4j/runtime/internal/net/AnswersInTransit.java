@@ -3,7 +3,6 @@ package io.hotshot4j.runtime.internal.net;
 import io.hotshot4j.core.internal.Transit;
 import io.hotshot4j.core.internal.TransitBytes;
 import io.hotshot4j.core.message.Message;
-import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
@@ -25,9 +24,6 @@ final class AnswersInTransit {
 
   /** Guarded by this. */
   private final Map<PeerId, Backlog> backlogs = new LinkedHashMap<>();
-
-  /** All members ask for their shares at the same time, so these wait for each other too. */
-  private final TransitBytes shares = new TransitBytes(1);
 
   /** The latest time at which an answer arrives, and how often it has been repeated. */
   private record Arrival(long nanos, int repetitions) {}
@@ -51,11 +47,7 @@ final class AnswersInTransit {
     Backlog backlog = backlogs.getOrDefault(peer, new Backlog());
     Arrival previous = backlog.arrivals.get(request);
     int repetitions = previous == null ? 0 : previous.repetitions() + 1;
-    long ahead =
-        Math.max(
-            backlog.bytes.add(bytes, now),
-            request instanceof ShareRequest ? shares.add(bytes, now) : 0);
-    long latest = now + Transit.nanos(ahead, repetitions);
+    long latest = now + Transit.nanos(backlog.bytes.add(bytes, now), repetitions);
     putNewest(backlog.arrivals, request, new Arrival(latest, repetitions));
     putNewest(backlogs, peer, backlog);
   }

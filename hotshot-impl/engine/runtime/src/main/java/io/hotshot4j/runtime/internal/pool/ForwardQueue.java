@@ -356,6 +356,18 @@ final class ForwardQueue {
             && shared < ForwardQuotas.count(limits, membership.committee().size());
   }
 
+  /**
+   * Leaders outside the DA committee propose no forwards while they lack payloads, and more
+   * forwards would only delay those. A DA member needs no such leader, because it has turns of its
+   * own.
+   */
+  private boolean staysInDaCommittee(Pending pending) {
+    return !toKeeper
+        && viewsUntilSeen == 1
+        && isLarge(pending)
+        && pending.forwards >= FORWARDS_BEYOND_WINDOW;
+  }
+
   /** Returns whether another leader may propose one of this node's transactions. */
   boolean hasShared() {
     return shared > 0;
@@ -392,6 +404,7 @@ final class ForwardQueue {
     if (!pending.queued
         && (length <= budget || budget == BUDGET_BYTES)
         && mayForward(pending)
+        && !staysInDaCommittee(pending)
         && !isInTransit(pending)) {
       if (!hasRoom(leader, batchBytes)) {
         withholds = true;
