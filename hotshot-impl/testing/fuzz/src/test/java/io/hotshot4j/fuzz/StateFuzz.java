@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
+import io.hotshot4j.ethereum.internal.types.SignerCache;
 import io.hotshot4j.state.internal.trie.ChunkReader;
 import io.hotshot4j.state.internal.trie.ChunkWriter;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -72,7 +73,7 @@ public final class StateFuzz {
 
   private static boolean isSigned(Envelope request) {
     if (request.isEthereum()) {
-      return EthereumForm.isSigned(DOMAIN.genesis(), request);
+      return EthereumForm.isSigned(DOMAIN.genesis(), request, new SignerCache(0));
     }
     List<Claim> claims = List.of(request.claim(DOMAIN));
     Laws.allocatesAtMost(VERIFICATION_BYTES, () -> VERIFIER.verifyAll(claims));

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.ethereum.internal.types.SignerCache;
 import io.hotshot4j.state.internal.app.Admissions.Standing;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.Envelope;
@@ -26,8 +27,12 @@ public final class Signatures {
   static final int REMEMBERED = 163_840;
 
   private static final int PER_TASK = 64;
+  private static final long WALLET_BYTES =
+      Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 64);
 
   private final Verifier clients;
+  private final SignerCache wallets =
+      new SignerCache((int) (WALLET_BYTES / SignerCache.BYTES_PER_ACCOUNT));
   private final SigningDomain domain;
   private final Lru<Hash, Standing> valid = new Lru<>(REMEMBERED, any -> 1);
 
@@ -102,7 +107,7 @@ public final class Signatures {
     boolean areSigned = true;
     for (Envelope request : requests) {
       if (request.isEthereum()
-          ? EthereumForm.isSigned(domain.genesis(), request)
+          ? EthereumForm.isSigned(domain.genesis(), request, wallets)
           : confirmed.get(claim++)) {
         valid.put(request.encoded().hash(), new Standing(request));
       } else {

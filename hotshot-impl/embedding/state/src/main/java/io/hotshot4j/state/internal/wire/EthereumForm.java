@@ -11,6 +11,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.ethereum.internal.types.Keccak;
+import io.hotshot4j.ethereum.internal.types.SignerCache;
 import io.hotshot4j.ethereum.internal.types.TypedData;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,15 +72,13 @@ public final class EthereumForm {
   }
 
   /** Returns whether the client has signed a request of this form for a network. */
-  public static boolean isSigned(Hash genesis, Envelope request) {
+  public static boolean isSigned(Hash genesis, Envelope request, SignerCache signers) {
     var account = new EthereumAddress(request.client().encoded());
     Hash hash =
         signingHash(genesis, account, request.sequence(), request.expiry(), request.calls().get(0));
     try {
-      return EthereumSignature.decode(request.signature().encoded())
-          .signer(hash)
-          .filter(account::equals)
-          .isPresent();
+      return signers.isSigner(
+          account, hash, EthereumSignature.decode(request.signature().encoded()));
     } catch (DecodeException e) {
       return false;
     }

@@ -67,15 +67,19 @@ public record EthereumSignature(BigInteger r, BigInteger s, int parity) {
 
   /** Recovers the address that signed the hash; empty if there is none. */
   public Optional<EthereumAddress> signer(Hash hash) {
+    return key(hash).map(Secp256k1::address);
+  }
+
+  Optional<ECPoint> key(Hash hash) {
     ECPoint point = Secp256k1.pointAt(r, parity);
     if (point == null) {
       return Optional.empty();
     }
-    BigInteger inverse = r.modInverse(Secp256k1.ORDER);
+    BigInteger inverse = Secp256k1.inverse(r);
     BigInteger ofHash = Words.number(hash).negate().multiply(inverse).mod(Secp256k1.ORDER);
     BigInteger ofPoint = s.multiply(inverse).mod(Secp256k1.ORDER);
     ECPoint key = ECAlgorithms.sumOfTwoMultiplies(Secp256k1.CURVE.getG(), ofHash, point, ofPoint);
-    return key.isInfinity() ? Optional.empty() : Optional.of(Secp256k1.address(key));
+    return key.isInfinity() ? Optional.empty() : Optional.of(Secp256k1.affine(key));
   }
 
   /** Writes a count and the signatures. */

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.math.ec.ECPoint;
+import org.bouncycastle.util.BigIntegers;
 import org.jspecify.annotations.Nullable;
 
 /** The curve of Ethereum's signatures. */
@@ -25,6 +26,18 @@ final class Secp256k1 {
     } catch (IllegalArgumentException e) {
       return null;
     }
+  }
+
+  /** Inverts a public scalar from 1 to the order, exclusive. */
+  static BigInteger inverse(BigInteger scalar) {
+    return BigIntegers.modOddInverseVar(ORDER, scalar);
+  }
+
+  /** Normalizes a public point, without the random blinding that protects secret ones. */
+  static ECPoint affine(ECPoint point) {
+    ECPoint[] one = {point};
+    CURVE.getCurve().normalizeAll(one);
+    return one[0];
   }
 
   static EthereumAddress address(ECPoint publicKey) {

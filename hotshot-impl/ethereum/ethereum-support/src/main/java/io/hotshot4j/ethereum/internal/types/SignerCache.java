@@ -1,0 +1,93 @@
+package io.hotshot4j.ethereum.internal.types;
+
+import io.hotshot4j.api.types.Hash;
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bouncycastle.math.ec.ECPoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks signatures with the same results as {@link EthereumSignature#signer}, and faster for
+ * accounts that sign often. Only successful recoveries fill it. Thread-safe.
+ */
+public final class SignerCache {
+  /** The memory that an account takes at most. */
+  public static final int BYTES_PER_ACCOUNT = 2_300;
+
+  /** A table costs about as much as a recovery, so an account gets it only after so many. */
+  static final int RECOVERIES = 4;
+
+  private static final int KEY_ROWS = 5;
+
+  /** Built at its first use, which many nodes never have. */
+  private static final class Generator {
+    static final Comb TABLE = new Comb(Secp256k1.CURVE.getG(), 10);
+  }
+
+  private static final class Entry {
+    final AtomicInteger recoveries = new AtomicInteger();
+    volatile @Nullable Comb table;
+  }
+
+  private final int capacity;
+
+  /** The least recently used comes first. Guarded by this. */
+  private final Map<BigInteger, Entry> accounts = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Creates a cache for so many accounts. */
+  public SignerCache(int capacity) {
+    this.capacity = capacity;
+  }
+
+  /** Returns whether recovery from this hash and signature gives the account. */
+  public boolean isSigner(EthereumAddress account, Hash hash, EthereumSignature signature) {
+    Comb table = table(account);
+    if (table != null && recovers(table, hash, signature)) {
+      return true;
+    }
+    // A table never refuses: another key could have the same address.
+    Optional<ECPoint> key = signature.key(hash).filter(it -> Secp256k1.address(it).equals(account));
+    if (key.isPresent()) {
+      Entry entry = add(account);
+      if (entry.recoveries.incrementAndGet() == RECOVERIES) {
+        entry.table = new Comb(key.get(), KEY_ROWS);
+      }
+    }
+    return key.isPresent();
+  }
+
+  /**
+   * Recovery gives Q = (sR - eG) / r, so it gives this key exactly if (eG + rQ) / s is the point R
+   * that the signature names. Ordinary verification would also accept -R, and x = r + n.
+   */
+  static boolean recovers(Comb key, Hash hash, EthereumSignature signature) {
+    BigInteger inverse = Secp256k1.inverse(signature.s());
+    BigInteger ofHash = Words.number(hash).multiply(inverse).mod(Secp256k1.ORDER);
+    BigInteger ofKey = signature.r().multiply(inverse).mod(Secp256k1.ORDER);
+    ECPoint point = Secp256k1.affine(Comb.sum(Generator.TABLE, ofHash, key, ofKey));
+    return !point.isInfinity()
+        && point.getAffineXCoord().toBigInteger().equals(signature.r())
+        && point.getAffineYCoord().testBitZero() == (signature.parity() == 1);
+  }
+
+  synchronized @Nullable Comb table(EthereumAddress account) {
+    Entry entry = accounts.get(keyOf(account));
+    return entry == null ? null : entry.table;
+  }
+
+  private synchronized Entry add(EthereumAddress account) {
+    Entry entry = accounts.computeIfAbsent(keyOf(account), any -> new Entry());
+    if (accounts.size() > capacity) {
+      accounts.remove(accounts.keySet().iterator().next());
+    }
+    return entry;
+  }
+
+  /** A comparable key keeps the map fast if hash codes collide, and holds no slice of a block. */
+  private static BigInteger keyOf(EthereumAddress account) {
+    return Words.number(account.bytes());
+  }
+}
