@@ -344,6 +344,8 @@
             <environmentVariables>
               <!-- Commands that pay must not write into the user's home directory. -->
               <HOTSHOT4J_JOURNAL>memory</HOTSHOT4J_JOURNAL>
+              <ESPRESSO_SEQUENCER_WARM_UP>false</ESPRESSO_SEQUENCER_WARM_UP>
+              <ROLLUP_WARM_UP>false</ROLLUP_WARM_UP>
             </environmentVariables>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
@@ -368,6 +370,8 @@
             <environmentVariables>
               <!-- Commands that pay must not write into the user's home directory. -->
               <HOTSHOT4J_JOURNAL>memory</HOTSHOT4J_JOURNAL>
+              <ESPRESSO_SEQUENCER_WARM_UP>false</ESPRESSO_SEQUENCER_WARM_UP>
+              <ROLLUP_WARM_UP>false</ROLLUP_WARM_UP>
             </environmentVariables>
             <systemPropertyVariables>
               <test.tier>${test.tier}</test.tier>

@@ -55,19 +55,25 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
+    <!-- A warm-up uses the CDN or the mesh only if the node does. -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-memory</artifactId>
-      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-cdn</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-tcp</artifactId>
+      <optional>true</optional>
+    </dependency>
+
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -23,7 +23,11 @@
       <artifactId>jackson-core</artifactId>
       <optional>${copied}</optional>
     </dependency>
-
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -9,6 +9,9 @@ module io.hotshot4j.node {
   requires transitive io.hotshot4j.l1;
   requires io.hotshot4j.ethereum;
   requires io.hotshot4j.support;
+  requires io.hotshot4j.transport.memory;
+  requires static io.hotshot4j.transport.cdn;
+  requires static io.hotshot4j.transport.tcp;
   requires io.hotshot4j.vid;
   requires java.sql;
   requires org.bouncycastle.provider;

@@ -7,6 +7,8 @@ module io.hotshot4j.support {
   requires static com.fasterxml.jackson.core;
   // Only for the modules that use a database, which require it themselves.
   requires static java.sql;
+  // Likewise, for the modules that log.
+  requires static org.slf4j;
 
   exports io.hotshot4j.support.internal.chain to
       io.hotshot4j.engine,
@@ -111,5 +113,14 @@ module io.hotshot4j.support {
       io.hotshot4j.settlement,
       io.hotshot4j.transport.cdn,
       io.hotshot4j.transport.nats,
+      io.hotshot4j.transport.tcp;
+  exports io.hotshot4j.support.internal.warmup to
+      io.hotshot4j.node,
+      io.hotshot4j.program,
+      io.hotshot4j.runtime,
+      io.hotshot4j.server,
+      io.hotshot4j.state,
+      io.hotshot4j.storage,
+      io.hotshot4j.transport.cdn,
       io.hotshot4j.transport.tcp;
 }

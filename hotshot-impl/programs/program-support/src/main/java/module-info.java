@@ -35,6 +35,8 @@ open module io.hotshot4j.program {
       io.hotshot4j.server;
   exports io.hotshot4j.program.internal.l1 to
       io.hotshot4j.server;
+  exports io.hotshot4j.program.internal.loopback to
+      io.hotshot4j.server;
   exports io.hotshot4j.program.internal.members to
       io.hotshot4j.server;
   exports io.hotshot4j.program.internal.metrics to

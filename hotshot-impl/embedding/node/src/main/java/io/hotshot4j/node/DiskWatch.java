@@ -2,6 +2,7 @@ package io.hotshot4j.node;
 
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -10,15 +11,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks free disk space every second on its own thread. Warns when space is low, suspends the node
  * at the reserve, and resumes it at 1.5 times the reserve.
  */
 final class DiskWatch implements Runnable, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+  private static final NodeLog LOG = new NodeLog(DiskWatch.class);
 
   /** Checks between two attempts to free space, if the first one fails. */
   private static final int RETRY_CHECKS = 10;
@@ -108,7 +107,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
     try {
       observe(disk.usableBytes(), disk.reserveBytes(), disk.isLow() ? Space.LOW : Space.ENOUGH);
     } catch (IOException e) {
-      LOG.debug("cannot determine the free space of {}: {}", directory, Problems.describe(e));
+      LOG.get().debug("cannot determine the free space of {}: {}", directory, Problems.describe(e));
     }
     if (space == Space.FULL && untilReclaim >= 0 && untilReclaim-- == 0) {
       reclaim();
@@ -127,22 +126,23 @@ final class DiskWatch implements Runnable, AutoCloseable {
                   + " free space reaches %s")
               .formatted(directory, size(usable), size(reserve), size(resumeAt(reserve))));
     } else if (space == Space.LOW) {
-      LOG.warn(
-          "low disk space: {} has {} free, and this node leaves the network at {}; free up space,"
-              + " or retain fewer blocks ({})",
-          directory,
-          size(usable),
-          size(reserve),
-          Setting.RETENTION);
+      LOG.get()
+          .warn(
+              "low disk space: {} has {} free, and this node leaves the network at {}; free up space,"
+                  + " or retain fewer blocks ({})",
+              directory,
+              size(usable),
+              size(reserve),
+              Setting.RETENTION);
     }
     if (before == Space.FULL) {
-      LOG.info("the disk of {} has {} free: resuming", directory, size(usable));
+      LOG.get().info("the disk of {} has {} free: resuming", directory, size(usable));
       node.comeBack();
     }
   }
 
   private void leave(String why) {
-    LOG.error("leaving the network: {}", why);
+    LOG.get().error("leaving the network: {}", why);
     space = Space.FULL;
     untilReclaim = 0;
     reclaimFailed = false;
@@ -154,10 +154,11 @@ final class DiskWatch implements Runnable, AutoCloseable {
       node.reclaim();
     } catch (IOException | RuntimeException e) {
       if (!reclaimFailed && !thread.isShutdown()) {
-        LOG.warn(
-            "cannot prune old blocks in {}; free a few MiB first: {}",
-            directory,
-            Problems.describe(e));
+        LOG.get()
+            .warn(
+                "cannot prune old blocks in {}; free a few MiB first: {}",
+                directory,
+                Problems.describe(e));
       }
       reclaimFailed = true;
       untilReclaim = RETRY_CHECKS;

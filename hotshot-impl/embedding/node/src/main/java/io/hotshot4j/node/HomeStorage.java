@@ -8,14 +8,13 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.internal.Ownership;
 import io.hotshot4j.node.internal.Platform;
 import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The storage in a home, which reports a key or genesis that it was not written with. */
 final class HomeStorage extends ForwardingStorage {
-  private static final Logger LOG = LoggerFactory.getLogger(HomeStorage.class);
+  private static final NodeLog LOG = new NodeLog(HomeStorage.class);
 
   private final Ownership ownership;
   private final Genesis genesis;
@@ -49,6 +48,6 @@ final class HomeStorage extends ForwardingStorage {
     if (other.isPresent() && signed.votes().isPresent()) {
       throw new IOException(other.get() + ". Each member needs its own storage");
     }
-    other.ifPresent(why -> LOG.warn("this node's key has changed: {}", why));
+    other.ifPresent(why -> LOG.get().warn("this node's key has changed: {}", why));
   }
 }

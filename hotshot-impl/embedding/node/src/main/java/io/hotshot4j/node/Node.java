@@ -16,6 +16,8 @@ import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Mutex;
 import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.Workload;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +33,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs an application's engine in a {@linkplain NodeHome home}. The node leaves the network while
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * transport, application and engine. Thread-safe.
  */
 public final class Node implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+  private static final NodeLog LOG = new NodeLog(Node.class);
 
   private final Run.Plan plan;
   private final Resources open;
@@ -206,12 +206,14 @@ public final class Node implements AutoCloseable {
           reason,
           true,
           () ->
-              LOG.warn("leaving the network until the CDN server admits this process: {}", reason));
+              LOG.get()
+                  .warn(
+                      "leaving the network until the CDN server admits this process: {}", reason));
     }
 
     @Override
     public void restart(Run ending, String reason) {
-      replace(ending, reason, false, () -> LOG.warn("restarting the engine: {}", reason));
+      replace(ending, reason, false, () -> LOG.get().warn("restarting the engine: {}", reason));
     }
 
     private void replace(Run ending, String reason, boolean wasDisplaced, Runnable log) {
@@ -274,6 +276,7 @@ public final class Node implements AutoCloseable {
     private @Nullable Function<? super NodeRun, ? extends Application> application;
     private NodeOptions options = NodeOptions.defaults();
     private Consumer<NodeBuilder> engine = any -> {};
+    private boolean warmsUp;
     private boolean started;
 
     private Builder() {}
@@ -358,6 +361,12 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
+    /** Runs a {@link WarmUp} after the start, for a low latency at light loads. It needs a home. */
+    public Builder warmUp() {
+      warmsUp = true;
+      return this;
+    }
+
     /** Adds an extension. */
     public Builder with(NodeExtension extension) {
       extensions.add(Objects.requireNonNull(extension, "extension"));
@@ -398,6 +407,9 @@ public final class Node implements AutoCloseable {
         for (int i = 0; i < extensions.size(); i++) {
           extensions.get(i).prepare(this); // It may add to the list.
         }
+        if (warmsUp) {
+          extensions.add(0, new WarmUpExtension(findAll(Workload.class)));
+        }
         Node node = create(home.map(it -> it.isLocked() ? it : open.add(it.lock())));
         undo = node::close;
         Run first = node.newRun(false).orElseThrow();
@@ -431,6 +443,9 @@ public final class Node implements AutoCloseable {
       if (home.isEmpty() && storage.isEmpty()) {
         missing.add("home or storage");
       }
+      if (home.isEmpty() && warmsUp) {
+        missing.add("home (for the warm-up)");
+      }
       if (transport == null) {
         missing.add("transport");
       }
@@ -453,19 +468,22 @@ public final class Node implements AutoCloseable {
       }
       if (options.startMode() == StartMode.FOUNDING
           && locked.filter(NodeHome::hasRun).isPresent()) {
-        LOG.warn(
-            "{} is set, but this node has run before: remove the option once the node"
-                + " votes, or it may sign conflicting messages after a loss of its disk",
-            Setting.FIRST_START);
+        LOG.get()
+            .warn(
+                "{} is set, but this node has run before: remove the option once the node"
+                    + " votes, or it may sign conflicting messages after a loss of its disk",
+                Setting.FIRST_START);
       }
+      locked.map(NodeHome::path).ifPresent(WarmUp::removeFiles);
       boolean hadKey = locked.filter(it -> Files.notExists(it.keyFile())).isEmpty();
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
       if (!hadKey && !own.equals(key) && options.startMode() == StartMode.EXISTING) {
-        LOG.warn(
-            "created the new key {} in {}, although the node joins an existing network; if it is a"
-                + " member, stop it and restore its key",
-            own.orElseThrow().publicKey(),
-            locked.orElseThrow().keyFile());
+        LOG.get()
+            .warn(
+                "created the new key {} in {}, although the node joins an existing network; if it is a"
+                    + " member, stop it and restore its key",
+                own.orElseThrow().publicKey(),
+                locked.orElseThrow().keyFile());
       }
       Platform platform = findAll(Platform.class).stream().findFirst().orElse(Platform.SYSTEM);
       Run.Plan plan =

@@ -27,6 +27,7 @@ import io.hotshot4j.support.internal.lifecycle.Resources;
 import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.support.internal.thread.Mutex;
 import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.util.List;
@@ -38,12 +39,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens the transport, storage, application and engine of one run, and closes them. */
 final class Run implements NodeRun, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Run.class);
+  private static final NodeLog LOG = new NodeLog(Run.class);
   private static final long FACTORY_MILLIS = 5_000;
 
   /** The settings that all runs of a node share. Empty storage stands for the home's. */
@@ -108,7 +107,7 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   static Resources resources() {
-    return new Resources(e -> LOG.warn("Failed to close a component of the node", e));
+    return new Resources(e -> LOG.get().warn("Failed to close a component of the node", e));
   }
 
   /** Calls the transport factory, which may wait for the network. Closing interrupts it. */

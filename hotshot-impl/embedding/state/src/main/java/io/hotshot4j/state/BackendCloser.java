@@ -2,12 +2,11 @@ package io.hotshot4j.state;
 
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 
 /** Closes a backend in bounded time, because it may wait for a callback that never returns. */
 record BackendCloser(StateBackend backend) implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(BackendCloser.class);
+  private static final NodeLog LOG = new NodeLog(BackendCloser.class);
   private static final long CLOSE_NANOS = 5_000_000_000L;
 
   @Override
@@ -15,7 +14,7 @@ record BackendCloser(StateBackend backend) implements AutoCloseable {
     Thread thread = DaemonThreads.start("hotshot-closing-backend", this::closeBackend);
     DaemonThreads.join(thread, CLOSE_NANOS);
     if (thread.isAlive()) {
-      LOG.warn("Closing {} is blocked; continuing without it", backend.getClass().getName());
+      LOG.get().warn("Closing {} is blocked; continuing without it", backend.getClass().getName());
     }
   }
 
@@ -24,7 +23,7 @@ record BackendCloser(StateBackend backend) implements AutoCloseable {
       backend.close();
     } catch (Exception e) {
       // Failure policy: the node is closed all the same.
-      LOG.warn("Failed to close a component of the node", e);
+      LOG.get().warn("Failed to close a component of the node", e);
     }
   }
 }

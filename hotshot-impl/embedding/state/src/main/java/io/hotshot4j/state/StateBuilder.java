@@ -241,6 +241,15 @@ public final class StateBuilder<R> {
   }
 
   /**
+   * Runs a {@link io.hotshot4j.node.WarmUp} after the start, with a machine and a backend of its
+   * own. It needs a home.
+   */
+  public StateBuilder<R> warmUp() {
+    node.warmUp().with(new StateWorkload());
+    return this;
+  }
+
+  /**
    * Sets how long this node's requests are valid, and its reads wait (default 30 s). A faulty
    * leader can expire requests up to 12 s early.
    *

@@ -15,6 +15,7 @@ import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** What a library may do inside somebody else's JVM, and who may ask for a signature. */
 final class HostRules {
@@ -55,6 +56,27 @@ final class HostRules {
                     "java.util.TimeZone.setDefault",
                     "java.util.ServiceLoader.load")))
         .because("an embedded engine must not surprise the process it is a guest in");
+  }
+
+  /** The modules that a warm-up runs in the host's JVM log through {@code NodeLog}. */
+  static ArchRule throwawayNodesAreSilent(String root) {
+    return noClasses()
+        .that()
+        .resideInAnyPackage(
+            Stream.of(
+                    Part.RUNTIME,
+                    Part.CRYPTO,
+                    Part.STORAGE,
+                    Part.TRANSPORT_MEMORY,
+                    Part.TRANSPORT_CDN,
+                    Part.TRANSPORT_TCP,
+                    Part.NODE,
+                    Part.STATE)
+                .map(part -> part.packages(root))
+                .toArray(String[]::new))
+        .should()
+        .dependOnClassesThat(Types.named("org.slf4j.LoggerFactory"))
+        .because("the host's log must show no throwaway node: use NodeLog");
   }
 
   /** Java serialization is never read. */

@@ -32,7 +32,7 @@ final class LogLines {
 
   private static final Pattern CALL =
       Pattern.compile(
-          "\\b(?:LOG\\.(?:warn|error)|reports\\.(?:warn|trouble)|(?:trouble|warn)\\.accept)\\(");
+          "\\b(?:LOG(?:\\.get\\(\\)\\s*)?\\.(?:warn|error)|reports\\.(?:warn|trouble)|(?:trouble|warn)\\.accept)\\(");
 
   private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
   private static final Pattern JOINED = Pattern.compile("\"\\s*\\+\\s*\"");

@@ -19,7 +19,7 @@ enum Part {
       "hotshot-impl/engine/support",
       "support..",
       List.of(API, TRANSPORT),
-      List.of("com.fasterxml.jackson.core..")),
+      List.of("com.fasterxml.jackson.core..", "org.slf4j..")),
   CORE(
       "hotshot-impl/engine/core",
       "core..",
@@ -97,7 +97,20 @@ enum Part {
   NODE(
       "hotshot-impl/embedding/node",
       "node..",
-      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, LIGHT, VID, L1, SUPPORT, ETHEREUM_SUPPORT),
+      List.of(
+          API,
+          TRANSPORT,
+          RUNTIME,
+          CRYPTO,
+          STORAGE,
+          TRANSPORT_MEMORY,
+          TRANSPORT_CDN,
+          TRANSPORT_TCP,
+          LIGHT,
+          VID,
+          L1,
+          SUPPORT,
+          ETHEREUM_SUPPORT),
       List.of("org.slf4j..")),
   SETTLEMENT(
       "hotshot-impl/rollups/settlement",

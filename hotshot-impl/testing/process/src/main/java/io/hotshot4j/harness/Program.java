@@ -138,6 +138,7 @@ public final class Program implements AutoCloseable {
   public void start(Map<String, String> environment) {
     ProcessBuilder builder = new ProcessBuilder(command.get());
     builder.environment().put("HOTSHOT4J_JAVA_OPTS", JAVA_OPTIONS);
+    builder.environment().put("ESPRESSO_SEQUENCER_WARM_UP", "false");
     builder.environment().putAll(environment);
     start(builder);
   }

@@ -134,7 +134,7 @@ public final class EvmNodeProgram extends NodeProgram {
 
   /** Starts the node of a command line that has been parsed. */
   static Sequencer start(CommandLine program) {
-    return program.<EvmNodeProgram>getCommand().start(settings -> {});
+    return program.<EvmNodeProgram>getCommand().start(settings -> {}, false);
   }
 
   @Override
@@ -144,10 +144,10 @@ public final class EvmNodeProgram extends NodeProgram {
 
   @Override
   public Integer call() {
-    return runUntilEnd(() -> start(this::prepare));
+    return runUntilEnd(() -> start(this::prepare, warmsUp()));
   }
 
-  private Sequencer start(Consumer<SequencerSettings> preparation) {
+  private Sequencer start(Consumer<SequencerSettings> preparation, boolean warmsUp) {
     NodeOptions.PROGRAM.requireNoRefusedOption(program());
     SequencerSettings settings = settings();
     var execution = blocks.get();
@@ -161,6 +161,6 @@ public final class EvmNodeProgram extends NodeProgram {
       executor.addTo(settings.l1().get(), stakeTable(), blocks.funding());
       Optional.ofNullable(blocks.bridgeEpoch).ifPresent(settings.l1().get()::trustedEpoch);
     }
-    return Sequencer.start(settings, executor);
+    return Sequencer.start(settings, Optional.of(executor), warmsUp);
   }
 }

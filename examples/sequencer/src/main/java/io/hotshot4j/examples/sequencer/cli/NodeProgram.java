@@ -107,6 +107,11 @@ public abstract class NodeProgram extends Program {
         l1());
   }
 
+  /** Returns the value of {@code --warm-up}. */
+  protected final boolean warmsUp() {
+    return arguments.warmUp.isOn();
+  }
+
   /** Returns the URLs from {@code --l1-provider}, which each program declares itself. */
   protected abstract List<URI> l1Providers();
 

@@ -10,6 +10,7 @@ import io.hotshot4j.program.internal.options.EpochArguments;
 import io.hotshot4j.program.internal.options.NodeConverters;
 import io.hotshot4j.program.internal.options.Retain;
 import io.hotshot4j.program.internal.options.StartArguments;
+import io.hotshot4j.program.internal.options.WarmUpArgument;
 import io.hotshot4j.query.Retention;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -179,6 +180,7 @@ final class SequencerArguments {
   @Nullable String queryDb;
 
   @Mixin EpochArguments epochs = new EpochArguments();
+  @Mixin WarmUpArgument warmUp = new WarmUpArgument();
 
   @Option(
       names = "--l1-inbox",

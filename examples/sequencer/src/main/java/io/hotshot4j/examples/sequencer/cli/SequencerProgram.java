@@ -111,7 +111,7 @@ public final class SequencerProgram extends NodeProgram {
     }
     if (settings.port() != 0) {
       prepare(settings);
-      return runUntilEnd(() -> Sequencer.start(settings));
+      return runUntilEnd(() -> Sequencer.start(settings, Optional.empty(), warmsUp()));
     }
     if (settings.storage().isEmpty() && settings.key().isPresent()) {
       throw new ParameterException(
@@ -158,7 +158,10 @@ public final class SequencerProgram extends NodeProgram {
     return runUntilEnd(
         () -> {
           Sequencer node =
-              Sequencer.start(given.withPlace(storage.map(ApiPort::previous).orElse(0), storage));
+              Sequencer.start(
+                  given.withPlace(storage.map(ApiPort::previous).orElse(0), storage),
+                  Optional.empty(),
+                  warmsUp());
           storage.ifPresent(directory -> ApiPort.store(directory, node.port()));
           say(
               "HTTP API at %s with state in %s"

@@ -259,6 +259,8 @@ public final class Demo {
     command.add(program.toString());
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
+    // Many nodes share this machine, and only for a short time.
+    builder.environment().putIfAbsent("ESPRESSO_SEQUENCER_WARM_UP", "false");
     builder.environment().putAll(environment);
     File log = files.log(name).toFile();
     try {

@@ -39,7 +39,10 @@ public final class Sequencer implements AutoCloseable {
       new Resources(e -> LOG.warn("Failed to close a component of the node", e));
 
   private Sequencer(
-      SequencerSettings settings, Optional<Execution> execution, Function<Path, Disk> disks) {
+      SequencerSettings settings,
+      Optional<Execution> execution,
+      boolean warmsUp,
+      Function<Path, Disk> disks) {
     execution.ifPresent(parts::add);
     try {
       state = settings.storage().map(path -> parts.add(NodeHome.of(path).lock()));
@@ -50,6 +53,7 @@ public final class Sequencer implements AutoCloseable {
               PoolLimits.defaults(),
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()::deriveSecret));
+      parts.add(gateway.registry());
       gateway.reportsWith(new Reporter(identity.key().publicKey(), settings.epochs()));
       gateway.readsL1With(settings.l1().map(Ethereum.Builder::build), execution);
       Optional<LogPayloads> payloads =
@@ -84,6 +88,9 @@ public final class Sequencer implements AutoCloseable {
         parts.add(gateway.submissions().keepIn(home.path().resolve(Identity.ACCEPTED), database));
         Disk disk = disks.apply(home.path());
         node.disk(disk).with(new Reclaim(settings, home, database, disk));
+        if (warmsUp && LogOutput.hideWarmUp()) {
+          node.warmUp().with(new SequencerWorkload(settings));
+        }
       }
       parts.add(gateway.submissions().startQueue()).startClock();
       api = parts.add(ApiServer.start(settings.api(), database.chain(), gateway, execution));
@@ -120,17 +127,23 @@ public final class Sequencer implements AutoCloseable {
    * Starts a node that executes blocks. The node closes the execution, even if it fails to start.
    */
   public static Sequencer start(SequencerSettings settings, Execution execution) {
-    if (settings.queryServer().isPresent()) {
-      execution.close();
+    return start(settings, Optional.of(execution), false);
+  }
+
+  /** Starts either kind of node. One with a state directory can warm up the JVM. */
+  public static Sequencer start(
+      SequencerSettings settings, Optional<Execution> execution, boolean warmsUp) {
+    if (execution.isPresent() && settings.queryServer().isPresent()) {
+      execution.get().close();
       throw new IllegalArgumentException(
           "a node that executes blocks needs the embedded query database");
     }
-    return new Sequencer(settings, Optional.of(execution), Disk::of);
+    return new Sequencer(settings, execution, warmsUp, Disk::of);
   }
 
   /** Starts a sequencer on a disk whose free space a test controls. */
   static Sequencer start(SequencerSettings settings, Function<Path, Disk> disks) {
-    return new Sequencer(settings, Optional.empty(), disks);
+    return new Sequencer(settings, Optional.empty(), false, disks);
   }
 
   /** Returns the port of the HTTP API. */

@@ -102,6 +102,7 @@ class OptionVariablesTest {
           Map.entry("--spin-wait", List.of("7ms", "8ms")),
           Map.entry("--url", List.of("http://a:1", "http://b:2")),
           Map.entry("--vote-broadcast-limit", List.of("64", "128")),
+          Map.entry("--warm-up", List.of("true", "false")),
           Map.entry("--stake-table", List.of("0x" + "7".repeat(40), "0x" + "8".repeat(40))),
           Map.entry("--start-delay", List.of("7s", "8s")),
           Map.entry("--storage", List.of("a", "b")),

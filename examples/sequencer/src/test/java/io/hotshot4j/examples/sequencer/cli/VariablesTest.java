@@ -70,6 +70,7 @@ class VariablesTest {
         --transport=ESPRESSO_SEQUENCER_TRANSPORT
         --trusted-proxies=ESPRESSO_SEQUENCER_TRUSTED_PROXIES
         --vote-broadcast-limit=ESPRESSO_SEQUENCER_VOTE_BROADCAST_LIMIT
+        --warm-up=ESPRESSO_SEQUENCER_WARM_UP
         """,
         SequencerArguments.VARIABLES);
   }

@@ -4,16 +4,14 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.internal.CertifiedTree;
 import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.support.internal.file.FileTrees;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Restores the settlement tree from a backup. A member signs what its tree holds, so only the
@@ -21,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * from its log.
  */
 final class RestoredTree {
-  private static final Logger LOG = LoggerFactory.getLogger(RestoredTree.class);
+  private static final NodeLog LOG = new NodeLog(RestoredTree.class);
 
   /** The directory for the backup's files, which no node reads. */
   private static final String UNVERIFIED = TreeFiles.NAME + ".new";
@@ -48,17 +46,14 @@ final class RestoredTree {
           target.save();
         } else {
           target.reset(BlockTree.EMPTY);
-          LOG.warn(
-              "the backup's settlement tree does not match its snapshot, so this node cannot prove"
-                  + " the blocks below {}",
-              certified.get().height());
+          LOG.get()
+              .warn(
+                  "the backup's settlement tree does not match its snapshot, so this node cannot prove"
+                      + " the blocks below {}",
+                  certified.get().height());
         }
       }
-      try (Stream<Path> files = Files.walk(unverified)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
+      FileTrees.delete(unverified);
     } catch (UncheckedIOException e) {
       throw new IOException("cannot restore the settlement tree: " + Problems.describe(e), e);
     }

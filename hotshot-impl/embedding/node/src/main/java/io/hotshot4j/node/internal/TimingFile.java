@@ -6,6 +6,7 @@ import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,8 +15,6 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.zip.CRC32C;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the timing that the CDN server last provided, for a start without the server. A node can
@@ -25,7 +24,7 @@ public final class TimingFile {
   /** The name of the file in a home. */
   public static final String NAME = "timing.json";
 
-  private static final Logger LOG = LoggerFactory.getLogger(TimingFile.class);
+  private static final NodeLog LOG = new NodeLog(TimingFile.class);
   private static final int MAX_BYTES = 4096;
   private static final String FORMAT =
       """
@@ -48,7 +47,7 @@ public final class TimingFile {
     try {
       return parse(file);
     } catch (IOException e) {
-      LOG.warn("ignoring the stored timing in {}: {}", file, e.getMessage());
+      LOG.get().warn("ignoring the stored timing in {}: {}", file, e.getMessage());
       return Optional.empty();
     }
   }
@@ -112,10 +111,11 @@ public final class TimingFile {
     try {
       DurableFiles.write(file, format(timing, checksum(timing)));
     } catch (IOException e) {
-      LOG.warn(
-          "the next start may need the CDN server: cannot write {}: {}",
-          file,
-          Problems.describe(e));
+      LOG.get()
+          .warn(
+              "the next start may need the CDN server: cannot write {}: {}",
+              file,
+              Problems.describe(e));
     }
   }
 }

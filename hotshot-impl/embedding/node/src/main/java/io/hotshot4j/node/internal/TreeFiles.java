@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,8 +21,6 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores a settlement tree, as doc/spec/storage-format.md#the-settlement-tree specifies. The tree
@@ -32,7 +31,7 @@ public final class TreeFiles {
   /** The directory's name in a node's home. */
   public static final String NAME = "settlement-tree";
 
-  private static final Logger LOG = LoggerFactory.getLogger(TreeFiles.class);
+  private static final NodeLog LOG = new NodeLog(TreeFiles.class);
   private static final int SEGMENT_ENTRIES = 2_048;
 
   /** A path needs up to two segments for each doubling of their number. */
@@ -203,10 +202,11 @@ public final class TreeFiles {
       }
       return Optional.of(segment);
     } catch (DecodeException | NoSuchFileException e) {
-      LOG.warn(
-          "the settlement tree is damaged at height {}, and is rebuilt from the log: {}",
-          start,
-          Problems.describe(e));
+      LOG.get()
+          .warn(
+              "the settlement tree is damaged at height {}, and is rebuilt from the log: {}",
+              start,
+              Problems.describe(e));
       return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -6,17 +6,16 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports a committee that the application names, because {@link Members} overrides it. This
  * affects no block.
  */
 final class IgnoredCommittee {
-  private static final Logger LOG = LoggerFactory.getLogger(IgnoredCommittee.class);
+  private static final NodeLog LOG = new NodeLog(IgnoredCommittee.class);
 
   private volatile Optional<String> problem = Optional.empty();
 
@@ -39,7 +38,7 @@ final class IgnoredCommittee {
       now = application.committee(state);
     } catch (RuntimeException e) {
       // Failure policy: the next block checks again. A change that is due must not depend on this.
-      LOG.debug("the application failed to name a committee", e);
+      LOG.get().debug("the application failed to name a committee", e);
       return;
     }
     // After a start, a restore or catching up, it may have been named in an earlier epoch.
@@ -54,7 +53,7 @@ final class IgnoredCommittee {
                   + " changes this network's members; propose the change there, or have the application"
                   + " name the current members")
               .formatted(now.get());
-      LOG.warn("ignoring a committee: {}", cause);
+      LOG.get().warn("ignoring a committee: {}", cause);
       problem = Optional.of(cause);
     }
     named = now;

@@ -16,11 +16,10 @@ import io.hotshot4j.l1.L1Rules;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.node.NodeException;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Builds and validates what blocks of {@link ChainFormat#BLOCK_TREE} have from L1, as
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * application thread.
  */
 final class L1Delivery {
-  private static final Logger LOG = LoggerFactory.getLogger(L1Delivery.class);
+  private static final NodeLog LOG = new NodeLog(L1Delivery.class);
 
   private static final Optional<String> RESERVED =
       Optional.of(
@@ -125,11 +124,12 @@ final class L1Delivery {
   private boolean fits(L1Entry entry, L1Content content, BuildContext context) {
     boolean fits = L1Step.Size.of(content.transactions()).fits(context);
     if (!fits && !hasWarned) {
-      LOG.warn(
-          "the L1 batch from message {} does not fit in a block with its {} signatures: reduce the"
-              + " number of members",
-          entry.batch().first(),
-          entry.signatures().size());
+      LOG.get()
+          .warn(
+              "the L1 batch from message {} does not fit in a block with its {} signatures: reduce the"
+                  + " number of members",
+              entry.batch().first(),
+              entry.signatures().size());
     }
     hasWarned = !fits;
     return fits;

@@ -25,6 +25,7 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.MembersApplication.Applied;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,8 +42,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets the members of a network decide on their successors. One operator {@linkplain #propose
@@ -56,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class Members implements NodeExtension {
-  private static final Logger LOG = LoggerFactory.getLogger(Members.class);
+  private static final NodeLog LOG = new NodeLog(Members.class);
   private static final long POLL_MILLIS = 250;
   private static final long STALE_MILLIS = 10_000;
   private static final int MAX_CACHED = 16;
@@ -213,10 +212,11 @@ public final class Members implements NodeExtension {
     Membership now = next.state().membership();
     if (!now.epoch().equals(before == null ? Epoch.FIRST : before.state().membership().epoch())) {
       OptionalInt index = indexIn(now);
-      LOG.info(
-          "this node is {} in {}",
-          index.isPresent() ? "member " + index.getAsInt() : "an observer",
-          now);
+      LOG.get()
+          .info(
+              "this node is {} in {}",
+              index.isPresent() ? "member " + index.getAsInt() : "an observer",
+              now);
     }
     advance();
   }
@@ -380,7 +380,8 @@ public final class Members implements NodeExtension {
         requireAddresses(state.roster(), change.next());
         state.roster().verifyNew(change.next().seats());
         held.set(change);
-        LOG.info("took change {}, which names {}", change.number(), change.next().committee());
+        LOG.get()
+            .info("took change {}, which names {}", change.number(), change.next().committee());
       }
     }
     advance();
@@ -458,7 +459,7 @@ public final class Members implements NodeExtension {
         return parent.carrying(change, stamp.proposer().index(), stamp.timestampMillis());
       } catch (ChangeException e) {
         // An undecided block has this change or a later one, or it has just expired.
-        LOG.debug("change {} is left out of a block: {}", change.number(), e.getMessage());
+        LOG.get().debug("change {} is left out of a block: {}", change.number(), e.getMessage());
       }
     }
     return parent.repeated();

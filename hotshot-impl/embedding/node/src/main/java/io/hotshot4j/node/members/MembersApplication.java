@@ -28,6 +28,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,8 +38,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Adds changes of members to an application. That one validates payloads and state commitments, and
@@ -46,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * engine uses the methods for dispersed payloads only in a network that has them.
  */
 class MembersApplication extends ForwardingApplication implements DispersedApplication {
-  private static final Logger LOG = LoggerFactory.getLogger(MembersApplication.class);
+  private static final NodeLog LOG = new NodeLog(MembersApplication.class);
 
   /** The state after the latest applied block, and its timestamp if known. */
   record Applied(EpochHistory epochs, MembersState state, long timeMillis) {}
@@ -334,19 +333,22 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
         after.latest().ifPresent(change -> log(block, change, after.due().isPresent()));
       }
       if (before.position().isEmpty() && after.position().isPresent()) {
-        LOG.info(
-            "block {} has the first L1 batch, so the chain follows L1 from now on", block.height());
+        LOG.get()
+            .info(
+                "block {} has the first L1 batch, so the chain follows L1 from now on",
+                block.height());
       }
       resume(new StoredMembers.At(block.height().value(), after), block.header().timestampMillis());
     }
   }
 
   private static void log(Block block, MembersState.Complete change, boolean isDue) {
-    LOG.info(
-        "block {} has change {}, which names {}",
-        block.height(),
-        change.terms().number(),
-        isDue ? change.roster().committee() : "the current members");
+    LOG.get()
+        .info(
+            "block {} has change {}, which names {}",
+            block.height(),
+            change.terms().number(),
+            isDue ? change.roster().committee() : "the current members");
   }
 
   // ---------------------------------------------------------------- left to the application

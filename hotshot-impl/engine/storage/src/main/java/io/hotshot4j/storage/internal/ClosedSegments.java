@@ -1,13 +1,12 @@
 package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the blocks of closed segments in index files. A block's last record counts, so newer
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * up. A missing or damaged index is rebuilt by the thread that needs it.
  */
 final class ClosedSegments {
-  private static final Logger LOG = LoggerFactory.getLogger(ClosedSegments.class);
+  private static final NodeLog LOG = new NodeLog(ClosedSegments.class);
 
   /** Keys of older leaves in one file: takes 8 bytes of heap for each while it is written. */
   private static final int MAX_OLDER = 3 << 19;
@@ -289,9 +288,10 @@ final class ClosedSegments {
     IndexWriter.sort(entries);
     long[] leaves = IndexWriter.leaves(entries);
     new IndexWriter(disk, scan.segment(), entries, leaves, new long[0], 1, null).write(scan.end());
-    LOG.warn(
-        "the index of {} was missing or damaged and has been rebuilt: {}",
-        disk.describe(Segment.name(segment)),
-        why.getMessage());
+    LOG.get()
+        .warn(
+            "the index of {} was missing or damaged and has been rebuilt: {}",
+            disk.describe(Segment.name(segment)),
+            why.getMessage());
   }
 }

@@ -3,6 +3,7 @@ package io.hotshot4j.storage.internal;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -20,8 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A directory of the local file system, locked against every other process and storage.
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * replaced, and one that is being read can be neither renamed nor removed.
  */
 public final class LocalDisk implements Disk {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalDisk.class);
+  private static final NodeLog LOG = new NodeLog(LocalDisk.class);
   private static final String LOCK = "LOCK";
 
   /**
@@ -58,10 +57,11 @@ public final class LocalDisk implements Disk {
   public static LocalDisk open(Path directory) throws IOException {
     boolean windows = !directory.getFileSystem().supportedFileAttributeViews().contains("posix");
     if (windows) {
-      LOG.warn(
-          "storage on Windows is untested: after a power loss, make this member rejoin its network,"
-              + " because {} may have lost its latest files",
-          directory);
+      LOG.get()
+          .warn(
+              "storage on Windows is untested: after a power loss, make this member rejoin its network,"
+                  + " because {} may have lost its latest files",
+              directory);
     }
     return open(directory, windows);
   }

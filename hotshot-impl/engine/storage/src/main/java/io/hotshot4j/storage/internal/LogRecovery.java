@@ -1,12 +1,11 @@
 package io.hotshot4j.storage.internal;
 
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the log into an index, starting after the last segment with an intact index file, and
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * proof, which other members can supply. Data that recovery skips is checked when it is read.
  */
 final class LogRecovery {
-  private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
+  private static final NodeLog LOG = new NodeLog(LogRecovery.class);
   private static final String WAY_OUT =
       "; restore a backup, or move the directory away and let the node rejoin with an empty one";
 
@@ -91,10 +90,11 @@ final class LogRecovery {
         }
       }
       if (known < active) {
-        LOG.info(
-            "{} had no index for {} of its closed segments; the indexes have been rebuilt",
-            disk.describe(""),
-            active - known);
+        LOG.get()
+            .info(
+                "{} had no index for {} of its closed segments; the indexes have been rebuilt",
+                disk.describe(""),
+                active - known);
       }
       check(durable, names);
       index.forgetWithoutBlock();
@@ -152,7 +152,7 @@ final class LogRecovery {
       try {
         checkpoint = index.restore(Segment.number(names.get(0)), number);
       } catch (IOException e) {
-        LOG.warn("ignoring an unusable index and rebuilding it: {}", e.getMessage());
+        LOG.get().warn("ignoring an unusable index and rebuilding it: {}", e.getMessage());
       }
       if (checkpoint != null) {
         for (String name : names.subList(0, i + 1)) {

@@ -2,6 +2,7 @@ package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The safety record, in two slots that are written in turn: a torn write spoils the slot in turn
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * the next record, which goes to the same slot, or on closing.
  */
 final class SafetyFile implements Closeable {
-  private static final Logger LOG = LoggerFactory.getLogger(SafetyFile.class);
+  private static final NodeLog LOG = new NodeLog(SafetyFile.class);
 
   static final String NAME = "safety";
   static final String NEW_NAME = "safety.new";
@@ -126,8 +125,9 @@ final class SafetyFile implements Closeable {
     try {
       return readExisting(disk, new ArrayList<>(), true).current();
     } catch (IOException e) {
-      LOG.info(
-          "cannot read the safety record, which is being discarded anyway: {}", e.getMessage());
+      LOG.get()
+          .info(
+              "cannot read the safety record, which is being discarded anyway: {}", e.getMessage());
       return Slot.EMPTY;
     }
   }

@@ -5,6 +5,7 @@ import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,12 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The single writer thread, which commits all batches that have been appended as one group. */
 final class StorageWriter {
-  private static final Logger LOG = LoggerFactory.getLogger(StorageWriter.class);
+  private static final NodeLog LOG = new NodeLog(StorageWriter.class);
   private static final int MAX_GROUP = 256;
 
   /** A batch to append or, if it says so, to begin anew with; or a mark to prune by. */
@@ -149,10 +148,11 @@ final class StorageWriter {
       step.run();
     } catch (IOException | RuntimeException | Error e) {
       failure = e;
-      LOG.error(
-          "storage {} has failed and accepts no more appends: {}",
-          disk.describe(""),
-          Problems.describe(e));
+      LOG.get()
+          .error(
+              "storage {} has failed and accepts no more appends: {}",
+              disk.describe(""),
+              Problems.describe(e));
     }
   }
 
@@ -319,7 +319,7 @@ final class StorageWriter {
     try {
       closeable.close();
     } catch (IOException e) {
-      LOG.warn("error while closing the storage: {}", e.getMessage());
+      LOG.get().warn("error while closing the storage: {}", e.getMessage());
     }
   }
 }

@@ -1,15 +1,14 @@
 package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A daemon thread that sleeps while nothing waits to be written. */
 final class WriterThread implements Writing {
-  private static final Logger LOG = LoggerFactory.getLogger(WriterThread.class);
+  private static final NodeLog LOG = new NodeLog(WriterThread.class);
 
   /** No disk that works at all takes as long over what may wait to be written. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
@@ -58,7 +57,7 @@ final class WriterThread implements Writing {
           lock.wait();
         } catch (InterruptedException e) {
           // Nobody may end this thread but close: what was appended has to be written.
-          LOG.warn("the storage thread was interrupted and continues");
+          LOG.get().warn("the storage thread was interrupted and continues");
         }
       }
       woken = false;
@@ -73,11 +72,12 @@ final class WriterThread implements Writing {
     }
     DaemonThreads.join(writer, timeout.toNanos());
     if (writer.isAlive()) {
-      LOG.error(
-          "the disk did not finish writing within {}; closing without waiting for it. Pending"
-              + " writes may be lost, and the directory stays locked until the disk responds or"
-              + " this process exits",
-          timeout);
+      LOG.get()
+          .error(
+              "the disk did not finish writing within {}; closing without waiting for it. Pending"
+                  + " writes may be lost, and the directory stays locked until the disk responds or"
+                  + " this process exits",
+              timeout);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.hotshot4j.bench.http;
 
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.Workspace;
+import io.hotshot4j.program.internal.loopback.LoopbackClient;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ public final class Etcd implements AutoCloseable {
   private final List<Child> members = new ArrayList<>();
   private final List<Integer> ports = Stream.generate(FreePorts::next).limit(2 * MEMBERS).toList();
 
-  private final List<Api> apis = ports().stream().map(Api::new).toList();
+  private final List<LoopbackClient> apis = ports().stream().map(LoopbackClient::new).toList();
 
   /** Starts the members, and waits until they are healthy. */
   public Etcd() throws IOException, InterruptedException {
@@ -47,7 +48,7 @@ public final class Etcd implements AutoCloseable {
                     "--initial-advertise-peer-urls=" + url(MEMBERS + i),
                     "--initial-cluster=" + cluster)));
       }
-      for (Api api : apis) {
+      for (LoopbackClient api : apis) {
         api.await("/health");
       }
     } catch (IOException e) {
@@ -92,7 +93,7 @@ public final class Etcd implements AutoCloseable {
 
   @Override
   public void close() {
-    apis.forEach(Api::close);
+    apis.forEach(LoopbackClient::close);
     members.forEach(Child::signalKill);
     members.forEach(Child::close);
     workspace.close();

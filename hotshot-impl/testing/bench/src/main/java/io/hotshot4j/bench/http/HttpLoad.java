@@ -1,5 +1,6 @@
 package io.hotshot4j.bench.http;
 
+import io.hotshot4j.program.internal.loopback.Response;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.bench.load.Target;
+import io.hotshot4j.program.internal.loopback.Response;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;

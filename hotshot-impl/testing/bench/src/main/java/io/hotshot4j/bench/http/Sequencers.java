@@ -2,6 +2,7 @@ package io.hotshot4j.bench.http;
 
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.Workspace;
+import io.hotshot4j.program.internal.loopback.LoopbackClient;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
@@ -28,10 +29,10 @@ public final class Sequencers implements AutoCloseable {
   private final Workspace workspace = new Workspace();
   private final List<Integer> ports = Stream.generate(FreePorts::next).limit(MEMBERS + 1).toList();
 
-  private final List<Api> apis = connections();
+  private final List<LoopbackClient> apis = connections();
 
   /** Connections to all members, one set for each {@link #trip} that was under way at a time. */
-  private final Deque<List<Api>> spare = new ConcurrentLinkedDeque<>();
+  private final Deque<List<LoopbackClient>> spare = new ConcurrentLinkedDeque<>();
 
   /** The members, followed by the CDN server. */
   private final List<Child> processes = new ArrayList<>();
@@ -60,8 +61,8 @@ public final class Sequencers implements AutoCloseable {
     }
   }
 
-  private List<Api> connections() {
-    return ports().stream().map(Api::new).toList();
+  private List<LoopbackClient> connections() {
+    return ports().stream().map(LoopbackClient::new).toList();
   }
 
   private Child start(int member) throws IOException {
@@ -84,7 +85,7 @@ public final class Sequencers implements AutoCloseable {
 
   /** Waits until every member is ready. */
   public void awaitReady() throws IOException, InterruptedException {
-    for (Api api : apis) {
+    for (LoopbackClient api : apis) {
       api.await("/readyz");
     }
   }
@@ -149,7 +150,7 @@ public final class Sequencers implements AutoCloseable {
    * @return the hash of the transaction
    */
   public String trip(int from, int length) throws IOException, InterruptedException {
-    List<Api> own = Objects.requireNonNullElseGet(spare.poll(), this::connections);
+    List<LoopbackClient> own = Objects.requireNonNullElseGet(spare.poll(), this::connections);
     try {
       return trip(own.get(from % MEMBERS), own.get((from + 2) % MEMBERS), length);
     } finally {
@@ -157,7 +158,7 @@ public final class Sequencers implements AutoCloseable {
     }
   }
 
-  private static String trip(Api first, Api second, int length)
+  private static String trip(LoopbackClient first, LoopbackClient second, int length)
       throws IOException, InterruptedException {
     byte[] transaction = Template.transaction(length);
     ByteBuffer.wrap(transaction).putLong(Long.BYTES, ThreadLocalRandom.current().nextLong());
@@ -215,8 +216,8 @@ public final class Sequencers implements AutoCloseable {
   public void close() {
     processes.forEach(Child::signalKill);
     processes.forEach(Child::close);
-    apis.forEach(Api::close);
-    spare.forEach(each -> each.forEach(Api::close));
+    apis.forEach(LoopbackClient::close);
+    spare.forEach(each -> each.forEach(LoopbackClient::close));
     workspace.close();
   }
 }

@@ -4,6 +4,7 @@ import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.Topic;
@@ -17,8 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs a node's connection to the CDN server, and decides when the node may start. It may not use a
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class CdnConnection implements CdnClientListener {
-  private static final Logger LOG = LoggerFactory.getLogger(CdnConnection.class);
+  private static final NodeLog LOG = new NodeLog(CdnConnection.class);
 
   /** Longer than the client's timeouts for one attempt, which do not cover a name lookup. */
   private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(8);
@@ -88,10 +87,11 @@ final class CdnConnection implements CdnClientListener {
     Optional<NetworkConfig> network = start.get();
     network.map(NetworkConfig::timing).or(() -> stored).ifPresent(node::suggestTiming);
     if (network.isEmpty()) {
-      LOG.info(
-          "starting without the CDN server at {}, with the {} timing",
-          options.address(),
-          stored.isPresent() ? "stored" : "default");
+      LOG.get()
+          .info(
+              "starting without the CDN server at {}, with the {} timing",
+              options.address(),
+              stored.isPresent() ? "stored" : "default");
       // For the next start. Not on the client's thread, because the node writes a file.
       signal.thenAcceptAsync(
           late -> node.suggestTiming(late.timing()),
@@ -151,7 +151,7 @@ final class CdnConnection implements CdnClientListener {
 
   @Override
   public synchronized void onConnected(CdnAddress address) {
-    LOG.info("connected to the CDN server at {}", address);
+    LOG.get().info("connected to the CDN server at {}", address);
     startup.onConnected(address);
     keyInUse = false;
     notifyAll();
@@ -160,13 +160,13 @@ final class CdnConnection implements CdnClientListener {
 
   @Override
   public void onDisconnected(String reason) {
-    LOG.warn("lost the CDN server at {}: {}", options.address(), reason);
+    LOG.get().warn("lost the CDN server at {}: {}", options.address(), reason);
     startup.onDisconnected(reason);
   }
 
   @Override
   public void onProgress(int connected, int expected) {
-    LOG.info("{}/{} nodes connected", connected, expected);
+    LOG.get().info("{}/{} nodes connected", connected, expected);
     startup.onProgress(connected, expected);
   }
 
@@ -179,9 +179,9 @@ final class CdnConnection implements CdnClientListener {
     boolean isDown = cause == Notice.UNREACHABLE;
     if (isDown && nanoClock.getAsLong() - beganNanos < WaitLog.AT_START.toNanos()) {
       // The server may start after the node. The client repeats the notice if it does not.
-      LOG.info("waiting for the CDN server at {}: {}", options.address(), text);
+      LOG.get().info("waiting for the CDN server at {}: {}", options.address(), text);
     } else {
-      LOG.warn("CDN server at {}: {}", options.address(), text);
+      LOG.get().warn("CDN server at {}: {}", options.address(), text);
     }
     startup.onNotice(text);
     if (cause == Notice.REFUSED) {

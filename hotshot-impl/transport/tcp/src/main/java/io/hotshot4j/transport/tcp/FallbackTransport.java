@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.tcp;
 
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
@@ -26,8 +27,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reaches each peer over a first transport where that works, and over a second one otherwise.
@@ -39,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * addresses over the second, and relay frames only for peers that the second does not reach.
  */
 public final class FallbackTransport implements ReportingTransport {
-  private static final Logger LOG = LoggerFactory.getLogger(FallbackTransport.class);
+  private static final NodeLog LOG = new NodeLog(FallbackTransport.class);
 
   /** How a peer is reached. */
   public enum Path {
@@ -124,9 +123,10 @@ public final class FallbackTransport implements ReportingTransport {
 
   private void onSecondStarted(@Nullable Void nothing, @Nullable Throwable failure) {
     if (failure != null && !isClosed) {
-      LOG.warn(
-          "continuing without the fallback transport, which did not start: {}",
-          Problems.describe(failure));
+      LOG.get()
+          .warn(
+              "continuing without the fallback transport, which did not start: {}",
+              Problems.describe(failure));
     }
   }
 

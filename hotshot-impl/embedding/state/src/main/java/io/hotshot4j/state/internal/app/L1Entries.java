@@ -16,6 +16,7 @@ import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.EntryForm;
 import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -24,15 +25,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the entries from L1 for this node's blocks, and holds back messages whose blocks fail.
  * They never expire, so they could otherwise halt the network. This affects no block's validity.
  */
 public final class L1Entries {
-  private static final Logger LOG = LoggerFactory.getLogger(L1Entries.class);
+  private static final NodeLog LOG = new NodeLog(L1Entries.class);
   private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
   private static final int MAX_DOUBLINGS = 5;
 
@@ -264,7 +263,7 @@ public final class L1Entries {
 
   private void alert(String cause, @Nullable Throwable failure) {
     if (problem.isEmpty()) {
-      LOG.error("not proposing messages from L1: {}", cause, failure);
+      LOG.get().error("not proposing messages from L1: {}", cause, failure);
     }
     problem = Optional.of(cause);
   }

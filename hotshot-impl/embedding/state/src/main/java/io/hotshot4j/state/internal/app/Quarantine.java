@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -20,8 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Separates the requests whose blocks fail from the others, and excludes them in the end. One such
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * node's own failed block excludes a call, so a faulty leader cannot censor one.
  */
 final class Quarantine {
-  private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
+  private static final NodeLog LOG = new NodeLog(Quarantine.class);
   private static final int CAPACITY = 32_768;
 
   /** Limits the signatures that voters verify within their budget, unlike the leader. */
@@ -294,7 +293,7 @@ final class Quarantine {
     standing(request).excluded.set(call);
     causes.put(request.id(), cause);
     if (isExcluded(request)) {
-      LOG.error("not proposing {}: {}", request, cause, failure);
+      LOG.get().error("not proposing {}: {}", request, cause, failure);
     }
   }
 

@@ -15,13 +15,12 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
 import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node that signs for L1 running once it is outdated, because contracts may need its
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SettlingApplication extends ForwardingApplication
     implements StreamingSnapshotApplication {
-  private static final Logger LOG = LoggerFactory.getLogger(SettlingApplication.class);
+  private static final NodeLog LOG = new NodeLog(SettlingApplication.class);
 
   private final StateApplication<?> state;
 
@@ -42,7 +41,7 @@ public final class SettlingApplication extends ForwardingApplication
   }
 
   private static void report(OutdatedMachine why) {
-    LOG.error("{}. Until then it only follows the chain and signs for L1", why.getMessage());
+    LOG.get().error("{}. Until then it only follows the chain and signs for L1", why.getMessage());
   }
 
   @Override

@@ -44,6 +44,7 @@ import io.hotshot4j.state.internal.trie.ChunkReader;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -57,8 +58,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a state machine as the engine's application.
@@ -67,7 +66,7 @@ import org.slf4j.LoggerFactory;
  * kept, and blocks are skipped until the chain reaches it and confirms it.
  */
 public final class StateApplication<R> implements StreamingSnapshotApplication {
-  private static final Logger LOG = LoggerFactory.getLogger(StateApplication.class);
+  private static final NodeLog LOG = new NodeLog(StateApplication.class);
 
   /** Validation waits while more decided blocks are unapplied, so that layers do not pile up. */
   static final int MAX_UNAPPLIED = 8;
@@ -258,11 +257,12 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
-    LOG.info(
-        "the state in {} is at height {}, and the chain at {}",
-        versions,
-        decided.height(),
-        lastDecided);
+    LOG.get()
+        .info(
+            "the state in {} is at height {}, and the chain at {}",
+            versions,
+            decided.height(),
+            lastDecided);
     if (lastDecided.equals(BlockHeight.GENESIS)) {
       initialize(); // Otherwise a snapshot may follow.
     }
@@ -463,7 +463,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   private void onChanged(Regime before) {
     if (!regime().equals(before)) {
-      LOG.info("in force after height {}: {}", decided.height(), regime());
+      LOG.get().info("in force after height {}: {}", decided.height(), regime());
     }
     l1.onDecided(versions.current().trie(), regime());
   }

@@ -11,20 +11,19 @@ import io.hotshot4j.state.internal.exec.Refusal;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Proposes the switch to later state rules, and reports what they would refuse and why a migration
  * fails. This affects no block's validity. Any thread may call the public methods.
  */
 public final class Switches {
-  private static final Logger LOG = LoggerFactory.getLogger(Switches.class);
+  private static final NodeLog LOG = new NodeLog(Switches.class);
 
   /** A member may consent and then not vote, so most of a leader's turns stay free for calls. */
   private static final long ROUNDS_BETWEEN_ATTEMPTS = 4;
@@ -117,12 +116,13 @@ public final class Switches {
     tolerated.addAndGet(times);
     long count = counts.merge(what, times, Long::sum);
     if (Long.highestOneBit(count) > count - times) {
-      LOG.warn(
-          "state rules version 3 would refuse {} (at height {}, {} so far); switch with {}",
-          what,
-          height,
-          count,
-          Setting.APPROVE_RULES.with(3));
+      LOG.get()
+          .warn(
+              "state rules version 3 would refuse {} (at height {}, {} so far); switch with {}",
+              what,
+              height,
+              count,
+              Setting.APPROVE_RULES.with(3));
     }
   }
 }

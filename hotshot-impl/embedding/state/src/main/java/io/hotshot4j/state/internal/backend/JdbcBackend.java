@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.backend;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -12,12 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps the records in a SQL database, with one transaction for each update. */
 public final class JdbcBackend implements StateBackend {
-  private static final Logger LOG = LoggerFactory.getLogger(JdbcBackend.class);
+  private static final NodeLog LOG = new NodeLog(JdbcBackend.class);
   private static final int SILENCE_SECONDS = 60;
 
   private final Connections connections;
@@ -77,7 +76,7 @@ public final class JdbcBackend implements StateBackend {
     // Only the start warns, and only the start uses these retries.
     if (retries.repeats
         && query(loan -> loan.dialect().savesPartialTransactions(loan.connection()))) {
-      LOG.warn("A crash can damage the state in {}; add ;WRITE_DELAY=0 to its URL", this);
+      LOG.get().warn("A crash can damage the state in {}; add ;WRITE_DELAY=0 to its URL", this);
     }
     // Separate calls, because a missing table aborts a transaction of PostgreSQL.
     Optional<Tables.Row> found = query(loan -> tables.findHead(loan.connection()));

@@ -1,17 +1,16 @@
 package io.hotshot4j.state.internal.backend;
 
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Repeats the calls to a node's backend until they succeed, and reports why. Thread-safe. */
 public final class Outage {
-  private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
+  private static final NodeLog LOG = new NodeLog(Outage.class);
 
   /** The timeout of the threads that execute and apply blocks. */
   public static final long UNLIMITED = Long.MAX_VALUE;
@@ -118,7 +117,7 @@ public final class Outage {
     reason = Optional.of("waiting for " + backend + ": " + failure.getMessage());
     if (isNew || now - loggedNanos >= LOG_NANOS) {
       loggedNanos = now;
-      LOG.warn("Waiting for the state backend: {}: {}", backend, failure.getMessage());
+      LOG.get().warn("Waiting for the state backend: {}: {}", backend, failure.getMessage());
     }
   }
 
@@ -126,7 +125,7 @@ public final class Outage {
     if (--waiting == 0) {
       reason = Optional.empty();
       if (hasSucceeded) {
-        LOG.info("The state backend works again: {}", backend);
+        LOG.get().info("The state backend works again: {}", backend);
       }
     }
   }

@@ -4,6 +4,7 @@ import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
 import io.hotshot4j.support.internal.jdbc.PgConnection;
 import io.hotshot4j.support.internal.jdbc.ServerSession;
 import io.hotshot4j.support.internal.jdbc.Watchdog;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -11,12 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Protects each use of a connection from poolers, standbys and silent servers. Thread-safe. */
 final class PostgresGuard {
-  private static final Logger LOG = LoggerFactory.getLogger(PostgresGuard.class);
+  private static final NodeLog LOG = new NodeLog(PostgresGuard.class);
 
   private final Watchdog watchdog;
   private final PgConnection.Finder drivers = new PgConnection.Finder();
@@ -71,12 +70,13 @@ final class PostgresGuard {
     String url = String.valueOf(connection.getMetaData().getURL());
     Optional<String> ignored = DatabaseAddress.schemaOf(url).filter(session::ignores);
     if (ignored.isPresent() && !hasWarned.getAndSet(true)) {
-      LOG.warn(
-          "The pooler at {} ignores currentSchema={}, so the state is in the schema {}. Remove the"
-              + " parameter, and give each node its own table prefix, or a role with its own search_path",
-          JdbcUrls.display(url),
-          ignored.get(),
-          session.schema().orElse(session.searchPath()));
+      LOG.get()
+          .warn(
+              "The pooler at {} ignores currentSchema={}, so the state is in the schema {}. Remove the"
+                  + " parameter, and give each node its own table prefix, or a role with its own search_path",
+              JdbcUrls.display(url),
+              ignored.get(),
+              session.schema().orElse(session.searchPath()));
     }
     return session;
   }

@@ -1,17 +1,16 @@
 package io.hotshot4j.state.internal.backend;
 
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Repeats a database call after transient failures, for a limited time. */
 final class Retries {
-  private static final Logger LOG = LoggerFactory.getLogger(Retries.class);
+  private static final NodeLog LOG = new NodeLog(Retries.class);
   private static final long LIMIT_SECONDS = 60;
   private static final long MAX_PAUSE_MILLIS = 500;
 
@@ -70,7 +69,7 @@ final class Retries {
       try {
         T result = attempt.run();
         if (wait > 0 && failing.getAndSet(false)) {
-          LOG.info("The state backend works again: {}", database);
+          LOG.get().info("The state backend works again: {}", database);
         }
         return result;
       } catch (SQLException e) {
@@ -90,11 +89,12 @@ final class Retries {
               isLate ? "still failing after " + LIMIT_SECONDS + " s: " + reason : reason);
         }
         if (!failing.getAndSet(true)) {
-          LOG.warn(
-              "The state backend is unavailable; retrying for {} s: {}: {}",
-              LIMIT_SECONDS,
-              database,
-              reason);
+          LOG.get()
+              .warn(
+                  "The state backend is unavailable; retrying for {} s: {}: {}",
+                  LIMIT_SECONDS,
+                  database,
+                  reason);
         }
         pause.millis(wait);
       }

@@ -23,6 +23,7 @@ import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,12 +33,10 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Executes one block. The caller has verified the signatures of its requests. */
 public final class BlockRun<R> {
-  private static final Logger LOG = LoggerFactory.getLogger(BlockRun.class);
+  private static final NodeLog LOG = new NodeLog(BlockRun.class);
 
   /** A node without Members reads that extension's part of a header as calls to skip. */
   private static final String SKIPPED =
@@ -339,11 +338,12 @@ public final class BlockRun<R> {
   private List<Event> hook(String name, Step<Boolean> hook) {
     CallResult<Boolean> result = run(name, info(Optional.empty()), limits.perBlock(), hook);
     if (result.thrown() != null) {
-      LOG.warn(
-          "the state machine's {} has failed at height {}, and its writes are discarded: {}",
-          name,
-          slot.height(),
-          result.reason());
+      LOG.get()
+          .warn(
+              "the state machine's {} has failed at height {}, and its writes are discarded: {}",
+              name,
+              slot.height(),
+              result.reason());
     }
     return result.events();
   }

@@ -7,20 +7,19 @@ import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
 import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Renews this member's declarations until they have had their effect, and asks for the blocks that
  * follow from them.
  */
 public final class Declarations {
-  private static final Logger LOG = LoggerFactory.getLogger(Declarations.class);
+  private static final NodeLog LOG = new NodeLog(Declarations.class);
 
   private final FrontendContext<?> node;
   private final RequestTracker<?> tracker;
@@ -154,7 +153,7 @@ public final class Declarations {
       return;
     }
     if (last == null) {
-      LOG.info("this member waits for {}", awaited);
+      LOG.get().info("this member waits for {}", awaited);
     }
     submitted.put(sequence, expiry);
     CompletableFuture.completedStage(node.genesis().domain())

@@ -7,6 +7,7 @@ import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,15 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The subscriptions of a node, which outlive its runs. Each has a thread that reads from the log at
  * its own pace, so nothing is queued for a slow one. Any thread.
  */
 public final class Subscriptions {
-  private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
+  private static final NodeLog LOG = new NodeLog(Subscriptions.class);
   private static final long CLOSE_NANOS = 5_000_000_000L;
 
   /** How soon a subscriber notices a new run, a confirmed state or a repaired backend. */
@@ -115,7 +114,7 @@ public final class Subscriptions {
       } catch (Throwable e) {
         // Failure policy: only this subscription ends. Its owner may not be watching.
         if (!isStopping) {
-          LOG.warn("A subscription to receipts has ended at height {}", height, e);
+          LOG.get().warn("A subscription to receipts has ended at height {}", height, e);
         }
         end(e);
       } finally {
@@ -131,10 +130,11 @@ public final class Subscriptions {
         return receipt;
       } catch (IOException e) {
         if (!isFailing && !isStopping) {
-          LOG.warn(
-              "Cannot read the receipt for height {}; retrying: {}",
-              reader.height(),
-              e.getMessage());
+          LOG.get()
+              .warn(
+                  "Cannot read the receipt for height {}; retrying: {}",
+                  reader.height(),
+                  e.getMessage());
         }
         isFailing = true;
         return Optional.empty();

@@ -5,6 +5,7 @@ import io.hotshot4j.api.storage.StateBackend.Range;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.internal.trie.Ref;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,14 +15,12 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes one head after the other to a backend. Only checkpoints are written by several threads.
  */
 final class BackendWriter {
-  private static final Logger LOG = LoggerFactory.getLogger(BackendWriter.class);
+  private static final NodeLog LOG = new NodeLog(BackendWriter.class);
 
   /** The checkpoint that waits to be written, or is being written. */
   private volatile @Nullable Checkpoint begun;
@@ -171,11 +170,12 @@ final class BackendWriter {
       hasWarned = false;
     } else if (!hasWarned) {
       hasWarned = true;
-      LOG.warn(
-          "The log keeps all blocks above height {}, because snapshots are off and {} may lose its"
-              + " checkpoints. To let it be pruned, set NodeOptions.withSnapshotEvery",
-          durable,
-          backend);
+      LOG.get()
+          .warn(
+              "The log keeps all blocks above height {}, because snapshots are off and {} may lose its"
+                  + " checkpoints. To let it be pruned, set NodeOptions.withSnapshotEvery",
+              durable,
+              backend);
     }
   }
 

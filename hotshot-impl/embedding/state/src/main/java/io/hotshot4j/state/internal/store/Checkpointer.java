@@ -2,19 +2,18 @@ package io.hotshot4j.state.internal.store;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The thread that writes checkpoints. It also begins one when the changes are old or have ceased.
  */
 public final class Checkpointer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
+  private static final NodeLog LOG = new NodeLog(Checkpointer.class);
 
   private static final Duration QUIET = Duration.ofSeconds(1);
 
@@ -54,10 +53,11 @@ public final class Checkpointer implements AutoCloseable {
     } catch (Exception | VirtualMachineError | LinkageError | AssertionError e) {
       // Failure policy: the node stops, and its next start replays the blocks.
       if (isClosing) {
-        LOG.info(
-            "the next start replays the blocks above height {}: {}",
-            versions.storedHeight(),
-            e.getMessage());
+        LOG.get()
+            .info(
+                "the next start replays the blocks above height {}: {}",
+                versions.storedHeight(),
+                e.getMessage());
       } else {
         onFailure.accept(e);
       }

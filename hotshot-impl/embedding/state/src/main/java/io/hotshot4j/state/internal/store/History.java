@@ -10,14 +10,13 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The retained versions, which are consecutive and end just below the latest. The caller
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * exactly as long as the versions can be rebuilt.
  */
 final class History {
-  private static final Logger LOG = LoggerFactory.getLogger(History.class);
+  private static final NodeLog LOG = new NodeLog(History.class);
 
   /** The record of height h has this id minus h, far below the lists of stale records. */
   private static final long FIRST_ID = -(1L << 60);
@@ -93,7 +92,8 @@ final class History {
       try {
         entry = find(id, batch).map(Stored::entry);
       } catch (DecodeException e) {
-        LOG.warn("the state's history is damaged at height {}, and now begins above it", height);
+        LOG.get()
+            .warn("the state's history is damaged at height {}, and now begins above it", height);
         return;
       }
       if (entry.isEmpty() || entry.get().bytes() > limits.bytes() - bytes) {

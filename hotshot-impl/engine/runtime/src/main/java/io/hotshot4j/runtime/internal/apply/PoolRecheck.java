@@ -3,11 +3,10 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks the application about transactions that leaders have left out, and evicts those that can
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * run in between. On the application lane.
  */
 final class PoolRecheck {
-  private static final Logger LOG = LoggerFactory.getLogger(PoolRecheck.class);
+  private static final NodeLog LOG = new NodeLog(PoolRecheck.class);
   static final int AT_A_TIME = 250;
 
   private final ApplicationContext context;
@@ -68,7 +67,8 @@ final class PoolRecheck {
       Transaction transaction = round.next();
       Optional<String> objection = objectionTo(transaction);
       if (objection.isPresent() && context.pool().onObjection(transaction)) {
-        LOG.debug("transaction {} evicted from the pool: {}", transaction.hash(), objection.get());
+        LOG.get()
+            .debug("transaction {} evicted from the pool: {}", transaction.hash(), objection.get());
         context.receipts().onObjection(transaction, objection.get());
         changed = true;
       }

@@ -1,17 +1,16 @@
 package io.hotshot4j.runtime.internal.context;
 
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Closes components in the reverse order of their addition. Any thread. */
 public final class Closers {
-  private static final Logger LOG = LoggerFactory.getLogger(Closers.class);
+  private static final NodeLog LOG = new NodeLog(Closers.class);
 
   private final Consumer<CompletableFuture<Void>> await;
   private final Executor steps;
@@ -51,7 +50,7 @@ public final class Closers {
       closer.run();
     } catch (RuntimeException | Error e) {
       // Failure policy: the rest has to be closed all the same, or threads and locks stay behind.
-      LOG.warn("Failed to close a component of the node", e);
+      LOG.get().warn("Failed to close a component of the node", e);
     }
   }
 }

@@ -17,6 +17,7 @@ import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,12 +28,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reports the node's events to subscribers and the log. Any thread. */
 public final class Reports {
-  private static final Logger LOG = LoggerFactory.getLogger("io.hotshot4j.runtime.HotShot");
+  private static final NodeLog LOG = new NodeLog("io.hotshot4j.runtime.HotShot");
 
   private static final int MISSING_NAMED = 10;
   private static final View FIRST = View.GENESIS.next();
@@ -53,7 +52,7 @@ public final class Reports {
     this.committee = committee;
     this.events = events;
     this.nanoClock = nanoClock;
-    this.rejoining = new WaitLog(nanoClock, LOG::info, LOG::warn);
+    this.rejoining = new WaitLog(nanoClock, LOG.get()::info, LOG.get()::warn);
   }
 
   WaitLog waitLog() {
@@ -62,7 +61,7 @@ public final class Reports {
 
   public void trace(TraceEvent event) {
     if (event instanceof TraceEvent.ViewEntered entered) {
-      LOG.debug("{} entered view {} ({})", node, entered.view(), entered.reason());
+      LOG.get().debug("{} entered view {} ({})", node, entered.view(), entered.reason());
       String reason = entered.reason().name().toLowerCase(Locale.ROOT);
       events.publish(
           number ->
@@ -70,23 +69,24 @@ public final class Reports {
                   number, entered.view(), committee.member(entered.leader()).key(), reason));
     } else if (event instanceof TraceEvent.ViewTimedOut timedOut) {
       viewsTimedOut.incrementAndGet();
-      LOG.debug("{} timed out in view {}", node, timedOut.view());
+      LOG.get().debug("{} timed out in view {}", node, timedOut.view());
       events.publish(number -> new NodeEvent.ViewTimedOut(number, timedOut.view()));
     } else if (event instanceof TraceEvent.Equivocation equivocation) {
       reportEquivocation(equivocation);
     } else if (event instanceof TraceEvent.NotVoted notVoted) {
-      LOG.debug("{} did not vote in view {}: {}", node, notVoted.view(), notVoted.why());
+      LOG.get().debug("{} did not vote in view {}: {}", node, notVoted.view(), notVoted.why());
     } else if (event instanceof TraceEvent.ReportsAwaited awaited) {
       reportRejoin(awaited.progress());
     } else if (event instanceof TraceEvent.Returned returned) {
       // A member that rejoins a running network has a higher floor.
       boolean isNew = returned.floor().equals(FIRST);
-      LOG.info(
-          isNew
-              ? "{} joined a new network and signs in views above {}"
-              : "{} rejoined and signs again in views above {}",
-          node,
-          returned.floor());
+      LOG.get()
+          .info(
+              isNew
+                  ? "{} joined a new network and signs in views above {}"
+                  : "{} rejoined and signs again in views above {}",
+              node,
+              returned.floor());
     }
   }
 
@@ -110,14 +110,15 @@ public final class Reports {
               .formatted(node, progress.reachable(), progress.quorum(), ifNew(), ifNoQuorum()));
       return;
     }
-    LOG.info(
-        "{} has no safety record and is not signing yet: reports cover a stake of {},"
-            + " {} needed; also without a record: {}; no answer yet from {}",
-        node,
-        progress.weight(),
-        progress.quorum(),
-        names(progress.unaware()),
-        names(silent));
+    LOG.get()
+        .info(
+            "{} has no safety record and is not signing yet: reports cover a stake of {},"
+                + " {} needed; also without a record: {}; no answer yet from {}",
+            node,
+            progress.weight(),
+            progress.quorum(),
+            names(progress.unaware()),
+            names(silent));
   }
 
   private String names(List<Integer> members) {
@@ -137,7 +138,7 @@ public final class Reports {
     View view = equivocation.view();
     if (view.isAfter(warned.getOrDefault(equivocation.member(), View.GENESIS))) {
       warned.put(equivocation.member(), view);
-      LOG.warn("{} detected equivocation by member {}: {}", node, culprit, what);
+      LOG.get().warn("{} detected equivocation by member {}: {}", node, culprit, what);
     }
     events.publish(number -> new NodeEvent.Equivocation(number, culprit, view, what));
   }
@@ -146,7 +147,7 @@ public final class Reports {
     if (proof.commitCertificate().isPresent()) {
       decidedByCommitVotes.incrementAndGet();
     }
-    LOG.debug("{} decided height {} (view {})", node, block.height(), block.view());
+    LOG.get().debug("{} decided height {} (view {})", node, block.height(), block.view());
     events.publish(
         number ->
             new NodeEvent.BlockDecided(
@@ -179,11 +180,12 @@ public final class Reports {
   }
 
   public void versionUnknown(Membership membership) {
-    LOG.error(
-        "{} cannot follow epoch {}, which uses protocol version {}. Upgrade this node; until then it only serves the blocks that it has",
-        node,
-        membership.epoch(),
-        membership.protocolVersion());
+    LOG.get()
+        .error(
+            "{} cannot follow epoch {}, which uses protocol version {}. Upgrade this node; until then it only serves the blocks that it has",
+            node,
+            membership.epoch(),
+            membership.protocolVersion());
     events.publish(
         number ->
             new NodeEvent.VersionUnknown(number, membership.epoch(), membership.protocolVersion()));
@@ -205,25 +207,25 @@ public final class Reports {
 
   /** Reports a non-fatal error. */
   public void trouble(String what) {
-    LOG.warn("{}: {}", node, what);
+    LOG.get().warn("{}: {}", node, what);
     events.publish(number -> new NodeEvent.Trouble(number, what));
   }
 
   public void warn(String what) {
-    LOG.warn("{}: {}", node, what);
+    LOG.get().warn("{}: {}", node, what);
   }
 
   public void info(String what) {
-    LOG.info("{}: {}", node, what);
+    LOG.get().info("{}: {}", node, what);
   }
 
   public void failed(Throwable cause) {
     // A failure that the node has found by itself explains itself, and its stack adds nothing.
     boolean isExplained = cause instanceof HotShotException && cause.getCause() == null;
     if (isExplained) {
-      LOG.error("{} is stopping: {}", node, cause.getMessage());
+      LOG.get().error("{} is stopping: {}", node, cause.getMessage());
     } else {
-      LOG.error("{} is stopping: {}", node, Problems.describe(cause), cause);
+      LOG.get().error("{} is stopping: {}", node, Problems.describe(cause), cause);
     }
     if (cause instanceof ForkException fork) {
       events.publish(number -> new NodeEvent.ForkSeen(number, fork.evidence()));

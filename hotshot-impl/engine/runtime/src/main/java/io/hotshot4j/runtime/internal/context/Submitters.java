@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
@@ -16,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides whose transactions enter the pool, on every transport: those of members, of the members
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * hand over its backlog, for a short time. Any thread.
  */
 public final class Submitters {
-  private static final Logger LOG = LoggerFactory.getLogger(Submitters.class);
+  private static final NodeLog LOG = new NodeLog(Submitters.class);
 
   /** How long after the last block of its epoch a removed member may hand over transactions. */
   public static final Duration HANDOVER = Duration.ofMinutes(10);
@@ -135,7 +134,7 @@ public final class Submitters {
     long now = clocks.nanoTime();
     if (now - loggedNanos >= LOG_PAUSE_NANOS && logged.add(observer)) {
       loggedNanos = now;
-      LOG.info("accepting transactions from the observer with key {}", hex(observer));
+      LOG.get().info("accepting transactions from the observer with key {}", hex(observer));
       if (logged.size() > MAX_LOGGED) {
         logged.clear();
       }

@@ -19,6 +19,7 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.verify.KnownEpochs;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -40,8 +41,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Retrieves the missing payloads of decided blocks. It asks the peers that store whole payloads one
@@ -49,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * time limit. On its own loop unless stated otherwise.
  */
 public final class Retrieval implements RetrievalSink {
-  private static final Logger LOG = LoggerFactory.getLogger(Retrieval.class);
+  private static final NodeLog LOG = new NodeLog(Retrieval.class);
 
   /** The number of payloads that are retrieved at a time; each takes up to twice its length. */
   private static final int MAX_ACTIVE = 4;
@@ -480,7 +479,7 @@ public final class Retrieval implements RetrievalSink {
       if (copy != null) {
         return Optional.of(new BlockRecord(copy, Optional.empty(), Bytes.EMPTY));
       }
-      LOG.warn("Cannot retrieve the payload at height {}: {}", height, Problems.message(e));
+      LOG.get().warn("Cannot retrieve the payload at height {}: {}", height, Problems.message(e));
       follower.onUnreadable(height);
       if (unreadable.isEmpty()) {
         if (!reread.contains(height)) {

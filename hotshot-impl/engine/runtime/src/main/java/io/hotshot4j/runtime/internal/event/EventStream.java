@@ -2,20 +2,19 @@ package io.hotshot4j.runtime.internal.event;
 
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Numbers events and publishes them. A slow subscriber never blocks the node: it loses events, and
  * sees a gap in the numbers. Without subscribers there is no thread.
  */
 public final class EventStream implements Flow.Publisher<NodeEvent> {
-  private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
+  private static final NodeLog LOG = new NodeLog(EventStream.class);
   private static final int MAX_SUBSCRIBERS = 64;
 
   private final Scheduling scheduling;
@@ -63,7 +62,7 @@ public final class EventStream implements Flow.Publisher<NodeEvent> {
         subscription.close();
       } catch (RuntimeException e) {
         // Failure policy: a subscriber that throws during shutdown does not affect the others.
-        LOG.warn("An event subscriber failed during shutdown", e);
+        LOG.get().warn("An event subscriber failed during shutdown", e);
       }
     }
   }

@@ -4,16 +4,15 @@ import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.ArrayDeque;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One subscriber with its bounded queue; all its callbacks come from one thread. */
 final class EventSubscription implements Flow.Subscription {
-  private static final Logger LOG = LoggerFactory.getLogger(EventSubscription.class);
+  private static final NodeLog LOG = new NodeLog(EventSubscription.class);
   private static final int CAPACITY = 1024;
 
   private final Flow.Subscriber<? super NodeEvent> subscriber;
@@ -119,7 +118,7 @@ final class EventSubscription implements Flow.Subscription {
 
   private void onSubscriberFailure(Throwable cause) {
     // Events are telemetry: a subscriber that throws is unsubscribed, and the node continues.
-    LOG.warn("An event subscriber failed and was unsubscribed", cause);
+    LOG.get().warn("An event subscriber failed and was unsubscribed", cause);
     cancel();
   }
 }

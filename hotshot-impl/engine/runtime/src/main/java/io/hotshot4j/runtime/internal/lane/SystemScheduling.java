@@ -1,17 +1,16 @@
 package io.hotshot4j.runtime.internal.lane;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Real time and real threads, named after the node. */
 public final class SystemScheduling implements Scheduling {
-  private static final Logger LOG = LoggerFactory.getLogger(SystemScheduling.class);
+  private static final NodeLog LOG = new NodeLog(SystemScheduling.class);
 
   /** How long one step of closing may take. It exceeds the wait for a loop's turn. */
   private static final long STEP_NANOS = 10_000_000_000L;
@@ -69,7 +68,7 @@ public final class SystemScheduling implements Scheduling {
     try {
       task.run();
     } catch (Abandoned e) {
-      LOG.debug("A thread has returned after its node was closed", e);
+      LOG.get().debug("A thread has returned after its node was closed", e);
     }
   }
 
@@ -96,7 +95,8 @@ public final class SystemScheduling implements Scheduling {
     abandoned.add(thread);
     Throwable stack = new Throwable("The stack of " + thread.getName());
     stack.setStackTrace(thread.getStackTrace());
-    LOG.warn("{} is closing without thread {}, which is blocked", node, thread.getName(), stack);
+    LOG.get()
+        .warn("{} is closing without thread {}, which is blocked", node, thread.getName(), stack);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.net;
 
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.InboundHandler;
@@ -10,12 +11,10 @@ import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Hides denied peers from the engine, whether or not the transport can refuse them itself. */
 public final class DenyingTransport extends ForwardingTransport {
-  private static final Logger LOG = LoggerFactory.getLogger(DenyingTransport.class);
+  private static final NodeLog LOG = new NodeLog(DenyingTransport.class);
 
   private final Set<PeerId> denied;
 
@@ -27,7 +26,7 @@ public final class DenyingTransport extends ForwardingTransport {
 
   @Override
   public CompletionStage<Void> start(Set<Topic> topics, InboundHandler engine) {
-    LOG.info("ignoring the denied keys {}", denied);
+    LOG.get().info("ignoring the denied keys {}", denied);
     deny(denied);
     return super.start(
         topics,

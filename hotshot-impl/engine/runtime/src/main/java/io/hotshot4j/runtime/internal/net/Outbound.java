@@ -9,21 +9,20 @@ import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Encodes a message once and hands it to the transport. A frame for a single non-member counts
  * against the rate limit of {@link NonMemberLimits}. Any thread.
  */
 public final class Outbound {
-  private static final Logger LOG = LoggerFactory.getLogger(Outbound.class);
+  private static final NodeLog LOG = new NodeLog(Outbound.class);
 
   /** The topic to which every node subscribes. */
   public static final Topic TOPIC = new Topic("hotshot");
@@ -138,7 +137,7 @@ public final class Outbound {
       return true;
     }
     // Only an answer to a peer can get that long, and the peer has others to ask.
-    LOG.warn("Dropped an oversized {} of {} bytes", message.getClass(), frame.remaining());
+    LOG.get().warn("Dropped an oversized {} of {} bytes", message.getClass(), frame.remaining());
     return false;
   }
 

@@ -5,12 +5,11 @@ import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.TokenBucket;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves peers' requests for blocks, payloads, shares and snapshots. Consensus traffic has
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * retry. On its own loop.
  */
 public final class RequestServer {
-  private static final Logger LOG = LoggerFactory.getLogger(RequestServer.class);
+  private static final NodeLog LOG = new NodeLog(RequestServer.class);
 
   /** The rate for all members together. It exceeds the throughput of a saturated network. */
   static final long MEMBER_BYTES_PER_SECOND = 64L << 20;
@@ -85,7 +84,7 @@ public final class RequestServer {
     if (queue.add(new FairRequestQueue.Request(nonMembers.account(from), from, request))) {
       loop.wake();
     } else {
-      LOG.debug("Dropped a request from peer {}: too many are queued", from);
+      LOG.get().debug("Dropped a request from peer {}: too many are queued", from);
     }
   }
 
@@ -133,7 +132,7 @@ public final class RequestServer {
     try {
       answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.maxPayloadBytes()));
     } catch (UncheckedIOException e) {
-      LOG.warn("Cannot read a block requested by peer {}: {}", peer, Problems.message(e));
+      LOG.get().warn("Cannot read a block requested by peer {}: {}", peer, Problems.message(e));
       answer = Optional.empty();
     }
     long bytes = REQUEST_WORK;

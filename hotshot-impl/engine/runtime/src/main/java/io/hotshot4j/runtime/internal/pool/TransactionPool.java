@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,8 +28,6 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The pending transactions. Those of this node's clients are kept until they are decided. Forwarded
@@ -40,7 +39,7 @@ public final class TransactionPool {
   /** The maximum number of transactions in one forwarding message. */
   public static final int MAX_FORWARDED = ForwardQueue.BUDGET_BYTES / 4;
 
-  private static final Logger LOG = LoggerFactory.getLogger(TransactionPool.class);
+  private static final NodeLog LOG = new NodeLog(TransactionPool.class);
   private static final int RECENT_PER_TRANSACTION = 2;
 
   /** A copy is dropped after this many turns as leader, in case its sender has withdrawn it. */
@@ -235,7 +234,7 @@ public final class TransactionPool {
       return check.test(transaction);
     } catch (RuntimeException e) {
       // Failure policy: an application that fails on a transaction does not want it.
-      LOG.debug("The application failed on transaction {}", transaction, e);
+      LOG.get().debug("The application failed on transaction {}", transaction, e);
       return false;
     }
   }

@@ -1,17 +1,16 @@
 package io.hotshot4j.runtime.internal.verify;
 
 import io.hotshot4j.core.verify.Rejection;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Counts rejected frames. A flood costs a log line per interval, not one per frame. */
 public final class Rejections {
-  private static final Logger LOG = LoggerFactory.getLogger(Rejections.class);
+  private static final NodeLog LOG = new NodeLog(Rejections.class);
   private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
 
   private final LongSupplier nanoTime;
@@ -31,9 +30,9 @@ public final class Rejections {
     long now = nanoTime.getAsLong();
     long due = nextLog.get();
     if (now - due >= 0 && nextLog.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
-      LOG.warn("Rejected a frame from peer {}: {} ({} rejected so far)", from, reason, total);
+      LOG.get().warn("Rejected a frame from peer {}: {} ({} rejected so far)", from, reason, total);
     } else {
-      LOG.debug("Rejected a frame from peer {}: {}", from, reason);
+      LOG.get().debug("Rejected a frame from peer {}: {}", from, reason);
     }
   }
 

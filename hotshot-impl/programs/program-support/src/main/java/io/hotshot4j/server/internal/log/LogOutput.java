@@ -16,6 +16,7 @@ import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.Directories;
+import io.hotshot4j.support.internal.warmup.WarmUpThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,10 +106,24 @@ public final class LogOutput {
     }
   }
 
+  /**
+   * Keeps a warm-up's HTTP server and database out of the log. Returns whether that is possible.
+   */
+  public static boolean hideWarmUp() {
+    if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
+      return false;
+    }
+    if (context.getTurboFilterList().stream().noneMatch(WarmUpLines.class::isInstance)) {
+      context.addTurboFilter(new WarmUpLines());
+    }
+    return true;
+  }
+
   /** Sets the node name that appears in JSON log lines. */
   public static void setNode(String name) {
     // A sequencer may run within a program that logs otherwise.
-    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+        && !WarmUpThreads.isCurrent()) {
       context.putProperty(JsonLines.NODE, name);
     }
   }

@@ -53,7 +53,7 @@ final class RollupNode implements AutoCloseable {
   private final Rollup<?> rollup;
 
   /** Starts the node, or closes what it has opened and throws. */
-  RollupNode(Definition definition, RunArguments given, Program command) {
+  RollupNode(Definition definition, RunArguments given, Program command, boolean warmsUp) {
     ApiSettings api = given.api.at(Optional.of(given.host), given.port);
     // The servers start last, but a wrong file or port must not use up a first start.
     Guards.open(api.access()).close();
@@ -80,6 +80,9 @@ final class RollupNode implements AutoCloseable {
     try {
       NodeHome locked = parts.open(home::lock);
       StateBuilder<?> node = node(definition.machine(), locked, key, given);
+      if (warmsUp) {
+        warmUp(node);
+      }
       try (StartingApi probes = new StartingApi(api)) {
         node.engine(it -> it.onStartStep(probes::onStep));
         rollup = parts.open(onL1(node, given, command).key(key)::start);
@@ -97,6 +100,13 @@ final class RollupNode implements AutoCloseable {
       throw e;
     }
     LOG.info("node {} serves users on port {} of {}", key.publicKey(), given.port, given.host);
+  }
+
+  private static void warmUp(StateBuilder<?> node) {
+    node.warmUp();
+    if (LogOutput.hideWarmUp()) {
+      node.with(new RollupWorkload());
+    }
   }
 
   private static void requireFree(String host, int port, String options) {

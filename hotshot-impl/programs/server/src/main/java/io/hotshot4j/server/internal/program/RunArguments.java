@@ -12,6 +12,7 @@ import io.hotshot4j.program.internal.options.NodeConverters;
 import io.hotshot4j.program.internal.options.Retain;
 import io.hotshot4j.program.internal.options.StartArguments;
 import io.hotshot4j.program.internal.options.TimingArguments;
+import io.hotshot4j.program.internal.options.WarmUpArgument;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -132,4 +133,5 @@ final class RunArguments {
   @Mixin StartArguments start = new StartArguments();
   @Mixin EpochArguments epochs = new EpochArguments();
   @Mixin TimingArguments timing = new TimingArguments();
+  @Mixin WarmUpArgument warmUp = new WarmUpArgument();
 }

@@ -60,12 +60,18 @@ final class RunProgram extends Program {
   @Override
   public Integer call() {
     service.begin();
-    RollupNode node = start();
+    RollupNode node = start(arguments.warmUp.isOn());
     return Programs.runUntil(node.rollup().state().ended(), node);
   }
 
   RollupNode start() {
+    return start(false);
+  }
+
+  private RollupNode start(boolean warmsUp) {
     return Programs.expecting(
-        () -> new RollupNode(rollup, arguments, this), HotShotException.class, NodeException.class);
+        () -> new RollupNode(rollup, arguments, this, warmsUp),
+        HotShotException.class,
+        NodeException.class);
   }
 }

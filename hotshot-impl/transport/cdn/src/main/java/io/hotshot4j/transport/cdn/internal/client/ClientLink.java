@@ -3,6 +3,7 @@ package io.hotshot4j.transport.cdn.internal.client;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
@@ -23,12 +24,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One TCP connection at the client: identifies itself, then hands frames to its owner. */
 final class ClientLink extends ChannelInboundHandlerAdapter {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientLink.class);
+  private static final NodeLog LOG = new NodeLog(ClientLink.class);
 
   /** Receives the events of a link, on the event loop. */
   interface Owner {
@@ -215,7 +214,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
       close(new Refusal(CloseReason.SHUTDOWN, "the connection was lost: " + cause.getMessage()));
     } else {
       // A defect here or in the engine's handler: it costs this connection, and a new one is made.
-      LOG.error("closing the {} connection after an unexpected failure", lane, cause);
+      LOG.get().error("closing the {} connection after an unexpected failure", lane, cause);
       close(Refusal.protocol("unexpected failure: " + Problems.describe(cause)));
     }
   }

@@ -5,14 +5,13 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import io.hotshot4j.transport.netty.internal.UnfinishedFrames;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gets from one client the ends that the server lacks, one request at a time, and offers the hub
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * later release. Touched by the connection's event loop only, except for {@link #letGo}.
  */
 final class EndsDownload implements UnfinishedFrames.Holder {
-  private static final Logger LOG = LoggerFactory.getLogger(EndsDownload.class);
+  private static final NodeLog LOG = new NodeLog(EndsDownload.class);
 
   /** So much memory is not counted, and so cannot be denied to the chain of a small network. */
   private static final int FREE_BYTES = 16 << 10;
@@ -214,7 +213,8 @@ final class EndsDownload implements UnfinishedFrames.Holder {
     }
     settled = Long.MAX_VALUE;
     if (reached.isSupported() && hub.strangers().allowsLine()) {
-      LOG.warn("ignoring the end of epoch {} from {}: {}", reached.epoch(), client.key(), why);
+      LOG.get()
+          .warn("ignoring the end of epoch {} from {}: {}", reached.epoch(), client.key(), why);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
@@ -25,15 +26,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The state that a server's connections share: sessions, bootstrapping, epochs and presence. One
  * lock serializes all changes, and clients are notified in that order.
  */
 final class Hub {
-  private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
+  private static final NodeLog LOG = new NodeLog(Hub.class);
 
   /** How long a client may be silent when another process claims its key. */
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(2);
@@ -246,11 +245,12 @@ final class Hub {
       note("{} joined", registrant);
       sendStart(session);
     } else {
-      LOG.info(
-          "{} registered, {}/{} connected",
-          describe(registrant),
-          founding.connected(),
-          founding.expected());
+      LOG.get()
+          .info(
+              "{} registered, {}/{} connected",
+              describe(registrant),
+              founding.connected(),
+              founding.expected());
       tellProgress(session);
       startIfTime();
     }
@@ -263,11 +263,12 @@ final class Hub {
   private void refuseSecond(Session session, Session running) {
     Registrant registrant = session.registrant();
     if (running.contest() && (founding.isMember(registrant.key()) || strangers.allowsLine())) {
-      LOG.warn(
-          "{} is already connected from {}; rejecting a second process with the same key at {}",
-          describe(registrant),
-          running.control().address(),
-          session.control().address());
+      LOG.get()
+          .warn(
+              "{} is already connected from {}; rejecting a second process with the same key at {}",
+              describe(registrant),
+              running.control().address(),
+              session.control().address());
     }
     running.control().question(SIGN_OF_LIFE);
     String text = "this key is in use by another process, at " + running.control().address();
@@ -275,18 +276,20 @@ final class Hub {
   }
 
   private void noteAdoption(PublicKey member, Genesis genesis) {
-    LOG.info("adopted the genesis {} presented by member {}", genesis.hash(), member);
+    LOG.get().info("adopted the genesis {} presented by member {}", genesis.hash(), member);
     if (genesis.committee().size() != options.nodes()) {
-      LOG.warn(
-          "the adopted genesis has {} members; start the server for that number of nodes, not {}, or it rejects nodes that restart before it",
-          genesis.committee().size(),
-          options.nodes());
+      LOG.get()
+          .warn(
+              "the adopted genesis has {} members; start the server for that number of nodes, not {}, or it rejects nodes that restart before it",
+              genesis.committee().size(),
+              options.nodes());
     }
     if (genesis.maxTransactions() != options.maxTransactions()) {
-      LOG.warn(
-          "the adopted genesis allows {} transactions per block; ignoring max-transactions {}",
-          genesis.maxTransactions(),
-          options.maxTransactions());
+      LOG.get()
+          .warn(
+              "the adopted genesis allows {} transactions per block; ignoring max-transactions {}",
+              genesis.maxTransactions(),
+              options.maxTransactions());
     }
   }
 
@@ -300,7 +303,7 @@ final class Hub {
 
   private void note(String what, Registrant registrant) {
     if (founding.isMember(registrant.key()) || strangers.allowsLine()) {
-      LOG.info(what, describe(registrant));
+      LOG.get().info(what, describe(registrant));
     }
   }
 
@@ -318,11 +321,12 @@ final class Hub {
     }
     assignRoles();
     Genesis genesis = founding.genesis().orElseThrow();
-    LOG.info(
-        "start signal: {} members, chain {}, genesis {}",
-        founding.expected(),
-        genesis.chainId(),
-        genesis.hash());
+    LOG.get()
+        .info(
+            "start signal: {} members, chain {}, genesis {}",
+            founding.expected(),
+            genesis.chainId(),
+            genesis.hash());
     sessions.values().forEach(this::sendStart);
     executor.execute(() -> startSignal.complete(genesis));
   }
@@ -333,7 +337,8 @@ final class Hub {
     genesisPayload = Wire.maxPayload(Wire.MIN_VERSION, founding.genesis());
     if (blockBytes != Wire.blockBytes(founding.genesis())) {
       blockBytes = Wire.blockBytes(founding.genesis());
-      FrameMemory.shortage(PlatformDependent.maxDirectMemory(), blockBytes).ifPresent(LOG::warn);
+      FrameMemory.shortage(PlatformDependent.maxDirectMemory(), blockBytes)
+          .ifPresent(LOG.get()::warn);
     }
     admissions.limit(options.connections().apply(members));
     memory.growBy(members - options.nodes());

@@ -3,6 +3,7 @@ package io.hotshot4j.transport.cdn.internal.server;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
@@ -31,12 +32,10 @@ import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One TCP connection at the server: handshake, then frames to relay. */
 final class ServerConnection extends ChannelInboundHandlerAdapter implements Admissions.Guest {
-  private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
+  private static final NodeLog LOG = new NodeLog(ServerConnection.class);
 
   /** How long a refused peer has to read why. */
   private static final long LINGER_MILLIS = 1_000;
@@ -111,7 +110,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     } else {
       state = State.CLOSING;
       hub.counters().refusedConnections.increment();
-      LOG.debug("rejecting {}: {}", this, refusal.text());
+      LOG.get().debug("rejecting {}: {}", this, refusal.text());
       leave();
       decoder.discard();
       channel.writeAndFlush(closing(refusal)).addListener(ChannelFutureListener.CLOSE);
@@ -365,10 +364,10 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     state = State.CLOSING;
     hub.counters().refusedConnections.increment();
     if (refusal.reason() != CloseReason.BUSY && hub.strangers().allowsLine()) {
-      LOG.info("closing {}: {} ({})", this, refusal.text(), refusal.reason());
+      LOG.get().info("closing {}: {} ({})", this, refusal.text(), refusal.reason());
     } else {
       // A client that is refused for lack of capacity retries every two seconds.
-      LOG.debug("closing {}: {} ({})", this, refusal.text(), refusal.reason());
+      LOG.get().debug("closing {}: {} ({})", this, refusal.text(), refusal.reason());
     }
     leave();
     decoder.discard();
@@ -389,7 +388,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   /** The client does not keep up. */
   void cutOff(String why) {
     hub.counters().slowClients.increment();
-    LOG.warn("disconnecting {}: {}", this, why);
+    LOG.get().warn("disconnecting {}: {}", this, why);
     close();
   }
 
@@ -440,11 +439,11 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     } else if (cause instanceof NoRoomException) {
       cutOff(String.valueOf(cause.getMessage()));
     } else if (cause instanceof IOException) {
-      LOG.debug("{}: {}", this, cause.getMessage());
+      LOG.get().debug("{}: {}", this, cause.getMessage());
       close();
     } else {
       // A defect in this class: it costs the connection, not the server.
-      LOG.error("closing {} after an unexpected failure", this, cause);
+      LOG.get().error("closing {} after an unexpected failure", this, cause);
       close();
     }
   }

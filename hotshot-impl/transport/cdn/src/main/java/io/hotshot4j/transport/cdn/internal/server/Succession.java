@@ -3,13 +3,12 @@ package io.hotshot4j.transport.cdn.internal.server;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.netty.internal.LogBudget;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the chain of ends that the server follows, and logs the epochs.
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: guarded by the hub's lock.
  */
 final class Succession {
-  private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
+  private static final NodeLog LOG = new NodeLog(Succession.class);
 
   private final Founding founding;
   private final LogBudget lines;
@@ -62,11 +61,12 @@ final class Succession {
     }
     if (offered.missingCheckpoint().isPresent()) {
       if (isComplete && lines.allowsLine()) {
-        LOG.warn(
-            "ignoring the epochs up to {} from {}: none of them began after the checkpoint {}",
-            offered.epoch(),
-            from,
-            offered.missingCheckpoint().get());
+        LOG.get()
+            .warn(
+                "ignoring the epochs up to {} from {}: none of them began after the checkpoint {}",
+                offered.epoch(),
+                from,
+                offered.missingCheckpoint().get());
       }
     } else if (first == null || offered.contains(first)) {
       first = offered;
@@ -82,13 +82,14 @@ final class Succession {
       second = offered;
     }
     if (lines.allowsLine()) {
-      LOG.warn(
-          "a former committee has signed two ends of its epoch: this server knows epoch {} after block {}, but {} proves epoch {} after block {}. Restart the server with the right block as its checkpoint",
-          preferred.epoch(),
-          preferred.root(),
-          from,
-          offered.epoch(),
-          offered.root());
+      LOG.get()
+          .warn(
+              "a former committee has signed two ends of its epoch: this server knows epoch {} after block {}, but {} proves epoch {} after block {}. Restart the server with the right block as its checkpoint",
+              preferred.epoch(),
+              preferred.root(),
+              from,
+              offered.epoch(),
+              offered.root());
     }
   }
 
@@ -107,19 +108,21 @@ final class Succession {
   /** Logs the epoch that the server has begun to follow. */
   void log(Chain followed) {
     Membership now = followed.latest();
-    LOG.info(
-        "epoch {}: {}/{} members connected, protocol version {}, after height {}, block {}",
-        now.epoch(),
-        founding.connected(),
-        now.committee().size(),
-        now.protocolVersion(),
-        now.root().height(),
-        followed.root());
+    LOG.get()
+        .info(
+            "epoch {}: {}/{} members connected, protocol version {}, after height {}, block {}",
+            now.epoch(),
+            founding.connected(),
+            now.committee().size(),
+            now.protocolVersion(),
+            now.root().height(),
+            followed.root());
     if (!followed.isSupported()) {
-      LOG.warn(
-          "epoch {} uses protocol version {}, which this CDN server does not support: it keeps relaying, but treats members that join later as observers. Upgrade the CDN server to the release that the nodes run",
-          now.epoch(),
-          now.protocolVersion());
+      LOG.get()
+          .warn(
+              "epoch {} uses protocol version {}, which this CDN server does not support: it keeps relaying, but treats members that join later as observers. Upgrade the CDN server to the release that the nodes run",
+              now.epoch(),
+              now.protocolVersion());
     }
   }
 }

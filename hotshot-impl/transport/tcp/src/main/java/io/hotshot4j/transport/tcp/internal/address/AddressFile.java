@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -15,15 +16,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Remembers where this node listened and where its peers do. Everything in it can be learnt again,
  * so a file that cannot be read or written is reported and otherwise ignored.
  */
 public final class AddressFile {
-  private static final Logger LOG = LoggerFactory.getLogger(AddressFile.class);
+  private static final NodeLog LOG = new NodeLog(AddressFile.class);
 
   private static final String MAGIC = "HS4JPEER";
   private static final int FORMAT = 1;
@@ -43,7 +42,7 @@ public final class AddressFile {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | DecodeException e) {
-      LOG.warn("cannot read the peers' addresses from {}: {}", file, Problems.describe(e));
+      LOG.get().warn("cannot read the peers' addresses from {}: {}", file, Problems.describe(e));
       return Optional.empty();
     }
   }
@@ -71,7 +70,7 @@ public final class AddressFile {
     try {
       DurableFiles.rewrite(file, out -> out.write(writer.toBytes().toByteArray()));
     } catch (IOException e) {
-      LOG.warn("cannot store the peers' addresses in {}: {}", file, Problems.describe(e));
+      LOG.get().warn("cannot store the peers' addresses in {}: {}", file, Problems.describe(e));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.Backoff;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.netty.internal.Dialer;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
@@ -24,8 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens the connections that are missing: to each member whose address is known, and to each
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * only.
  */
 final class Dialing {
-  private static final Logger LOG = LoggerFactory.getLogger(Dialing.class);
+  private static final NodeLog LOG = new NodeLog(Dialing.class);
 
   /** The higher key waits, so that two members rarely dial each other at once. */
   private static final long YIELD_NANOS = 300_000_000L;
@@ -290,7 +289,7 @@ final class Dialing {
     target.isBusy = false;
     retry(target, wait);
     var failure = new Failures.Failure(purpose.at(), why, wait.equals(target.afterRefusal));
-    LOG.debug("{}", failure);
+    LOG.get().debug("{}", failure);
     if (target.endpoints.contains(purpose.at())) {
       target.failed.put(purpose.at(), failure);
     }

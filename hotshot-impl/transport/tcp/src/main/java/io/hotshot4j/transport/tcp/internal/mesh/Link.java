@@ -3,6 +3,7 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.netty.internal.Admissions;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
@@ -37,15 +38,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One connection: identifies both ends, and then passes frames to its owner. Event loop only,
  * except for {@link #send}.
  */
 final class Link extends ChannelInboundHandlerAdapter implements Admissions.Guest {
-  private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+  private static final NodeLog LOG = new NodeLog(Link.class);
 
   private static final long FIRST_BYTE_MILLIS = 2_000;
   private static final long HANDSHAKE_MILLIS = 10_000;
@@ -445,7 +444,8 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (!(cause instanceof RefusedException || cause instanceof IOException)) {
       // A defect here or in the engine's handler costs this connection, and a new one is made.
-      LOG.error("closing the connection with {} after an unexpected failure", remote(), cause);
+      LOG.get()
+          .error("closing the connection with {} after an unexpected failure", remote(), cause);
     }
     close(Wire.printable(Bytes.ofUtf8(String.valueOf(cause.getMessage()))));
   }

@@ -4,6 +4,7 @@ import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.support.internal.transport.Interfaces;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.Admissions;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
@@ -28,12 +29,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The listening socket. It accepts nothing until the mesh has started. */
 final class Listener {
-  private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+  private static final NodeLog LOG = new NodeLog(Listener.class);
 
   private static final int BACKLOG = 1024;
   private static final long SETTLED_SECONDS = 10;
@@ -50,7 +49,7 @@ final class Listener {
   private final EventLoop loop;
   private final Sockets sockets;
   private final boolean isFixed;
-  private final WaitLog waiting = new WaitLog(System::nanoTime, LOG::info, LOG::warn);
+  private final WaitLog waiting = new WaitLog(System::nanoTime, LOG.get()::info, LOG.get()::warn);
   private volatile InetSocketAddress bound;
   private volatile List<Endpoint> advertised;
 
@@ -240,13 +239,14 @@ final class Listener {
             channel = binding.channel();
             channel.config().setAutoRead(true);
             bound = new InetSocketAddress(host, bound.getPort());
-            LOG.info("the mesh listens on {} now, which reaches the other nodes", endpoint());
+            LOG.get().info("the mesh listens on {} now, which reaches the other nodes", endpoint());
           } else if (!host.equals(unavailable) && !loop.isShuttingDown()) {
             unavailable = host;
-            LOG.warn(
-                "the mesh cannot move to the interface that reaches the other nodes: {}: {}",
-                endpoint(host),
-                done.cause().getMessage());
+            LOG.get()
+                .warn(
+                    "the mesh cannot move to the interface that reaches the other nodes: {}: {}",
+                    endpoint(host),
+                    done.cause().getMessage());
           }
           then.run();
         });

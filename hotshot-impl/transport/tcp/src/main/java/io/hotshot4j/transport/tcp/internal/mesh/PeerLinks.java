@@ -2,6 +2,7 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -28,15 +29,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides who may connect, keeps each peer's links together, and dispatches what arrives on them.
  * Event loop only.
  */
 final class PeerLinks implements Link.Owner, Relaying.Owner {
-  private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
+  private static final NodeLog LOG = new NodeLog(PeerLinks.class);
 
   private static final String TOO_FEW = "too few members are connected directly";
   private static final String ONLY_FOLLOWS =
@@ -221,15 +220,16 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
         peer.isLogged = false;
       } else if (!peer.isLogged && (!isObserver || logBudget.allowsLine())) {
         peer.isLogged = true;
-        LOG.info(
-            "admitted key {} {}: it is not a member of epoch {}, and {} submit transactions",
-            HexFormat.of().formatHex(peer.id.toByteArray()),
-            dialing
-                .configuredAddressOf(peer.id)
-                .map(at -> "for its address " + at)
-                .orElse("as an observer"),
-            roster.epoch(),
-            peer.maySubmit ? "may" : "cannot");
+        LOG.get()
+            .info(
+                "admitted key {} {}: it is not a member of epoch {}, and {} submit transactions",
+                HexFormat.of().formatHex(peer.id.toByteArray()),
+                dialing
+                    .configuredAddressOf(peer.id)
+                    .map(at -> "for its address " + at)
+                    .orElse("as an observer"),
+                roster.epoch(),
+                peer.maySubmit ? "may" : "cannot");
       }
     }
   }
@@ -355,7 +355,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
         parts.counters().refusedConnections.increment();
       }
       if (link.isRefused() && logBudget.allowsLine()) {
-        LOG.info("no connection with {}: {}", link.remote(), link.closeReason());
+        LOG.get().info("no connection with {}: {}", link.remote(), link.closeReason());
       }
       return;
     }
@@ -393,9 +393,9 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     parts.outbox().update();
     if (peer.isMember && logBudget.allowsLine()) {
       if (peer.isPresent) {
-        LOG.info("connected directly to member {}", peer.id);
+        LOG.get().info("connected directly to member {}", peer.id);
       } else {
-        LOG.info("lost the direct connection to member {}: {}", peer.id, whyAbsent);
+        LOG.get().info("lost the direct connection to member {}: {}", peer.id, whyAbsent);
       }
     }
     reportPresence(peer.id);
@@ -408,7 +408,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
         (member, path) -> {
           if (!before.containsKey(member)) {
             if (logBudget.allowsLine()) {
-              LOG.info("reaching member {} through member {}", member, path.relay());
+              LOG.get().info("reaching member {} through member {}", member, path.relay());
             }
             reportPresence(member);
           }

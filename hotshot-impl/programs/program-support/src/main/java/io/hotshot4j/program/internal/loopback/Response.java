@@ -1,4 +1,4 @@
-package io.hotshot4j.bench.http;
+package io.hotshot4j.program.internal.loopback;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -12,12 +12,12 @@ import java.util.Optional;
  *
  * @param body one character for each byte
  */
-record Response(int status, String body) {
+public record Response(int status, String body) {
   private static final String LENGTH = "\r\ncontent-length:";
   private static final int STATUS_AT = "HTTP/1.1 ".length();
 
   /** Returns the response in the bytes before a buffer's position, or empty if more must come. */
-  static Optional<Response> parse(ByteBuffer received) {
+  public static Optional<Response> parse(ByteBuffer received) {
     String text = new String(received.array(), 0, received.position(), ISO_8859_1);
     int headEnd = text.indexOf("\r\n\r\n");
     if (headEnd < 0) {

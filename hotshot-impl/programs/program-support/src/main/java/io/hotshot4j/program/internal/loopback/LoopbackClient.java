@@ -1,13 +1,14 @@
-package io.hotshot4j.bench.http;
+package io.hotshot4j.program.internal.loopback;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -16,30 +17,30 @@ import org.jspecify.annotations.Nullable;
  * Single requests to a server on this machine, over a connection that is kept alive. The JDK's
  * clients would take a noticeable share of the processor from the servers. Not thread-safe.
  */
-final class Api implements AutoCloseable {
+public final class LoopbackClient implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
 
   private final int port;
   private final ByteBuffer received = ByteBuffer.allocate(64 << 10);
   private @Nullable Socket socket;
 
-  Api(int port) {
+  public LoopbackClient(int port) {
     this.port = port;
   }
 
   /** Returns the body, or empty if the status is not 200. */
-  Optional<String> get(String path) throws IOException {
+  public Optional<String> get(String path) throws IOException {
     return ask("GET " + path + " HTTP/1.1\r\n", "");
   }
 
   /** The same for a binary request, which must be safe to repeat. */
-  Optional<String> post(String path, byte[] body) throws IOException {
+  public Optional<String> post(String path, byte[] body) throws IOException {
     String fields = "Content-Type: application/octet-stream\r\nContent-Length: " + body.length;
     return ask("POST " + path + " HTTP/1.1\r\n" + fields + "\r\n", new String(body, ISO_8859_1));
   }
 
   /** Waits until a path answers 200, which includes waiting for the server to listen. */
-  void await(String path) throws IOException, InterruptedException {
+  public void await(String path) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
     while (!answers(path)) {
       if (System.nanoTime() - deadline > 0) {
@@ -77,7 +78,8 @@ final class Api implements AutoCloseable {
   private Response exchange(byte[] request) throws IOException {
     Socket open = socket;
     if (open == null) {
-      open = new Socket(InetAddress.getLoopbackAddress(), port);
+      // Unlike a plain socket, this one can be interrupted.
+      open = SocketChannel.open(new InetSocketAddress("127.0.0.1", port)).socket();
       socket = open;
       open.setTcpNoDelay(true);
       open.setSoTimeout(TIMEOUT_MILLIS);

@@ -1,0 +1,103 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.program.internal.http.Access;
+import io.hotshot4j.program.internal.http.PageOrigins;
+import io.hotshot4j.program.internal.http.TrustedProxies;
+import io.hotshot4j.program.internal.loopback.LoopbackClient;
+import io.hotshot4j.program.internal.options.EpochOptions;
+import io.hotshot4j.program.internal.options.MeshSettings;
+import io.hotshot4j.support.internal.time.SpacedTiming;
+import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.transport.cdn.CdnAddress;
+import io.hotshot4j.transport.cdn.CdnServer;
+import io.hotshot4j.transport.cdn.CdnServerOptions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Warms up a sequencer with these settings through its HTTP API, with submissions and look-ups. */
+record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtension {
+  @Override
+  public Client start(Network network) throws IOException, InterruptedException {
+    CdnServerOptions options =
+        CdnServerOptions.of(0, network.homes().size())
+            .withAddress(InetAddress.getByName(HOST))
+            .withStartDelay(Duration.ZERO)
+            .withThreads(1)
+            .withTiming(SpacedTiming.of(Timing.defaults(), Duration.ofMillis(1)))
+            .withGenesis(network.genesis());
+    var cdn =
+        new CdnAddress(HOST, network.own(CdnServer.start(options, Ed25519.verifier())).port());
+    List<LoopbackClient> clients = new ArrayList<>();
+    for (Path home : network.homes()) {
+      Sequencer member = network.own(Sequencer.start(settings(home, cdn)));
+      clients.add(network.own(new LoopbackClient(member.port())));
+    }
+    for (LoopbackClient client : clients) {
+      client.await("/readyz");
+    }
+    return number -> {
+      byte[] transaction = Workload.transaction(number);
+      Workload.choose(clients, number)
+          .post("/v0/submit/wait", transaction)
+          .orElseThrow(() -> new IOException("a submission has failed"));
+      // The other member may not have it yet, as with a client that polls.
+      clients
+          .get(number % clients.size())
+          .get(
+              "/v0/availability/transaction/hash/"
+                  + Transaction.of(Bytes.wrap(transaction)).hash());
+    };
+  }
+
+  /** Takes only settings that choose code from the real node, and no file, address or key. */
+  private SequencerSettings settings(Path home, CdnAddress cdn) {
+    var mesh = new MeshSettings(List.of(), Optional.of(HOST), 0, List.of(), 0);
+    EpochOptions epochs = real.epochs();
+    return new SequencerSettings(
+        OptionalLong.empty(),
+        Optional.of(HOST),
+        0,
+        TrustedProxies.NONE,
+        PageOrigins.OWN,
+        Access.OPEN,
+        new NetworkSettings(
+            Optional.of(cdn),
+            real.network().mesh().map(any -> mesh),
+            Optional.empty(),
+            Timing.defaults()),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(home),
+        Optional.empty(),
+        StartMode.FOUNDING,
+        /* forceRejoin= */ false,
+        /* retrieval= */ true,
+        Duration.ZERO,
+        real.voteBroadcastLimit(),
+        real.retention(),
+        real.version(),
+        Optional.empty(),
+        new EpochOptions(
+            epochs.protocolVersion(),
+            epochs.commitVotes(),
+            epochs.changePatience(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            false),
+        Optional.empty());
+  }
+}

@@ -1,0 +1,167 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.support.internal.file.FileTrees;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+
+/**
+ * Makes the JVM compile a node's code within minutes, which takes hours at a light load. Two
+ * throwaway members with new keys decide a few thousand transactions in the background.
+ *
+ * <p>The warm-up begins once the node is ready, pauses while the node is busy, and ends by itself.
+ * It only reads the node's status. Its members log nothing and listen only on loopback. A failure
+ * is logged, and leaves the JVM colder. Thread-safe.
+ *
+ * @see Node.Builder#warmUp
+ */
+public final class WarmUp implements AutoCloseable {
+  /** Backups omit names that start with a dot, also in earlier releases. */
+  static final String DIRECTORY = ".warm-up";
+
+  private static final NodeLog LOG = new NodeLog(WarmUp.class);
+  private static final Duration CLOSE_WAIT = Duration.ofSeconds(15);
+  private static final long HEAP_TO_START = 128L << 20;
+  private static final long HEAP_TO_CONTINUE = 32L << 20;
+  private static final long MIN_SPARE_DISK_BYTES = 512L << 20;
+
+  private final HotShotNode node;
+  private final Class<?> transport;
+  private final Path home;
+
+  private final Workload workload;
+  private final Thread thread = DaemonThreads.named("hotshot-warm-up").newThread(this::run);
+  private volatile boolean isClosed;
+
+  /** False while members start or close, which must not be left half done. Guarded by this. */
+  private boolean isInterruptible = true;
+
+  private WarmUp(HotShotNode node, Class<?> transport, Path home, Workload workload) {
+    this.node = Objects.requireNonNull(node, "node");
+    this.transport = transport;
+    this.home = Objects.requireNonNull(home, "directory");
+
+    this.workload = workload;
+  }
+
+  /**
+   * Starts the warm-up for an engine that runs without {@link Node}. It also ends with the engine.
+   *
+   * @param transport the engine's transport, without any wrapper of yours. Only its class is used,
+   *     to choose between the CDN, the mesh and memory
+   * @param directory an existing directory that no other node uses. The warm-up writes only to
+   *     {@code .warm-up} in it, and deletes that before and afterwards
+   */
+  public static WarmUp start(HotShotNode node, Transport transport, Path directory) {
+    return start(node, transport.getClass(), directory, new EngineWorkload());
+  }
+
+  static WarmUp start(HotShotNode node, Class<?> transport, Path home, Workload workload) {
+    WarmUp warmUp = new WarmUp(node, transport, home, workload);
+    warmUp.thread.start();
+    node.termination().thenRun(warmUp::interrupt);
+    return warmUp;
+  }
+
+  private void run() {
+    try {
+      removeFiles(home);
+      while (!node.readiness().isReady()) {
+        Scheduler.SYSTEM.sleep(WarmUpPacer.PAUSE);
+      }
+      long reserve = Disk.of(home).reserveBytes();
+      WarmUpPacer pacer = new WarmUpPacer(Scheduler.SYSTEM, () -> idleView(reserve));
+      if (pacer.awaitIdle()) {
+        requireRoom(HEAP_TO_START, reserve);
+        LOG.get().info("warming up the JVM in the background, for a few minutes");
+        int count = WarmUpThreads.call(() -> runMembers(pacer));
+        LOG.get().info("the warm-up has ended after {} transactions", count);
+      }
+    } catch (Exception | LinkageError e) {
+      // Failure policy: the node works without its warm-up.
+      if (!isClosed) {
+        LOG.get()
+            .info(
+                "the warm-up has stopped, so latency falls more slowly: {}", Problems.describe(e));
+      }
+    } finally {
+      removeFiles(home);
+    }
+  }
+
+  private int runMembers(WarmUpPacer pacer) throws Exception {
+    setInterruptible(false);
+    try (var network =
+        new ThrowawayNetwork(home.resolve(DIRECTORY), node.epochs().latest(), transport)) {
+      Workload.Client client = workload.start(network);
+      setInterruptible(true);
+      try {
+        return pacer.run(client);
+      } finally {
+        setInterruptible(false);
+      }
+    }
+  }
+
+  private synchronized void setInterruptible(boolean value) {
+    isInterruptible = value;
+    Thread.interrupted();
+  }
+
+  private Optional<View> idleView(long reserve) {
+    if (isClosed) {
+      throw new CancellationException();
+    }
+    requireRoom(HEAP_TO_CONTINUE, reserve);
+    NodeStatus status = node.status();
+    return Optional.of(status.view())
+        .filter(any -> status.poolTransactions() == 0 && node.readiness().isReady());
+  }
+
+  /** Garbage counts as used, which can only end the warm-up early. */
+  private void requireRoom(long heapBytes, long reserve) {
+    Runtime jvm = Runtime.getRuntime();
+    if (jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory() < heapBytes) {
+      throw new NodeException("it needs " + (heapBytes >> 20) + " MiB of free heap");
+    }
+    if (home.toFile().getUsableSpace() < reserve + MIN_SPARE_DISK_BYTES) {
+      throw new NodeException(
+          "it needs " + (MIN_SPARE_DISK_BYTES >> 20) + " MiB of disk space above the reserve");
+    }
+  }
+
+  static void removeFiles(Path home) {
+    try {
+      FileTrees.delete(home.resolve(DIRECTORY));
+    } catch (IOException e) {
+      LOG.get().info("cannot delete the files of the warm-up: {}", Problems.describe(e));
+    }
+  }
+
+  private synchronized void interrupt() {
+    isClosed = true;
+    if (isInterruptible) {
+      thread.interrupt();
+    }
+  }
+
+  /** Ends the warm-up, and waits up to 15 s until its threads and files are gone. Idempotent. */
+  @Override
+  public void close() {
+    interrupt();
+    DaemonThreads.join(thread, CLOSE_WAIT.toNanos());
+  }
+}

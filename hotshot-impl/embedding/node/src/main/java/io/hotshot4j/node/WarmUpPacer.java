@@ -1,0 +1,59 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.support.internal.warmup.Workload;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Decides when a warm-up submits its next transaction, and when it ends. */
+final class WarmUpPacer {
+  static final int TRANSACTIONS = 6_000;
+
+  /** Limits the cost on a slow machine. Pauses for the real node do not count. */
+  static final Duration MAX_WORK = Duration.ofMinutes(4);
+
+  /** A node that is busy for this long has warmed itself up. */
+  static final Duration MAX_ELAPSED = Duration.ofMinutes(15);
+
+  static final Duration PAUSE = Duration.ofMillis(100);
+
+  private final Scheduler time;
+  private final Supplier<Optional<View>> idleView;
+  private final long start;
+  private Optional<View> last = Optional.empty();
+
+  /** Takes the real node's view, which is empty while it has transactions or is not ready. */
+  WarmUpPacer(Scheduler time, Supplier<Optional<View>> idleView) {
+    this.start = time.nanoTime();
+    this.time = time;
+    this.idleView = idleView;
+  }
+
+  /** Waits until the node's view stands still, and returns false if the time is over first. */
+  boolean awaitIdle() throws InterruptedException {
+    while (time.nanoTime() - start < MAX_ELAPSED.toNanos()) {
+      Optional<View> before = last;
+      last = idleView.get();
+      if (last.isPresent() && last.equals(before)) {
+        return true;
+      }
+      time.sleep(PAUSE);
+    }
+    return false;
+  }
+
+  /** Submits transactions for at most half of the time, and returns their number. */
+  int run(Workload.Client client) throws Exception {
+    long work = 0;
+    int count = 0;
+    while (count < TRANSACTIONS && work < MAX_WORK.toNanos() && awaitIdle()) {
+      long before = time.nanoTime();
+      client.submit(count++);
+      time.sleep(Duration.ofNanos(time.nanoTime() - before));
+      work += time.nanoTime() - before;
+    }
+    return count;
+  }
+}

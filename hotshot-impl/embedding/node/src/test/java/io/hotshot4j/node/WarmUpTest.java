@@ -1,0 +1,139 @@
+package io.hotshot4j.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.cdn.CdnClient;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import io.hotshot4j.transport.tcp.MeshTransport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(120)
+class WarmUpTest {
+  private final NodeHome home;
+  private final Path files;
+  private final Genesis genesis;
+  private final CountDownLatch decided = new CountDownLatch(12);
+
+  WarmUpTest(@TempDir Path directory) {
+    home = NodeHome.of(directory.resolve("home"));
+    files = home.path().resolve(".warm-up");
+    genesis = Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())));
+  }
+
+  private interface Extension extends Workload, NodeExtension {}
+
+  private Node.Builder builder() {
+    return Node.builder(home)
+        .genesis(genesis)
+        .application(run -> new EngineWorkload())
+        .transport(run -> MemoryNetwork.create().endpoint(run.id()));
+  }
+
+  private Workload.Client counting(Workload.Network network) {
+    Workload.Client client = new EngineWorkload().start(network);
+    return number -> {
+      client.submit(number);
+      decided.countDown();
+    };
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(classes = {Transport.class, MeshTransport.class, CdnClient.class})
+  void itDecidesApartFromTheNodeAndLeavesNothing(Class<?> transport) throws Exception {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    try (Node node = builder().start()) {
+      WarmUp warmUp = WarmUp.start(node.engine(), transport, home.path(), this::counting);
+      try (warmUp) {
+        decided.await();
+        assertNotEquals(home.publicKey(), NodeHome.of(files.resolve("a")).publicKey());
+      }
+      assertFalse(Files.exists(files));
+      assertTrue(node.engine().status().decidedHeight().value() < 12);
+    }
+    Eventually.until(
+        "the threads have ended",
+        () ->
+            Thread.getAllStackTraces().keySet().stream()
+                .filter(it -> it.getName().startsWith("hotshot"))
+                .allMatch(before::contains));
+  }
+
+  @Tag("slow")
+  @Test
+  void itFollowsADaCommitteeAndEndsWithTheNode() throws Exception {
+    Genesis dispersed = genesis.withAvailability(Availability.committee(1)).withProtocolVersion(3);
+    Node node = builder().genesis(dispersed).warmUp().with((Extension) this::counting).start();
+    try (node) {
+      decided.await();
+      Genesis own = NodeHome.of(files.resolve("a")).genesis().orElseThrow();
+      assertTrue(own.availability().isDispersed());
+      assertEquals(3, own.protocolVersion());
+    }
+    assertFalse(Files.exists(files));
+  }
+
+  @Test
+  void aFailureLeavesTheNodeRunning() throws Exception {
+    CompletableFuture<Thread> closer = new CompletableFuture<>();
+    Extension failing =
+        network -> {
+          network.<AutoCloseable>own(() -> closer.complete(Thread.currentThread()));
+          throw new IOException("no port");
+        };
+    try (Node node = builder().warmUp().with(failing).start()) {
+      closer.get().join();
+      assertFalse(Files.exists(files));
+      Workload.await(node.engine().submitForReceipt(Transaction.ofUtf8("after")));
+    }
+  }
+
+  @Test
+  void anyStartRemovesTheFilesAndFollowsNoLink(@TempDir Path elsewhere) throws IOException {
+    Path kept = Files.createFile(elsewhere.resolve("kept"));
+    Files.createSymbolicLink(Files.createDirectories(files).resolve("a"), elsewhere);
+    builder().start().close();
+    assertFalse(Files.exists(files));
+    assertTrue(Files.exists(kept));
+  }
+
+  @Test
+  void onlyTheThreadsOfAWarmUpAreSilent() throws Exception {
+    assertTrue(logsOn("own"));
+    assertFalse(WarmUpThreads.call(() -> logsOn("own")));
+    assertTrue(WarmUpThreads.call(() -> logsOn("ForkJoinPool.commonPool-worker-1")));
+    assertTrue(logsOn("own"));
+  }
+
+  private static boolean logsOn(String thread) {
+    NodeLog log = new NodeLog(Node.class);
+    return CompletableFuture.supplyAsync(
+            () -> log.get().isErrorEnabled(), task -> DaemonThreads.start(thread, task))
+        .join();
+  }
+}

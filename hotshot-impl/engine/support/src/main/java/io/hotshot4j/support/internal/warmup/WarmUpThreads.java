@@ -1,0 +1,48 @@
+package io.hotshot4j.support.internal.warmup;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Identifies the threads of throwaway nodes: that of a warm-up, and all that descend from it. */
+public final class WarmUpThreads {
+  /** The threads of the JDK and Netty that serve the whole JVM, whoever has caused their start. */
+  private static final Pattern SHARED =
+      Pattern.compile(
+          "CompletableFutureDelayScheduler|ForkJoinPool\\.commonPool.*|globalEventExecutor.*");
+
+  /** Whether the thread's warm-up is still running. */
+  private static final ThreadLocal<@Nullable AtomicBoolean> MARK =
+      new InheritableThreadLocal<@Nullable AtomicBoolean>() {
+        @Override
+        protected @Nullable AtomicBoolean childValue(@Nullable AtomicBoolean parent) {
+          return isMarked(parent) ? parent : null;
+        }
+      };
+
+  private WarmUpThreads() {}
+
+  /** Runs a task on this thread, which belongs to the warm-up until the task ends. */
+  public static <T> T call(Callable<T> task) throws Exception {
+    AtomicBoolean isRunning = new AtomicBoolean(true);
+    MARK.set(isRunning);
+    try {
+      return task.call();
+    } finally {
+      isRunning.set(false);
+      MARK.remove();
+    }
+  }
+
+  /** Returns whether the calling thread belongs to a running warm-up. */
+  public static boolean isCurrent() {
+    return isMarked(MARK.get());
+  }
+
+  private static boolean isMarked(@Nullable AtomicBoolean mark) {
+    return mark != null
+        && mark.get()
+        && !SHARED.matcher(Thread.currentThread().getName()).matches();
+  }
+}

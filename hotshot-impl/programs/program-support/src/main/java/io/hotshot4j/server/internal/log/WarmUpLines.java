@@ -1,0 +1,19 @@
+package io.hotshot4j.server.internal.log;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import org.slf4j.Marker;
+
+/** Drops the lines that the program and its libraries log for throwaway nodes. */
+final class WarmUpLines extends TurboFilter {
+  @Override
+  public FilterReply decide(
+      Marker marker, Logger logger, Level level, String format, Object[] values, Throwable thrown) {
+    return level.isGreaterOrEqual(logger.getEffectiveLevel()) && WarmUpThreads.isCurrent()
+        ? FilterReply.DENY
+        : FilterReply.NEUTRAL;
+  }
+}

@@ -1,0 +1,64 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.program.internal.cli.Version;
+import io.hotshot4j.program.internal.http.Access;
+import io.hotshot4j.program.internal.http.ApiSettings;
+import io.hotshot4j.program.internal.http.PageOrigins;
+import io.hotshot4j.program.internal.http.TrustedProxies;
+import io.hotshot4j.program.internal.loopback.LoopbackClient;
+import io.hotshot4j.server.internal.api.RollupApi;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateRules;
+import io.hotshot4j.state.internal.warmup.SampleMachine;
+import io.hotshot4j.support.internal.warmup.Workload;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Warms up a rollup node through its HTTP API, with wallets' requests and reads of a table. */
+final class RollupWorkload implements Workload, NodeExtension {
+  @Override
+  public Client start(Network network) throws IOException, InterruptedException {
+    Genesis genesis = StateRules.third(network.genesis(), 1);
+    var settings =
+        new ApiSettings(
+            Optional.of(HOST),
+            0,
+            TrustedProxies.NONE,
+            PageOrigins.OWN,
+            Access.OPEN,
+            Version.current());
+    List<LoopbackClient> clients = new ArrayList<>();
+    for (Path home : network.homes()) {
+      ReplicatedState<String> member =
+          network.own(
+              ReplicatedState.builder(new SampleMachine(), Backend.memory())
+                  .home(home)
+                  .genesis(genesis)
+                  .transport(network::connect)
+                  .options(it -> it.withStartMode(StartMode.FOUNDING))
+                  .start());
+      RollupApi api =
+          network.own(RollupApi.of(member).tables(List.of(SampleMachine.TOTALS)).start(settings));
+      clients.add(network.own(new LoopbackClient(api.port())));
+    }
+    for (LoopbackClient client : clients) {
+      client.await("/readyz");
+    }
+    return number -> {
+      LoopbackClient client = Workload.choose(clients, number);
+      client
+          .post("/v0/requests", SampleMachine.request(genesis, number).encoded().toByteArray())
+          .orElseThrow(() -> new IOException("a request has failed"));
+      client
+          .get("/v0/tables/totals?key=" + number % SampleMachine.ROWS)
+          .orElseThrow(() -> new IOException("a read has failed"));
+    };
+  }
+}

@@ -1,0 +1,53 @@
+package io.hotshot4j.server.internal.program;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("slow")
+class RollupWorkloadTest {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theWarmUpDecidesWithoutTheNodesMachine(boolean overHttp, @TempDir Path home) {
+    AtomicInteger calls = new AtomicInteger();
+    StateMachine<Integer> machine = (state, call, block) -> Outcome.done(calls.incrementAndGet());
+    StateBuilder<Integer> builder =
+        ReplicatedState.builder(machine, Backend.memory())
+            .home(home)
+            .genesis(Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey()))))
+            .transport(node -> MemoryNetwork.create().endpoint(node.id()))
+            .warmUp();
+    try (var node = (overHttp ? builder.with(new RollupWorkload()) : builder).start()) {
+      Eventually.retryUntil(
+          "the warm-up decides",
+          () -> {
+            try (StorageView view = StorageView.openInUse(home.resolve(".warm-up/a/consensus"))) {
+              return view.state().lastDecided().orElseThrow().value() > 30;
+            }
+          });
+      assertEquals(0, calls.get());
+      assertTrue(node.readiness().isReady());
+    }
+    assertFalse(Files.exists(home.resolve(".warm-up")));
+  }
+}
