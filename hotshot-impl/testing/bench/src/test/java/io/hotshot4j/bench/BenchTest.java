@@ -72,6 +72,18 @@ class BenchTest {
 
   @Test
   @Tag("slow")
+  void latencyReportsColdAndWarmWindows() {
+    Outcome outcome =
+        run(new Latency(), "--parts engine --warmup 5 --seconds 1 --more 5 --repeat 1".split(" "));
+    assertEquals(0, outcome.exitCode(), outcome::toString);
+    for (String row : List.of("engine: cold, samples | 1.00", "engine: one in flight, p50 ms")) {
+      assertTrue(outcome.toString().contains(row), outcome::toString);
+    }
+    assertEquals(2, run(new Latency(), "--warmup", "0").exitCode());
+  }
+
+  @Test
+  @Tag("slow")
   void stateComparesTheCounterWithTheEngine() {
     String arguments = "--payload 8 --warmup 0 --seconds 1 --repeat 1";
     Outcome outcome = run(new State(), arguments.split(" "));

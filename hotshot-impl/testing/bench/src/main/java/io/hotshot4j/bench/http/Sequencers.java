@@ -130,14 +130,14 @@ public final class Sequencers implements AutoCloseable {
             .orElseThrow(() -> new IOException("member " + member + " does not answer " + path)));
   }
 
-  /** Returns the total length of member 0's files. */
+  /** Returns the total length of member 0's files, apart from its warm-up's. */
   public long diskBytes() throws IOException {
     return length(workspace.directory(0).toFile());
   }
 
   /** A file that is deleted meanwhile counts as empty. */
   private static long length(File file) {
-    File[] children = file.listFiles();
+    File[] children = file.listFiles((directory, name) -> !name.equals(".warm-up"));
     return children == null
         ? file.length()
         : Stream.of(children).mapToLong(Sequencers::length).sum();
