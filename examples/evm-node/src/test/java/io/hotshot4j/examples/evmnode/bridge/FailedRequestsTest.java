@@ -157,7 +157,8 @@ class FailedRequestsTest {
         () -> Command.run(variables, List.of("prove", "" + number)).exitCode() == 0);
     // From here on, only the commands change L1.
     node.stop();
-    node.start("--block-period=1s", "--idle-period=1h");
+    // A period of 1 s or more would reject a pending block that has its parent's timestamp.
+    node.start("--block-period=500ms", "--idle-period=1h");
     node.get("/readyz");
     l1.mine(65);
     return "withdraw %s --block=%d --index=0 --timeout=0s".formatted(transfer.hash(), number);
