@@ -61,7 +61,7 @@ final class Disks {
 
   void restoreOne(Event event) throws InterruptedException {
     Site site = world.dice.pick(world.inService());
-    if (!world.within(WAIT, site::isReady)) {
+    if (!world.within(WAIT, site::canBackUp)) {
       return;
     }
     Path backup = event == Event.RESTORE ? backUp(site) : copy(site);
@@ -93,7 +93,7 @@ final class Disks {
   void loseSeveral() throws InterruptedException {
     Map<Site, Path> saved = new HashMap<>();
     world.some(world.members()).stream()
-        .filter(Site::isReady)
+        .filter(Site::canBackUp)
         .forEach(it -> saved.put(it, backUp(it)));
     BooleanSupplier areKept = world.audit.survival();
     world.sleep(0, world.dice.pick(List.of(0, 30)));
@@ -139,8 +139,9 @@ final class Disks {
 
   /** The members must not change meanwhile, because the guide asks for a backup after that. */
   void loseAll() throws IOException, InterruptedException {
+    world.await(
+        "the members to be ready", () -> world.members().stream().allMatch(Site::canBackUp));
     List<Site> members = world.members();
-    world.await("the members to be ready", () -> members.stream().allMatch(Site::isReady));
     Path backup = backUp(world.dice.pick(members));
     long height = world.audit.height();
     world.sleep(0, world.dice.pick(List.of(5, 150)));
@@ -149,7 +150,7 @@ final class Disks {
     }
     Optional<Path> fresh =
         world.shuffled(world.inService()).stream()
-            .filter(Site::isReady)
+            .filter(Site::canBackUp)
             .findFirst()
             .filter(any -> world.dice.chance(0.5))
             .map(this::backUp);

@@ -105,6 +105,11 @@ final class Site {
     return shows(it -> it.state().readiness().isReady());
   }
 
+  /** A new observer is ready a few blocks behind, and so perhaps without any. */
+  boolean canBackUp() {
+    return isReady() && height() > 0;
+  }
+
   boolean reports(Cause cause) {
     return shows(it -> it.status().problems().containsKey(cause));
   }
