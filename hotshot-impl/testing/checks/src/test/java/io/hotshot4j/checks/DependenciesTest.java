@@ -125,7 +125,7 @@ class DependenciesTest {
   }
 
   @Test
-  void indirectDependenciesCountButThoseOfTestsAndRelocatedOnesDoNot() {
+  void indirectDependenciesCountButTestOptionalAndRelocatedOnesDoNot() {
     String dependency = "<dependency><artifactId>%s</artifactId>%s</dependency>";
     Map<String, String> poms =
         Map.of(
@@ -133,13 +133,17 @@ class DependenciesTest {
             dependency.formatted("b", "") + dependency.formatted("c", "<scope>test</scope>"),
             "b",
             dependency.formatted("d", "<scope>runtime</scope>")
+                + dependency.formatted("f", "<optional>true</optional>")
                 + dependency.formatted("e", "<optional>${copied}</optional>"));
     assertEquals(Set.of("b", "d"), needed("a", poms));
   }
 
   private static Set<String> needed(String artifact, Map<String, String> poms) {
     Set<String> all = new TreeSet<>();
-    for (String direct : declared(poms.getOrDefault(artifact, ""))) {
+    String pom = poms.getOrDefault(artifact, "");
+    Set<String> passedOn = declared(pom);
+    passedOn.removeAll(declared(pom, it -> it.contains("<optional>true<")));
+    for (String direct : passedOn) {
       all.add(direct);
       all.addAll(needed(direct, poms));
     }
