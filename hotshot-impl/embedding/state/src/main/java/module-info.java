@@ -27,6 +27,4 @@ module io.hotshot4j.state {
       io.hotshot4j.runtimesim;
   exports io.hotshot4j.state.internal.store to
       io.hotshot4j.runtimesim;
-  exports io.hotshot4j.state.internal.warmup to
-      io.hotshot4j.server;
 }

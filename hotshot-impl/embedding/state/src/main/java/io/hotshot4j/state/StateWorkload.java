@@ -2,23 +2,29 @@ package io.hotshot4j.state;
 
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeExtension;
-import io.hotshot4j.state.internal.warmup.SampleMachine;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.transport.nats.internal.Client;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Warms up the engine and the state layer, with calls that nodes and wallets sign, and reads. */
+/** Warms up the engine and the state layer, with calls that add to counters, and reads. */
 final class StateWorkload implements Workload, NodeExtension {
+  private static final int COUNTERS = 500;
+
   @Override
   public Client start(Network network) {
     Genesis genesis = StateRules.third(network.genesis(), 1);
-    List<ReplicatedState<String>> members = new ArrayList<>();
+    StateMachine<Long> machine = (state, call, block) -> Outcome.done(state.add(call.utf8(), 1));
+    List<ReplicatedState<Long>> members = new ArrayList<>();
     for (Path home : network.homes()) {
       members.add(
           network.own(
-              ReplicatedState.builder(new SampleMachine(), Backend.memory())
+              ReplicatedState.builder(machine, Backend.memory())
                   .home(home)
                   .genesis(genesis)
                   .transport(network::connect)
@@ -26,15 +32,10 @@ final class StateWorkload implements Workload, NodeExtension {
                   .start()));
     }
     return number -> {
-      ReplicatedState<String> member = Workload.choose(members, number);
-      Workload.await(
-          number % 2 == 0
-              ? member.execute(SampleMachine.call(number))
-              : member.execute(SampleMachine.request(genesis, number)));
-      Workload.await(
-          member.read(
-              Consistency.LOCAL,
-              state -> SampleMachine.TOTALS.value(state, number % SampleMachine.ROWS)));
+      ReplicatedState<Long> member = Workload.choose(members, number);
+      String key = "counter/" + number % COUNTERS;
+      Workload.await(member.execute(Transaction.ofUtf8(key)));
+      Workload.await(member.read(Consistency.LOCAL, state -> state.getLong(key)));
     };
   }
 }

@@ -13,7 +13,6 @@ import io.hotshot4j.server.internal.api.RollupApi;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.warmup.SampleMachine;
 import io.hotshot4j.support.internal.warmup.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
