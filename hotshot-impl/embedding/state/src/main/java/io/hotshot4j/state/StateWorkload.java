@@ -7,7 +7,6 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.support.internal.warmup.Workload;
-import io.hotshot4j.transport.nats.internal.Client;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
