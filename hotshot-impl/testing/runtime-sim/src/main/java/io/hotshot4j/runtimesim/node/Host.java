@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.node;
 
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
@@ -120,7 +121,10 @@ public final class Host {
 
   public boolean isReady() {
     Incarnation node = node();
-    return node != null && node.node().readiness().isReady();
+    if (node == null) { return false; }
+NodeReadiness readiness = node.node().readiness();
+universe.log(() -> index + " reports " + readiness);
+return readiness.isReady();
   }
 
   /** Requires that its payloads and shares between two heights would survive a loss of power. */
