@@ -111,7 +111,8 @@ public interface HotShotNode extends AutoCloseable {
   /**
    * Returns whether this member is fetching the retained blocks below a peer's snapshot, so that
    * {@link #decided} is about to return older blocks. That begins before the application restores
-   * the snapshot. Blocks that the member has given up on may still arrive later. Does not block.
+   * the snapshot. It is false while the member has been disconnected for more than five seconds.
+   * Those blocks, and the ones that it has given up on, may still arrive later. Does not block.
    */
   default boolean isFetchingHistory() {
     return false;

@@ -51,6 +51,19 @@ class HistorySuppliersTest extends HistoryFixture {
   }
 
   @Test
+  void anApplicationDoesNotWaitForTheFillOfADisconnectedMember() {
+    begin(LONG, LONG, LONG);
+    startEmpty(NEW, LONG);
+    stallFill();
+    network.kill(0);
+    network.kill(1);
+    assertFalse(network.runUntil(() -> isFilled(NEW), Duration.ofSeconds(4)));
+    assertTrue(network.runUntil(() -> isFilled(NEW), Duration.ofSeconds(3)));
+    network.start(0);
+    network.require("the fill to continue", () -> !isFilled(NEW));
+  }
+
+  @Test
   void aLongOutageOfTheOwnLinkEndsNoFill() {
     begin(LONG, LONG, LONG);
     alter((from, range) -> ranges < 3 ? Optional.of(range) : Optional.empty());

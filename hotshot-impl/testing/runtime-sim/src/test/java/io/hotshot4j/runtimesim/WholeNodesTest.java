@@ -83,7 +83,10 @@ class WholeNodesTest {
           // Repeated forwards kept a returning member's slow link full.
           900_290L,
           // Read errors of different blocks had lengthened the pause before a block was read again.
-          7_601_948L);
+          7_601_948L,
+
+          // A new disk seemed caught up in an old epoch, of which it was the only member.
+          8_201_364L);
 
   @Test
   @Tag("slow")

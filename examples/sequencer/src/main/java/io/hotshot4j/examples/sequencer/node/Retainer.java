@@ -39,9 +39,6 @@ final class Retainer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Retainer.class);
   private static final Duration FAR_AHEAD = Duration.ofHours(1);
 
-  /** After this many seconds without its network, a node serves the blocks that it has. */
-  private static final int MAX_RUNS_CUT_OFF = 5;
-
   private final SequencerSettings settings;
   private final Optional<Path> directory;
   private final Optional<Path> treeFile;
@@ -57,7 +54,6 @@ final class Retainer implements AutoCloseable {
   private boolean isAhead;
   private long anchor;
   private long unreadable;
-  private long runsCutOff;
 
   /** The height for which the tree is stored, and the one that the next run may release. */
   private long treeHeight;
@@ -148,8 +144,7 @@ final class Retainer implements AutoCloseable {
   }
 
   private void run(HotShotNode node, DecidedLog log, LongUnaryOperator backfill) {
-    runsCutOff = node.status().connected() ? 0 : runsCutOff + 1;
-    if (node.isFetchingHistory() && runsCutOff <= MAX_RUNS_CUT_OFF) {
+    if (node.isFetchingHistory()) {
       return; // The start of the log is not known yet.
     }
     try {

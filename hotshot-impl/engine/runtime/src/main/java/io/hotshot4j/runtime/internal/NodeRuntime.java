@@ -248,7 +248,7 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public boolean isFetchingHistory() {
-    return applying.history.isFetching();
+    return applying.history.expectsBlocks();
   }
 
   @Override

@@ -232,13 +232,8 @@ final class Parts {
               base.startup.hasBegunAtSnapshot() || base.isRestoredPruned(node));
       readiness.require(history);
       own.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
-      onLatestEpoch(node.epochs().history().latest());
-      node.epochs().onEnd(end -> onLatestEpoch(node.epochs().history().latest()));
-    }
-
-    private void onLatestEpoch(Membership latest) {
-      positions.setCommittee(latest.committee());
-      readiness.onDecidedElsewhere(latest.root().height());
+      readiness.onLatestEpoch(node.epochs().history().latest());
+      node.epochs().onEnd(end -> readiness.onLatestEpoch(node.epochs().history().latest()));
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Tracks whether the reachable members are a quorum, and any problem that the transport reports.
@@ -20,16 +21,25 @@ public final class Connection {
   private final EventStream events;
   private final Reports reports;
   private final WaitLog waiting;
+  private final LongSupplier nanoClock;
 
   // Guarded by this.
   private final Map<PeerId, Long> stakes = new HashMap<>();
   private long quorum;
   private long weight;
   private boolean connected;
+  private long changedNanos;
   private Optional<String> problem = Optional.empty();
 
   /** Starts with no reachable peers. */
-  Connection(Committee committee, PublicKey self, EventStream events, Reports reports) {
+  Connection(
+      Committee committee,
+      PublicKey self,
+      EventStream events,
+      Reports reports,
+      LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+    this.changedNanos = nanoClock.getAsLong();
     this.self = self.toPeerId();
     this.events = events;
     this.reports = reports;
@@ -73,6 +83,9 @@ public final class Connection {
       return;
     }
 
+    if (now != connected) {
+      changedNanos = nanoClock.getAsLong();
+    }
     connected = now;
     problem = what;
     log();
@@ -99,6 +112,11 @@ public final class Connection {
 
   public synchronized boolean isConnected() {
     return connected;
+  }
+
+  /** Returns for how long no quorum has been reachable, or 0 if one is. */
+  public synchronized long disconnectedNanos() {
+    return connected ? 0 : nanoClock.getAsLong() - changedNanos;
   }
 
   public synchronized Optional<String> problem() {

@@ -53,7 +53,8 @@ public record NodeContext(
     Reports reports =
         new Reports(
             components.self().toPeerId().toString(), committee, events, scheduling::nanoTime);
-    Connection connection = new Connection(committee, components.self(), events, reports);
+    Connection connection =
+        new Connection(committee, components.self(), events, reports, scheduling::nanoTime);
     Networking net = Networking.of(components, epochs, connection, scheduling);
     var node = new NodeContext(components, scheduling, lifecycle, events, reports, epochs, net);
     epochs.onEnd(node::onEnd);

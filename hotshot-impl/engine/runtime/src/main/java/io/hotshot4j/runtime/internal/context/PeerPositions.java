@@ -10,6 +10,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.message.ViewMessage;
+import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The view or height that each member first claimed after it connected. The claims are not
  * verified. One counts only when this node's own certificates reach as far, so a member that
- * exaggerates merely withholds its stake. Any thread.
+ * exaggerates merely withholds its stake, until it votes in a lower view. Any thread.
  */
 public final class PeerPositions {
   private final PublicKey self;
@@ -27,7 +28,12 @@ public final class PeerPositions {
   private volatile long needed;
 
   /** The member has left every view below this one, and has decided this height. */
-  private record Position(long view, long height) {}
+  private record Position(long view, long height) {
+    /** Whether a member that is in this view cannot have been there. No height exceeds its view. */
+    boolean isRefutedBy(View current) {
+      return Math.max(view, height) - 1 > current.value();
+    }
+  }
 
   public PeerPositions(Committee committee, PublicKey self) {
     this.self = self;
@@ -35,7 +41,7 @@ public final class PeerPositions {
   }
 
   /** Counts the members of this committee from now on. */
-  public void setCommittee(Committee committee) {
+  void setCommittee(Committee committee) {
     Map<PeerId, Long> others = new HashMap<>();
     committee.members().forEach(member -> others.put(member.key().toPeerId(), member.stake()));
     Long own = others.remove(self.toPeerId());
@@ -45,7 +51,10 @@ public final class PeerPositions {
   }
 
   public void onMessage(PeerId from, Message message) {
-    if (positions.containsKey(from) || !stakes.containsKey(from)) {
+    Position claimed = positions.get(from);
+    boolean isOpen =
+        claimed == null || message instanceof Vote vote && claimed.isRefutedBy(vote.view());
+    if (!isOpen || !stakes.containsKey(from)) {
       return;
     }
     if (message instanceof CommitVote vote) {
@@ -59,6 +68,11 @@ public final class PeerPositions {
     } else if (message instanceof RangeResponse range) {
       positions.put(from, new Position(0, range.decided().value()));
     }
+  }
+
+  /** Returns false if this node is a quorum by itself. */
+  boolean needsOthers() {
+    return needed > 0;
   }
 
   void forget(PeerId absent) {

@@ -4,6 +4,8 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.support.internal.text.Setting;
@@ -35,6 +37,7 @@ public final class ReadinessTracker {
   private long decidedNanos;
   private boolean hasAdvised;
   private Optional<String> recovery = Optional.empty();
+  private Epoch latestEpoch = Epoch.FIRST;
   private long minHeight;
   private long requiredHeight;
   private Holdings holdings = Holdings.COMPLETE;
@@ -64,9 +67,11 @@ public final class ReadinessTracker {
     update();
   }
 
-  /** Records a height that the network has decided, according to the end of an epoch. */
-  public synchronized void onDecidedElsewhere(BlockHeight height) {
-    minHeight = Math.max(minHeight, height.value());
+  /** Records the latest epoch that is known. The network has decided its root. */
+  public synchronized void onLatestEpoch(Membership latest) {
+    latestEpoch = latest.epoch();
+    minHeight = Math.max(minHeight, latest.root().height().value());
+    positions.setCommittee(latest.committee());
   }
 
   /** The node is not ready before it has confirmed its checkpoint at this height. */
@@ -202,7 +207,11 @@ public final class ReadinessTracker {
     }
     long now = nanoClock.getAsLong();
     long network = Math.max(minHeight, decidedByNetwork(status));
+    // On a new disk, a node may pass through an old epoch in which its own word was enough.
+    boolean isCurrent =
+        status.homecoming().isEmpty() && status.record().epoch().equals(latestEpoch);
     if (lag == null
+        && (isCurrent || positions.needsOthers())
         && knowsCertifiedBlock
         && positions.areCoveredBy(status.view(), status.certifiedHeight())) {
       lag = new Lag(network, now);

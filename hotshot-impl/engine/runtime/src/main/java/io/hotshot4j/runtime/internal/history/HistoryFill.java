@@ -45,6 +45,9 @@ public final class HistoryFill implements Holdings {
   /** Peers get this many ticks to repair the lowest block. */
   private static final int MAX_FAILURES = 60;
 
+  /** After this long without its network, an application should serve the blocks that it has. */
+  private static final long MAX_DISCONNECTED_NANOS = 5_000_000_000L;
+
   private enum State {
     COMPLETE,
     FETCHING,
@@ -171,7 +174,11 @@ public final class HistoryFill implements Holdings {
   }
 
   /** Returns whether the log is about to get older blocks. */
-  public boolean isFetching() {
+  public boolean expectsBlocks() {
+    return isFetching() && node.net().connection().disconnectedNanos() < MAX_DISCONNECTED_NANOS;
+  }
+
+  private boolean isFetching() {
     // In this order, because each of them ends only after the state has changed.
     return (isSuspended || newcomer().isPresent() || state == State.FETCHING) && isMember();
   }

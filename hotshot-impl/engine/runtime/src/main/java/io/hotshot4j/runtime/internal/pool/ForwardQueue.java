@@ -53,7 +53,9 @@ final class ForwardQueue {
   private final LongSupplier nanoTime;
   private Membership membership;
   private LaggingLeaders lagging;
-  private int viewsUntilSeen;
+
+  /** Whether this node gets payloads with their blocks, as the DA committee does. */
+  private boolean seesPayloads;
 
   /** The index of the next proposer. */
   private int leader;
@@ -147,7 +149,7 @@ final class ForwardQueue {
     membership = next;
     lagging = new LaggingLeaders(next);
     leader = 0;
-    viewsUntilSeen = seesPayloads ? 1 : VIEWS_UNTIL_RETRIEVED;
+    this.seesPayloads = seesPayloads;
     view = View.GENESIS;
     lastFailed = Math.min(lastFailed, root);
     lastEmpty = Math.min(lastEmpty, root);
@@ -179,13 +181,17 @@ final class ForwardQueue {
         || view.value() > Math.max(pending.view() + viewsToWait(pending), pending.copiedUpTo);
   }
 
+  private int viewsUntilSeen() {
+    return seesPayloads ? 1 : VIEWS_UNTIL_RETRIEVED;
+  }
+
   /** Returns how many more views pass before this node would have seen it in a block. */
   private int viewsToWait(Pending pending) {
     return switch (pending.state()) {
       case WAITING -> 0;
       case PROPOSED -> 1;
-      case SENT -> toKeeper ? 1 : viewsUntilSeen;
-      case SENT_TO_BLIND -> toKeeper ? 0 : viewsUntilSeen;
+      case SENT -> toKeeper ? 1 : viewsUntilSeen();
+      case SENT_TO_BLIND -> toKeeper ? 0 : viewsUntilSeen();
     };
   }
 
@@ -254,7 +260,7 @@ final class ForwardQueue {
    * missed it. They are sent again at once, because the network may be idle now.
    */
   void onMissed(View made) {
-    if (made.value() > lastForwarded || view.value() - made.value() > viewsUntilSeen) {
+    if (made.value() > lastForwarded || view.value() - made.value() > viewsUntilSeen()) {
       return;
     }
     for (Pending each = order.first(); each != null; each = each.after) {
@@ -363,7 +369,7 @@ final class ForwardQueue {
    */
   private boolean staysInDaCommittee(Pending pending) {
     return !toKeeper
-        && viewsUntilSeen == 1
+        && seesPayloads
         && isLarge(pending)
         && pending.forwards >= FORWARDS_BEYOND_WINDOW;
   }
