@@ -86,7 +86,9 @@ class WholeNodesTest {
           7_601_948L,
 
           // A new disk seemed caught up in an old epoch, of which it was the only member.
-          8_201_364L);
+          8_201_364L,
+          // A new member lacked payloads of the only founder, whose disk was then replaced.
+          8_300_098L);
 
   @Test
   @Tag("slow")

@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 
 /**
  * Restores the payloads and shares that a member has lost with its storage or skipped with a
- * snapshot. Once the member has rejoined, this reads the log in order and retrieves whatever is
- * missing, whether or not the application wants it. On the loop of the {@link Retrieval}, except
- * for {@link Holdings}.
+ * snapshot, and takes over {@link SoleCopies}. Once the member has rejoined, this reads the log in
+ * order and retrieves whatever is missing, whether or not the application wants it. On the loop of
+ * the {@link Retrieval}, except for {@link Holdings}.
  */
 public final class Refill implements Holdings, Retrieval.Follower {
   /** The search of the log pauses while this many payloads are missing. */
@@ -51,6 +51,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
   private final Parts parts;
   private final RefillMarker marker;
   private final AbandonedPayloads abandoned = new AbandonedPayloads();
+  private final SoleCopies soleCopies;
   private final AtomicBoolean hasBegun;
 
   /** The heights under way, each with the number of times that its block could not be read. */
@@ -64,6 +65,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
   /** The member may have voted up to this view before it lost its storage. */
   private View floor = View.GENESIS;
 
+  private Optional<Heights> copying = Optional.empty();
   private boolean isRunning;
   private boolean needsSync = true;
   private boolean isSyncing;
@@ -96,6 +98,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
     this.node = node;
     this.parts = parts;
     this.marker = marker;
+    this.soleCopies = new SoleCopies(node);
     this.next = heights.orElse(Heights.ALL).first();
     this.last = heights.orElse(Heights.ALL).last();
     this.isComplete = heights.isEmpty();
@@ -148,11 +151,15 @@ public final class Refill implements Holdings, Retrieval.Follower {
 
   @Override
   public void onCaughtUp(ReplicaStatus status) {
-    if (hasBegun.get()
-        || !status.record().epoch().equals(node.epochs().latest())
-        || hasBegun.getAndSet(true)) {
-      return;
+    if (status.record().epoch().equals(node.epochs().latest())) {
+      if (!hasBegun.get() && !hasBegun.getAndSet(true)) {
+        schedule(status);
+      }
+      soleCopies.take().ifPresent(heights -> parts.retrieval().execute(() -> copy(heights)));
     }
+  }
+
+  private void schedule(ReplicaStatus status) {
     boolean isMember = node.epochs().parts(status.record().epoch()).custody().self() >= 0;
     long decided = isMember ? status.decided().height().value() : 0;
     View votedUpTo = isMember ? status.record().floor() : View.GENESIS;
@@ -165,6 +172,24 @@ public final class Refill implements Holdings, Retrieval.Follower {
     floor = votedUpTo;
     last = floor.isAfter(FIRST_FLOOR) ? last : Math.min(last, required);
     required = Math.min(required, last);
+    run();
+  }
+
+  private void copy(Heights heights) {
+    copying = Optional.of(heights);
+    if (!hasBegun.get()) {
+      return; // The whole log is about to be checked.
+    }
+    boolean isIdle = isComplete && !isRunning;
+    next = isIdle ? heights.first() : Math.min(next, heights.first());
+    last = isIdle ? heights.last() : Math.max(last, heights.last());
+    required = Math.min(last, Math.max(required, heights.last()));
+    isComplete = false;
+    needsSync = true;
+    run();
+  }
+
+  private void run() {
     readAtNanos = node.nanoTime();
     reviewAtNanos = readAtNanos + REVIEW_NANOS;
     isRunning = true;
@@ -174,7 +199,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
   @Override
   public Optional<String> progress() {
     // In this order, because a retry clears the newcomer after the others.
-    return newcomer().isEmpty() && (isComplete || background.isPresent())
+    return !soleCopies.isDue() && newcomer().isEmpty() && (isComplete || background.isPresent())
         ? Optional.empty()
         : Optional.of(
             "retrieving the payloads that this member must keep: at height %d of %d"
@@ -282,7 +307,9 @@ public final class Refill implements Holdings, Retrieval.Follower {
     Custody current = node.epochs().current().custody();
     return custody(block).storesPayloads()
         || !block.leaf().epoch().equals(node.epochs().current().epoch())
-            && (node.components().options().retrieval() || current.storesPayloads());
+            && (node.components().options().retrieval()
+                || current.storesPayloads()
+                || SoleCopies.areIn(node.epochs().history().at(block.height())));
   }
 
   private Custody custody(Block block) {
@@ -307,6 +334,8 @@ public final class Refill implements Holdings, Retrieval.Follower {
       marker.write(abandoned.range());
       isRunning = abandoned.range().isPresent();
     }
+    copying.ifPresent(soleCopies::onCopied);
+    copying = Optional.empty();
   }
 
   @Override

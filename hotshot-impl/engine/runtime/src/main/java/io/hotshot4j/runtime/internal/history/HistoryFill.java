@@ -73,6 +73,7 @@ public final class HistoryFill implements Holdings {
   private volatile State state;
   private volatile boolean isSuspended;
   private volatile long lowest;
+  private volatile Optional<Long> startedNanos = Optional.empty();
 
   /** The absent members that may have the blocks that were given up. */
   private volatile List<PeerId> unasked = List.of();
@@ -149,6 +150,7 @@ public final class HistoryFill implements Holdings {
 
   /** Begins, once the node listens. */
   public void start() {
+    startedNanos = Optional.of(node.nanoTime());
     if (state != State.COMPLETE) {
       wake();
     }
@@ -175,7 +177,10 @@ public final class HistoryFill implements Holdings {
 
   /** Returns whether the log is about to get older blocks. */
   public boolean expectsBlocks() {
-    return isFetching() && node.net().connection().disconnectedNanos() < MAX_DISCONNECTED_NANOS;
+    long listening = startedNanos.map(since -> node.nanoTime() - since).orElse(0L);
+    return isFetching()
+        && Math.min(listening, node.net().connection().disconnectedNanos())
+            < MAX_DISCONNECTED_NANOS;
   }
 
   private boolean isFetching() {
