@@ -365,10 +365,11 @@ final class ForwardQueue {
   /**
    * Leaders outside the DA committee propose no forwards while they lack payloads, and more
    * forwards would only delay those. A DA member needs no such leader, because it has turns of its
-   * own.
+   * own. A single transaction still goes to each, because the network may be idle.
    */
   private boolean staysInDaCommittee(Pending pending) {
     return !toKeeper
+        && shared > 1
         && seesPayloads
         && isLarge(pending)
         && pending.forwards >= FORWARDS_BEYOND_WINDOW;
