@@ -31,7 +31,11 @@ record Segment(long number, long firstSequence, int salt) {
   }
 
   static boolean isName(String name) {
-    return name.matches(PREFIX + "[0-9]{" + DIGITS + "}");
+    boolean matches = name.length() == PREFIX.length() + DIGITS && name.startsWith(PREFIX);
+    for (int i = PREFIX.length(); matches && i < name.length(); i++) {
+      matches = name.charAt(i) >= '0' && name.charAt(i) <= '9';
+    }
+    return matches;
   }
 
   static long number(String name) {

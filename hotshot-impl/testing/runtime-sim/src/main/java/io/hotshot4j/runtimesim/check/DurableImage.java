@@ -41,12 +41,14 @@ record DurableImage(
    * @param as how the node reads its disk
    */
   static DurableImage open(Map<String, byte[]> files, UnaryOperator<Disk> as, String whose) {
+    return open(Platter.of(files), as, whose);
+  }
+
+  /** The same for a disk that may be changed. */
+  static DurableImage open(Platter copy, UnaryOperator<Disk> as, String whose) {
     DiskStorage storage =
         DiskStorage.open(
-            as.apply(new SimDisk(Platter.of(files), null)),
-            Long.MAX_VALUE,
-            () -> 0,
-            NoWriting::new);
+            as.apply(new SimDisk(copy, null)), Long.MAX_VALUE, () -> 0, NoWriting::new);
     try {
       RecoveredState state = storage.recover();
       Optional<SafetyRecord> safety = Optional.empty();

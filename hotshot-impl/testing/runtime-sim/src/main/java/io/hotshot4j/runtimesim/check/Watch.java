@@ -190,7 +190,7 @@ public final class Watch {
   }
 
   private Optional<SafetyRecord> record(int node, Platter platter) {
-    return DurableImage.open(platter.durable(), disks, "the disk of node " + node).safety();
+    return DurableImage.open(platter.durableCopy(), disks, "the disk of node " + node).safety();
   }
 
   /** Whether the key of a node has signed anything but reports. */
@@ -245,11 +245,11 @@ public final class Watch {
     signed.set(node);
     if (statement.type() == StatementType.COMMIT) {
       String whose = "the disk of node " + node + ", which signs " + statement + ",";
-      DurableImage.open(platter.durable(), disks, whose).requireLock(statement, whose);
+      DurableImage.open(platter.durableCopy(), disks, whose).requireLock(statement, whose);
     }
     if (statement.type() == StatementType.TIMEOUT) {
       String whose = "the disk of node " + node + ", which signs " + statement + ",";
-      SafetyRecord record = DurableImage.open(platter.durable(), disks, whose).safety(whose);
+      SafetyRecord record = DurableImage.open(platter.durableCopy(), disks, whose).safety(whose);
       SigningDomain domain = statement.domain();
       View view = statement.view();
       record
@@ -288,7 +288,7 @@ public final class Watch {
     String whose = "the disk of node " + node + ", which has stored the " + end + ",";
     Violation.unless(
         tampered.get(node)
-            || DurableImage.open(platter.durable(), disks, whose)
+            || DurableImage.open(platter.durableCopy(), disks, whose)
                 .latest()
                 .equals(end.epoch().next()),
         DURABILITY,
@@ -348,14 +348,18 @@ public final class Watch {
     if (checked.get(node).add(statement)) {
       statements++;
       Membership membership = boundary.of(statement.epoch()).membership;
-      check(node, message, membership, platter.durable());
+      check(node, message, membership, platter.durableCopy());
       if (dice.chance(SUBSET_CHECKS)) {
-        check(node, message, membership, platter.survivors(Platter.Loss.ANY_SUBSET, true, dice));
+        check(
+            node,
+            message,
+            membership,
+            Platter.of(platter.survivors(Platter.Loss.ANY_SUBSET, true, dice)));
       }
     }
   }
 
-  private void check(int node, Message message, Membership membership, Map<String, byte[]> files) {
+  private void check(int node, Message message, Membership membership, Platter files) {
     String whose = "the disk of node " + node + ", which sends " + message + ",";
     DurableImage image = DurableImage.open(files, disks, whose);
     Violation.unless(
@@ -480,7 +484,7 @@ public final class Watch {
     if (height > reported[node]
         && (block.header().end().isPresent() || dice.chance(SUBSET_CHECKS))) {
       String whose = "the disk of node " + node + ", which reports height " + height + ",";
-      DurableImage image = DurableImage.open(platter.durable(), disks, whose);
+      DurableImage image = DurableImage.open(platter.durableCopy(), disks, whose);
       Violation.unless(image.decided() >= height, DURABILITY, () -> whose + " may lose it");
     }
     reported[node] = Math.max(reported[node], height);

@@ -29,15 +29,15 @@ final class Inode {
     private boolean shared;
 
     /** Uses the array until the first change: most copies of a disk are only read. */
-    void share(byte[] source) {
+    void share(byte[] source, int length) {
       bytes = source;
-      size = source.length;
+      size = length;
       shared = true;
     }
 
     private void prepare(int end) {
       if (shared || end > bytes.length) {
-        bytes = Arrays.copyOf(bytes, Math.max(end, 2 * size));
+        bytes = Arrays.copyOf(bytes, Math.max(end, shared ? size : 2 * size));
         shared = false;
       }
     }
@@ -61,9 +61,18 @@ final class Inode {
   }
 
   static Inode durable(byte[] bytes) {
+    return sharing(bytes, bytes.length);
+  }
+
+  Inode durableCopy() {
+    durable.shared = true;
+    return sharing(durable.bytes, durable.size);
+  }
+
+  private static Inode sharing(byte[] bytes, int length) {
     Inode inode = new Inode();
-    inode.durable.share(bytes);
-    inode.content.share(bytes);
+    inode.durable.share(bytes, length);
+    inode.content.share(bytes, length);
     return inode;
   }
 

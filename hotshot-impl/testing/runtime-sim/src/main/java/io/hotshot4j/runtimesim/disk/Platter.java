@@ -65,6 +65,17 @@ public final class Platter {
     return files;
   }
 
+  /**
+   * A disk with the contents of {@link #durable}, which are copied only when either disk changes.
+   */
+  public Platter durableCopy() {
+    Platter copy = new Platter();
+    copy.names = new TreeMap<>(durableNames);
+    copy.names.replaceAll((name, inode) -> inode.durableCopy());
+    copy.syncNames();
+    return copy;
+  }
+
   /** Every file as it may be found after a loss of power. */
   public TreeMap<String, byte[]> survivors(Loss loss, boolean torn, Dice dice) {
     if (loss == Loss.ALL) {
