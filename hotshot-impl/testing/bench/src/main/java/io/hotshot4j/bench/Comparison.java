@@ -27,7 +27,12 @@ final class Comparison {
    *
    * @param other empty for this build
    */
-  record Side(String name, Optional<Checkout> other, ObjDoubleConsumer<String> figures) {}
+  record Side(String name, Optional<Checkout> other, ObjDoubleConsumer<String> figures) {
+    /** Returns what precedes this build's class path in a member's JVM. */
+    List<String> jars() {
+      return other.map(it -> it.jars() + "/*").stream().toList();
+    }
+  }
 
   void check(Program program) {
     program.require(

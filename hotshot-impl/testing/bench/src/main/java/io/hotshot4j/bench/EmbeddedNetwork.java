@@ -10,14 +10,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Four {@link EmbeddedMember}s and a CDN server, each in a JVM without flags. */
+/** Four {@link EmbeddedMember}s and a CDN server, each in its own JVM. */
 final class EmbeddedNetwork implements Trips.Trip, Outcomes, AutoCloseable {
   static final int MEMBERS = 4;
 
@@ -26,13 +25,15 @@ final class EmbeddedNetwork implements Trips.Trip, Outcomes, AutoCloseable {
   private final List<SocketTarget> members = new ArrayList<>();
   private final BlockingQueue<Long> decided = new LinkedBlockingQueue<>();
   private final List<String> jars;
+  private final List<String> flags;
   private long sequence;
 
   /**
    * Starts the network on another checkout's jars, or on this one's, and waits until it is ready.
    */
-  EmbeddedNetwork(Optional<Checkout> other) throws IOException {
-    jars = other.map(it -> it.jars() + "/*").stream().toList();
+  EmbeddedNetwork(List<String> jars, List<String> flags) throws IOException {
+    this.flags = flags;
+    this.jars = jars;
     String genesis = Connection.genesis(MEMBERS, Availability.ALL).encoded().toHex();
     try {
       int cdn = start(Relay.class, genesis).readPort();
@@ -53,7 +54,7 @@ final class EmbeddedNetwork implements Trips.Trip, Outcomes, AutoCloseable {
 
   private Child start(Class<?> main, Object... arguments) throws IOException {
     List<String> texts = Stream.of(arguments).map(String::valueOf).toList();
-    Child child = Child.start(main.getSimpleName(), main.getName(), texts, List.of(), jars);
+    Child child = Child.start(main.getSimpleName(), main.getName(), texts, flags, jars);
     processes.add(child);
     return child;
   }

@@ -69,6 +69,7 @@ final class Generator implements AutoCloseable {
   void closedLoop(int window) {
     timetable = new Timetable(0, false);
     closedLoop = true;
+    lanes.forEach(lane -> lane.unreplaced.set(0));
     int busy = Math.min(lanes.size(), window);
     for (int i = 0; i < busy; i++) {
       int share = window / busy + (i < window % busy ? 1 : 0);
@@ -89,6 +90,20 @@ final class Generator implements AutoCloseable {
   void overload(int rate) {
     closedLoop = false;
     timetable = new Timetable(rate, true);
+  }
+
+  /**
+   * Lets a closed loop replace the transactions that have failed since the last call, and returns
+   * their number.
+   */
+  int replaceFailed() {
+    int all = 0;
+    for (Lane lane : lanes) {
+      int count = lane.unreplaced.getAndSet(0);
+      lane.replace(count);
+      all += count;
+    }
+    return all;
   }
 
   /** Submits one transaction to a target. */
@@ -197,6 +212,7 @@ final class Generator implements AutoCloseable {
     final SingleWriterRecorder latencies = new SingleWriterRecorder(3);
     final InFlight waiting = new InFlight(RING);
     final AtomicInteger refused = new AtomicInteger();
+    final AtomicInteger unreplaced = new AtomicInteger();
 
     Lane(int node, Target target) {
       this.node = node;
@@ -252,6 +268,7 @@ final class Generator implements AutoCloseable {
     @Override
     public void failed(long id) {
       failed.increment();
+      unreplaced.incrementAndGet();
       forget(id);
     }
 

@@ -1,10 +1,9 @@
 package io.hotshot4j.bench;
 
-import io.hotshot4j.bench.bank.Accounts;
-import io.hotshot4j.bench.bank.BankCluster;
-import io.hotshot4j.bench.bank.BankSettings;
 import io.hotshot4j.bench.http.Etcd;
 import io.hotshot4j.bench.http.Sequencers;
+import io.hotshot4j.bench.load.Workspace;
+import io.hotshot4j.bench.rollup.RollupSettings;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,10 +30,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "headline",
     description = {
-      "Measures the engine, Aeron Cluster, a state machine, the sequencers and etcd in"
-          + " interleaved rounds. Then"
-          + " rewrites the figures in README.md and doc/reference/performance.md. Needs"
-          + " etcd on the PATH.",
+      "Measures the engine, a rollup program and the sequencers beside Aeron Cluster, SOFAJRaft,"
+          + " Ratis and etcd, in interleaved rounds. Then rewrites the figures in README.md and"
+          + " doc/reference/performance.md. Needs etcd and anvil on the PATH.",
       "Each sample is saved at once. If a start fails, the other figures are still written, and"
           + " the exit code is 1."
     })
@@ -47,14 +45,20 @@ final class Headline extends Series {
       paramLabel = "S",
       description =
           "Warm-up of the sequencers before the window of batches, which is twice --seconds. Each"
-              + " later load adds a short warm-up. --warmup is for the engine and Aeron Cluster.")
+              + " later load adds a short warm-up. --warmup is for the engine and its peers.")
   int httpWarmup = 40;
 
   @Option(
       names = "--state-warmup",
       paramLabel = "S",
-      description = "Warm-up of the state machine, whose window is 8 times --seconds.")
-  int stateWarmup = 60;
+      description = "Warm-up of the rollup program, whose window is 8 times --seconds.")
+  int stateWarmup = 120;
+
+  @Option(
+      names = "--quiet",
+      paramLabel = "S",
+      description = "Quiet time before the light loads, whose windows are 8 times --seconds.")
+  int quiet = LatencyRun.QUIET_SECONDS;
 
   @Option(
       names = "--starts",
@@ -67,7 +71,7 @@ final class Headline extends Series {
       names = "--minutes",
       paramLabel = "M",
       description = "Time limit. A start that would end later is skipped, and counts as failed.")
-  int minutes = 60;
+  int minutes = 120;
 
   @Option(
       names = "--render",
@@ -93,6 +97,7 @@ final class Headline extends Series {
   private int round;
 
   Headline() {
+    repeat = 3;
     warmup = 22;
     seconds = 4;
     graceSeconds = 45;
@@ -108,6 +113,7 @@ final class Headline extends Series {
     checkTiming();
     requireAtLeast("--http-warmup", httpWarmup, 0);
     requireAtLeast("--state-warmup", stateWarmup, 0);
+    requireAtLeast("--quiet", quiet, 5);
     requireAtLeast("--minutes", minutes, 1);
     require(render == null || resume == null, "use either --render or --resume");
     Path earlier = render == null ? resume : render;
@@ -121,7 +127,9 @@ final class Headline extends Series {
       throw e;
     }
     if (render == null) {
-      measureAll();
+      try (Workspace workspace = new Workspace()) {
+        measureAll(workspace);
+      }
     }
     require(!report.samples().numbers(HeadlineReport.ROUNDS).isEmpty(), render + " has no samples");
     for (Map.Entry<Path, String> document : report.documents(root).entrySet()) {
@@ -132,7 +140,7 @@ final class Headline extends Series {
     return report.missing().isEmpty() ? 0 : 1;
   }
 
-  private void measureAll() throws IOException, InterruptedException {
+  private void measureAll(Workspace workspace) throws IOException, InterruptedException {
     if (resume == null) {
       Path directory = root.resolve("target/headline");
       DurableFiles.createDirectories(directory);
@@ -148,8 +156,8 @@ final class Headline extends Series {
     condition("Machine", Environment.machine());
     condition(
         "Command",
-        "`headline --repeat %s --warmup %s --http-warmup %s --state-warmup %s --seconds %s --windows %s`"
-            .formatted(repeat, warmup, httpWarmup, stateWarmup, seconds, windows));
+        "`headline --repeat %s --warmup %s --http-warmup %s --state-warmup %s --quiet %s --seconds %s --windows %s`"
+            .formatted(repeat, warmup, httpWarmup, stateWarmup, quiet, seconds, windows));
     Measurement.progress("saving the samples to " + file);
     if (starts.contains(Start.etcd)) {
       try {
@@ -166,7 +174,7 @@ final class Headline extends Series {
             "%s min elapsed, about %s min left"
                 .formatted(elapsed().toMinutes(), expected(left).plusSeconds(59).toMinutes()));
         left.remove(start);
-        attempt(start.name(), round, () -> measure(start))
+        attempt(start.name(), round, () -> measure(start, workspace))
             .ifPresent(load -> save(start.key(HeadlineReport.OTHER_LOAD), load));
       }
     }
@@ -210,12 +218,14 @@ final class Headline extends Series {
     return switch (start) {
       case etcd -> 2L * seconds + 5;
       case defaults, noWait -> httpWarmup * 11L / 10 + 5L * seconds + 16;
+      case quiet -> quiet + 16L * seconds + 20;
+      case embedded -> quiet + 16L * seconds + 150;
       case state -> stateWarmup + 10L * seconds + 30;
       default -> warmup + (long) windows * seconds + 9;
     };
   }
 
-  private void measure(Start start) throws IOException, InterruptedException {
+  private void measure(Start start, Workspace workspace) throws IOException, InterruptedException {
     Duration before = elapsed();
     if (before.plus(expected(List.of(start))).toSeconds() >= 60L * minutes) {
       throw new IOException("skipped, as it would exceed --minutes " + minutes);
@@ -228,7 +238,9 @@ final class Headline extends Series {
     switch (start) {
       case etcd -> etcd(http);
       case defaults, noWait -> sequencers(start, http);
-      case state -> state();
+      case state -> rollup(workspace.directory(0), http);
+      case quiet -> lightLoads(http).sequencers(root.resolve("examples/bin"));
+      case embedded -> lightLoads(http).engine(List.of(), List.of(), LatencyRun.MORE);
       default -> engine(start);
     }
     durations.put(start, elapsed().minus(before));
@@ -239,7 +251,7 @@ final class Headline extends Series {
     List<String> run = new ArrayList<>(new Checkout(root).run());
     if (start == Start.noFlags) {
       run.addAll(0, List.of("env", "HOTSHOT_BENCH_JVM_OPTIONS=none"));
-    } else if (System.getenv(PEER_FLAGS) == null) {
+    } else if (start.options.contains("aeron") && System.getenv(PEER_FLAGS) == null) {
       run.addAll(0, List.of("env", PEER_FLAGS + "=" + heapOf(ProcessCluster.jvmOptions())));
     }
     Figures figures = saturate(run, start.options);
@@ -249,17 +261,17 @@ final class Headline extends Series {
     save(start.key(HeadlineReport.PROGRAM), Environment.jvm(figures.shown("jdk"), flags));
   }
 
-  /** The network has the defaults of {@link Transfers}. */
-  private void state() throws IOException, InterruptedException {
-    BankSettings network = new BankSettings();
-    Accounts accounts = new Accounts(network.accounts, network.wallets);
-    BankCluster cluster =
-        new BankCluster(network, accounts, List.of(), 2 * guessSeconds(Start.state) + graceSeconds);
-    try (TransferRun run =
-        new TransferRun(
-            cluster, TransferRun.WINDOW, (name, value) -> save(Start.state.key(name), value))) {
-      run.saturate(stateWarmup, 8 * seconds);
-      run.lone(seconds);
+  private LatencyRun lightLoads(HttpParts http) {
+    return new LatencyRun(quiet, 8 * seconds, http.figures());
+  }
+
+  /** The network has the defaults of {@link Calls}. Its first start fills the homes. */
+  private void rollup(Path homes, HttpParts http) throws IOException, InterruptedException {
+    RollupSettings settings = new RollupSettings();
+    CallRun.prepare(homes, settings, List.of());
+    try (Workspace workspace = new Workspace();
+        CallRun run = CallRun.onCopy(homes, workspace.directory(0), settings, List.of())) {
+      run.measure(stateWarmup, 8 * seconds, CallRun.READS_PER_SECOND, http);
     }
   }
 

@@ -5,11 +5,16 @@ import static io.hotshot4j.bench.Start.aeronDurable;
 import static io.hotshot4j.bench.Start.aeronMemory;
 import static io.hotshot4j.bench.Start.defaults;
 import static io.hotshot4j.bench.Start.durable;
+import static io.hotshot4j.bench.Start.embedded;
 import static io.hotshot4j.bench.Start.etcd;
+import static io.hotshot4j.bench.Start.jraft;
+import static io.hotshot4j.bench.Start.jraftAlone;
 import static io.hotshot4j.bench.Start.memory;
 import static io.hotshot4j.bench.Start.mesh;
 import static io.hotshot4j.bench.Start.noFlags;
 import static io.hotshot4j.bench.Start.noWait;
+import static io.hotshot4j.bench.Start.quiet;
+import static io.hotshot4j.bench.Start.ratis;
 import static io.hotshot4j.bench.Start.state;
 
 import java.io.IOException;
@@ -38,6 +43,8 @@ record HeadlineReport(Samples samples) {
   private static final String BATCHES = "batches, tx/s";
   private static final String SINGLE = "single, tx/s";
   private static final String IDLE = "idle, p50 ms";
+  private static final String LONE = "lone, p50 ms";
+  private static final String ALONE = "one in flight, p50 ms";
   private static final String NONE = "";
 
   /** Headings, and the names of their figures in the output of {@code run}. */
@@ -61,6 +68,17 @@ record HeadlineReport(Samples samples) {
           Map.entry("Steady 100 tx/s, p50 ms", "steady, p50 ms"),
           Map.entry("Steady 100 tx/s, p99 ms", "steady, p99 ms"),
           Map.entry("Steady 100 tx/s, blocks per minute", "steady, blocks per minute"));
+
+  private static final List<Map.Entry<String, String>> LIGHT_ROWS =
+      List.of(
+          Map.entry("Until ready, s", "until ready, s"),
+          Map.entry("The first fifth of the quiet time, p50 ms", "cold, p50 ms"),
+          Map.entry("A lone transaction after the quiet time, p50 ms", LONE),
+          Map.entry("Then 100 tx/s, p50 ms", "100 a second, p50 ms"),
+          Map.entry("One in flight, warm, p50 ms", ALONE),
+          Map.entry(
+              "One in flight, CPU ms for each member",
+              "one in flight, CPU ms per transaction and member"));
 
   /** Returns the new content of each file. */
   Map<Path, String> documents(Path root) throws IOException {
@@ -104,12 +122,11 @@ record HeadlineReport(Samples samples) {
         defaults.key(SINGLE),
         NONE,
         etcd.key(SINGLE));
-    summary(
-        table, "Sequencer, latency on an idle network", defaults.key(IDLE), NONE, etcd.key(IDLE));
+    summary(table, "Sequencer, latency on an idle network", quiet.key(LONE), NONE, etcd.key(IDLE));
     summary(
         table,
-        "State machine: small signed transfers, SQLite, one JVM without flags",
-        state.key(TransferRun.RATE),
+        "Rollup program: small transfers from Ethereum wallets",
+        state.key(CallRun.RATE),
         NONE,
         NONE);
     return "%s\nMedians of interleaved starts (%s each) on %s.\n"
@@ -148,7 +165,8 @@ record HeadlineReport(Samples samples) {
                 .formatted(number(max), start.title));
       }
     }
-    return text + String.join("\n", ratios(), engine(), state(), http(), conditions());
+    return text
+        + String.join("\n", ratios(), engine(), lightLoads(), state(), http(), conditions());
   }
 
   private List<Double> ofAllStarts(String name) {
@@ -174,7 +192,15 @@ record HeadlineReport(Samples samples) {
     ratio(table, "Batches, tx/s", defaults.key(BATCHES), zero, noWait.key(BATCHES));
     ratio(table, "A lone transaction, ms", defaults.key(IDLE), zero, noWait.key(IDLE));
     ratio(table, "Single requests, tx/s", defaults.key(SINGLE), "etcd", etcd.key(SINGLE));
-    ratio(table, "A lone transaction, ms", defaults.key(IDLE), "etcd", etcd.key(IDLE));
+    ratio(table, "A lone transaction, ms", quiet.key(LONE), "etcd", etcd.key(IDLE));
+    ratio(table, "Engine durable, tx/s", durable.key(RATE), "SOFAJRaft", jraft.key(RATE));
+    ratio(table, "Engine durable, tx/s", durable.key(RATE), "Apache Ratis", ratis.key(RATE));
+    ratio(
+        table,
+        "Engine with one in flight, ms",
+        embedded.key(ALONE),
+        "SOFAJRaft",
+        jraftAlone.key("p50 ms"));
     return table.toString();
   }
 
@@ -188,9 +214,20 @@ record HeadlineReport(Samples samples) {
 
   private String engine() {
     MarkdownTable table = new MarkdownTable();
-    for (Start start : List.of(memory, mesh, aeronMemory, durable, noFlags, aeronDurable)) {
+    for (Start start :
+        List.of(memory, mesh, aeronMemory, durable, noFlags, aeronDurable, jraft, ratis)) {
       table.row().cell("At saturation", start.title);
       ENGINE_COLUMNS.forEach(column -> table.cell(column.getKey(), spread(start, column.getKey())));
+    }
+    return table.toString();
+  }
+
+  private String lightLoads() {
+    MarkdownTable table = new MarkdownTable();
+    for (Map.Entry<String, String> row : LIGHT_ROWS) {
+      table.row().cell("After a start, with default settings", row.getKey());
+      Stream.of(quiet, embedded)
+          .forEach(start -> table.cell(start.title, spread(start, row.getValue())));
     }
     return table.toString();
   }
@@ -198,7 +235,7 @@ record HeadlineReport(Samples samples) {
   private String state() {
     MarkdownTable table =
         new MarkdownTable().row().cell("State machine, costs per call and member", state.title);
-    TransferRun.HEADLINE.forEach(figure -> table.cell(figure, spread(state, figure)));
+    CallRun.HEADLINE.forEach(figure -> table.cell(figure, spread(state, figure)));
     return table.toString();
   }
 

@@ -129,10 +129,14 @@ abstract class Series extends Program {
     return measure(Child.java(Bench.class.getName(), List.of(), flags, List.of()), options);
   }
 
-  /** Measures four replicas or a peer at saturation, and fails if a transaction does. */
+  /**
+   * Measures four replicas or a peer at saturation, unless the options have a window. Fails if a
+   * transaction does.
+   */
   final Figures saturate(List<String> run, String options)
       throws IOException, InterruptedException {
-    List<Figures> measured = measure(run, options + " --payload 1024 --window 8192");
+    String window = options.contains("--window") ? "" : " --window 8192";
+    List<Figures> measured = measure(run, options + " --payload 1024" + window);
     if (MarkdownTable.of(measured, "errors").max() > 0) {
       throw new IOException("transactions have failed");
     }

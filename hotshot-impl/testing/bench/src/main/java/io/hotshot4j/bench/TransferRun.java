@@ -22,17 +22,13 @@ import org.HdrHistogram.Histogram;
 /** One start of a network that executes transfers, and the loads that it is measured under. */
 final class TransferRun implements AutoCloseable {
   static final int WINDOW = 2048;
-  static final String RATE = "calls/s";
+  private static final String RATE = "calls/s";
   private static final String P50 = "p50 ms";
   private static final String CPU = "CPU µs";
   private static final String DISK = "disk KB";
   private static final String STATEMENTS = "SQL statements";
   private static final String DELETED = "rows deleted";
   private static final String LONE = "lone call, ";
-
-  /** The figures that {@code headline} publishes. */
-  static final List<String> HEADLINE =
-      List.of(RATE, P50, CPU, DISK, STATEMENTS, DELETED, LONE + P50);
 
   private static final int OVERLOAD = 3;
   private static final int PAUSE_MILLIS = 200;
@@ -251,12 +247,9 @@ final class TransferRun implements AutoCloseable {
     for (int second = 1; second <= seconds; second++) {
       long done = generator.decidedCount();
       long busy = generator.fullCount();
-      long failedBefore = generator.failedCount();
+
       TimeUnit.SECONDS.sleep(1);
-      int failed = (int) (generator.failedCount() - failedBefore);
-      if (generator.isClosed()) {
-        generator.closedLoop(failed);
-      }
+      int failed = generator.replaceFailed();
       Measurement.progress(
           "%s %s/%s: %s successes, %s BUSY, %s failed"
               .formatted(

@@ -5,7 +5,6 @@ import io.hotshot4j.bench.bank.BankCluster;
 import io.hotshot4j.bench.bank.BankSettings;
 import io.hotshot4j.program.internal.http.HttpBounds;
 import java.io.IOException;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -91,13 +90,14 @@ final class Transfers extends Series {
 
   private void measure(Comparison.Side side, Accounts accounts)
       throws IOException, InterruptedException {
-    List<String> jars = side.other().map(other -> other.jars() + "/*").stream().toList();
+
     long limit =
         3 * ((long) warmup + seconds * (http == 0 ? 1 : 3L * http + 4) + lone + overload + restart)
             + 300
             + network.accounts / 1_000;
     try (TransferRun run =
-        new TransferRun(new BankCluster(network, accounts, jars, limit), window, side.figures())) {
+        new TransferRun(
+            new BankCluster(network, accounts, side.jars(), limit), window, side.figures())) {
       double rate = run.saturate(warmup, seconds);
       if (http > 0) {
         run.http(http, seconds);

@@ -49,6 +49,11 @@ class HeadlineTest {
     rounds("etcd: single, tx/s", 3_000, 3_000, 3_000);
     rounds("defaults: idle, p50 ms", 12, 12, 12);
     rounds("noWait: idle, p50 ms", 10, 10, 10);
+    rounds("quiet: lone, p50 ms", 9, 9, 9);
+    rounds("embedded: one in flight, p50 ms", 7, 7, 7);
+    rounds("jraftAlone: p50 ms", 2, 2, 2);
+    rounds("jraft: tx/s", 30_000, 30_000, 30_000);
+    rounds("ratis: tx/s", 6_000, 6_000, 6_000);
     rounds("etcd: idle, p50 ms", 3, 3, 3);
     rounds("etcd: other load, %", 0, 1, 2);
     Stream.of(Start.values()).forEach(start -> rounds(start.key("duration, s"), 1, 1, 1));
@@ -74,8 +79,8 @@ class HeadlineTest {
         | Engine, synced to disk, no JVM flags | 45,000 tx/s |  |  |
         | Sequencer over HTTP, in batches | 30,000 tx/s |  |  |
         | Sequencer, one transaction per request | 9,000 tx/s |  | 3,000 tx/s |
-        | Sequencer, latency on an idle network | 12.0 ms |  | 3.00 ms |
-        | State machine: small signed transfers, SQLite, one JVM without flags | 2,500 calls/s |  |  |
+        | Sequencer, latency on an idle network | 9.00 ms |  | 3.00 ms |
+        | Rollup program: small transfers from Ethereum wallets | 2,500 calls/s |  |  |
 
         Medians of interleaved starts (3 each) on a laptop.
 
@@ -103,9 +108,13 @@ class HeadlineTest {
         | Batches, tx/s | `--min-propose-time 0s` | 0.750 (0.750–0.750) |
         | A lone transaction, ms | `--min-propose-time 0s` | 1.20 (1.20–1.20) |
         | Single requests, tx/s | etcd | 3.00 (3.00–3.00) |
-        | A lone transaction, ms | etcd | 4.00 (4.00–4.00) |
+        | A lone transaction, ms | etcd | 3.00 (3.00–3.00) |
+        | Engine durable, tx/s | SOFAJRaft | 2.00 (2.00–2.00) |
+        | Engine durable, tx/s | Apache Ratis | 10.0 (10.0–10.0) |
+        | Engine with one in flight, ms | SOFAJRaft | 3.50 (3.50–3.50) |
         """);
-    assertContains(read(RESULTS), "| Wallet-signed transfers, SQLite | 2,500 (2,000–4,000) |");
+    assertContains(read(RESULTS), "| Rollup program | 2,500 (2,000–4,000) |");
+    assertContains(read(RESULTS), "| One in flight, warm, p50 ms | – | 7.00 (7.00–7.00) |");
     assertFalse(read(RESULTS).contains("**"), "no warning");
     rounds("mesh: other load, %", 0, 6, 0);
     render();

@@ -1,13 +1,12 @@
 package io.hotshot4j.bench.load;
 
+import io.hotshot4j.support.internal.file.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where replicas keep their files: a folder that is gone afterwards. */
@@ -62,10 +61,8 @@ public final class Workspace implements AutoCloseable {
 
   /** Deletes a directory and everything in it. */
   public static void delete(Path root) {
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
+    try {
+      FileTrees.delete(root);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot delete " + root, e);
     }

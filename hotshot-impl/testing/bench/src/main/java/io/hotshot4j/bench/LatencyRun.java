@@ -1,0 +1,83 @@
+package io.hotshot4j.bench;
+
+import io.hotshot4j.bench.http.Sequencers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+import java.util.function.ObjDoubleConsumer;
+import org.HdrHistogram.Histogram;
+
+/** One start of a network under light loads. */
+final class LatencyRun {
+  static final int QUIET_SECONDS = 300;
+  static final int MORE = 15_000;
+  private static final int QUIET_MILLIS = 2_000;
+
+  private final long beganNanos = System.nanoTime();
+  private final int warmup;
+  private final int seconds;
+  private final HttpParts figures;
+
+  private interface Load {
+    Histogram run() throws IOException, InterruptedException;
+  }
+
+  /** Takes the seconds of the quiet time and of each window. */
+  LatencyRun(int warmup, int seconds, ObjDoubleConsumer<String> figures) {
+    this.warmup = warmup;
+    this.seconds = seconds;
+    this.figures = new HttpParts(EmbeddedMember.PAYLOAD, 1, figures);
+  }
+
+  void sequencers(Path bin) throws IOException, InterruptedException {
+    try (Sequencers network = new Sequencers(bin, null)) {
+      Trips.Trip trip = figures.trip(network);
+      quiet(trip, network::cpuSeconds);
+      long bytes = network.diskBytes();
+      long blocks = network.blocks();
+      window(
+          "100 a second",
+          network::cpuSeconds,
+          () -> Trips.steady(trip, seconds, HttpParts.STEADY_RATE));
+      figures.record(
+          "100 a second, disk KB per block",
+          (network.diskBytes() - bytes) / 1e3 / (network.blocks() - blocks));
+    }
+  }
+
+  /** Measures this build, or another one, and decides so many more before the last window. */
+  void engine(List<String> jars, List<String> flags, int more)
+      throws IOException, InterruptedException {
+    try (EmbeddedNetwork network = new EmbeddedNetwork(jars, flags)) {
+      quiet(network, network::cpuSeconds);
+      Measurement.progress(more + " more transactions");
+      for (int i = 0; i < more; i++) {
+        network.make(i);
+      }
+      window("one in flight", network::cpuSeconds, () -> Trips.oneAtATime(network, seconds, 0));
+    }
+  }
+
+  private void quiet(Trips.Trip trip, DoubleSupplier cpu) throws IOException, InterruptedException {
+    figures.record("until ready, s", (System.nanoTime() - beganNanos) / 1e9);
+    int cold = warmup / 5;
+    window("cold", cpu, () -> Trips.oneAtATime(trip, cold, QUIET_MILLIS));
+    Measurement.progress("quiet for another " + (warmup - cold) + " s");
+    Trips.oneAtATime(trip, warmup - cold, QUIET_MILLIS);
+    figures.record(
+        "start and quiet time, CPU s per member", cpu.getAsDouble() / EmbeddedNetwork.MEMBERS);
+    window("lone", cpu, () -> Trips.oneAtATime(trip, seconds, HttpParts.PAUSE_MILLIS));
+  }
+
+  private void window(String name, DoubleSupplier cpu, Load load)
+      throws IOException, InterruptedException {
+    double before = cpu.getAsDouble();
+    Histogram latencies = load.run();
+    double millis = 1e3 * (cpu.getAsDouble() - before) / EmbeddedNetwork.MEMBERS;
+    figures.record(name, latencies);
+    figures.record(name + ", samples", latencies.getTotalCount());
+    figures.record(
+        name + ", CPU ms per transaction and member", millis / latencies.getTotalCount());
+  }
+}
