@@ -1,6 +1,7 @@
 package io.hotshot4j.node;
 
 import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -77,6 +78,11 @@ final class ThrowawayNetwork implements Workload.Network, AutoCloseable {
   }
 
   @Override
+  public int startCdn(Timing timing) throws IOException {
+    return new Cdn().startServer(genesis, timing);
+  }
+
+  @Override
   public <T extends AutoCloseable> T own(T resource) {
     return open.add(resource);
   }
@@ -117,15 +123,19 @@ final class ThrowawayNetwork implements Workload.Network, AutoCloseable {
       }
     }
 
-    private void connectAll(Genesis network) throws IOException {
+    int startServer(Genesis network, Timing timing) throws IOException {
       CdnServerOptions options =
           CdnServerOptions.of(0, keys.size())
               .withAddress(InetAddress.getByName(Workload.HOST))
               .withStartDelay(Duration.ZERO)
               .withThreads(1)
+              .withTiming(timing)
               .withGenesis(network);
-      var server =
-          new CdnAddress(Workload.HOST, own(CdnServer.start(options, Ed25519.verifier())).port());
+      return own(CdnServer.start(options, Ed25519.verifier())).port();
+    }
+
+    private void connectAll(Genesis network) throws IOException {
+      var server = new CdnAddress(Workload.HOST, startServer(network, Timing.defaults()));
       for (KeyPair key : keys) {
         var client = CdnClientOptions.of(server, Ed25519.signer(key), network.chainId());
         clients.put(

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.support.internal.file.FileTrees;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -166,13 +166,7 @@ public final class TutorialProgram {
   }
 
   private static void prepare(Path work, Page page) throws IOException {
-    if (Files.exists(work)) {
-      try (Stream<Path> old = Files.walk(work)) {
-        for (Path file : old.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
+    FileTrees.delete(work);
     for (var file : page.files().entrySet()) {
       Files.writeString(withParent(work.resolve(file.getKey())), file.getValue());
     }

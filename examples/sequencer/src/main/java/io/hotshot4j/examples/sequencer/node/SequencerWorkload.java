@@ -4,7 +4,6 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.program.internal.http.Access;
 import io.hotshot4j.program.internal.http.PageOrigins;
@@ -15,10 +14,7 @@ import io.hotshot4j.program.internal.options.MeshSettings;
 import io.hotshot4j.support.internal.time.SpacedTiming;
 import io.hotshot4j.support.internal.warmup.Workload;
 import io.hotshot4j.transport.cdn.CdnAddress;
-import io.hotshot4j.transport.cdn.CdnServer;
-import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,15 +26,9 @@ import java.util.OptionalLong;
 record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtension {
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
-    CdnServerOptions options =
-        CdnServerOptions.of(0, network.homes().size())
-            .withAddress(InetAddress.getByName(HOST))
-            .withStartDelay(Duration.ZERO)
-            .withThreads(1)
-            .withTiming(SpacedTiming.of(Timing.defaults(), Duration.ofMillis(1)))
-            .withGenesis(network.genesis());
     var cdn =
-        new CdnAddress(HOST, network.own(CdnServer.start(options, Ed25519.verifier())).port());
+        new CdnAddress(
+            HOST, network.startCdn(SpacedTiming.of(Timing.defaults(), Duration.ofMillis(1))));
     List<LoopbackClient> clients = new ArrayList<>();
     for (Path home : network.homes()) {
       Sequencer member = network.own(Sequencer.start(settings(home, cdn)));

@@ -1,8 +1,10 @@
 package io.hotshot4j.support.internal.warmup;
 
 import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.Transport;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +43,9 @@ public interface Workload {
 
     /** Opens a transport between the members, of the real node's kind if that is ours. */
     Transport connect(LocalNode member);
+
+    /** Starts a CDN server for the members on {@link #HOST}, and returns its port. */
+    int startCdn(Timing timing) throws IOException;
 
     /** Closes a resource when the warm-up ends, in reverse order. */
     <T extends AutoCloseable> T own(T resource);

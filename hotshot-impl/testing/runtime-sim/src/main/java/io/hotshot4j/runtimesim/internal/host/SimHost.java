@@ -16,6 +16,7 @@ import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ public final class SimHost {
   }
 
   private void format() throws IOException {
-    SimHosts.delete(directory);
+    FileTrees.delete(directory);
     Files.createDirectory(directory);
     KeyFiles.write(home().keyFile(), key, Optional.empty());
     hosts.signatures.prefer(InsecureSigner.read(key.publicKey(), home().keyFile()));
@@ -221,7 +222,7 @@ public final class SimHost {
         () -> {
           SimHosts.unchecked(
               () -> {
-                SimHosts.delete(directory);
+                FileTrees.delete(directory);
                 DurableFiles.rename(aside, directory);
               });
           gone.complete(true);

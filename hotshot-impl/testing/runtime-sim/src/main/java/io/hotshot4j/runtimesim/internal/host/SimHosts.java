@@ -5,12 +5,12 @@ import io.hotshot4j.runtimesim.kit.SimScheduler;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.net.SimNet;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.support.internal.file.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,7 +48,7 @@ public final class SimHosts {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    time.atEnd(() -> delete(directory));
+    time.atEnd(() -> FileTrees.delete(directory));
     for (KeyPair key : keys) {
       hosts.add(new SimHost(this, hosts.size(), key, dice.split()));
     }
@@ -76,18 +76,8 @@ public final class SimHosts {
     }
   }
 
-  static void delete(Path tree) throws IOException {
-    if (Files.exists(tree)) {
-      try (Stream<Path> files = Files.walk(tree)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
-  }
-
   static void copy(Path from, Path to) throws IOException {
-    delete(to);
+    FileTrees.delete(to);
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Files.copy(file, to.resolve(from.relativize(file)));
