@@ -1,8 +1,11 @@
 package io.hotshot4j.node;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.ToLongFunction;
 
 /**
  * Measures the disk of a home. A node leaves the network when free space falls below the reserve,
@@ -33,13 +36,22 @@ public interface Disk {
     return new Disk() {
       @Override
       public long usableBytes() throws IOException {
-        return Files.getFileStore(directory).getUsableSpace();
+        long bytes = quickly(directory, File::getUsableSpace);
+        return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
       }
 
       @Override
       public long totalBytes() throws IOException {
-        return Files.getFileStore(directory).getTotalSpace();
+        long bytes = quickly(directory, File::getTotalSpace);
+        return bytes > 0 ? bytes : Files.getFileStore(directory).getTotalSpace();
       }
     };
+  }
+
+  /** Unlike a file store, this does not read the table of mounts. It returns 0 on any failure. */
+  private static long quickly(Path directory, ToLongFunction<File> size) {
+    return directory.getFileSystem().equals(FileSystems.getDefault())
+        ? size.applyAsLong(directory.toFile())
+        : 0;
   }
 }
