@@ -342,17 +342,20 @@ final class LogRecovery {
       throw damaged(name, position, RecordReader.DAMAGED_BATCH);
     }
     long lost = reader.size() - position;
+    boolean isUnused = reader.isUnusedFrom(position);
     repair =
         () -> {
           file.truncate(position);
           file.force();
-          notes.add(
-              "truncated "
-                  + lost
-                  + " bytes after the last complete batch at offset "
-                  + position
-                  + " of "
-                  + disk.describe(name));
+          if (!isUnused) {
+            notes.add(
+                "truncated "
+                    + lost
+                    + " bytes after the last complete batch at offset "
+                    + position
+                    + " of "
+                    + disk.describe(name));
+          }
         };
   }
 

@@ -20,6 +20,9 @@ record Segment(long number, long firstSequence, int salt) {
   /** The file of a segment that is gone, to become the next one; what it holds means nothing. */
   static final String SPARE = "log.spare";
 
+  /** Marks space that is allocated for later frames. Zeros could also be lost ones. */
+  static final byte FILLER = (byte) 0xa5;
+
   private static final String PREFIX = "log-";
   private static final int DIGITS = 16;
   private static final long MAGIC =

@@ -50,6 +50,18 @@ final class SegmentReader {
     return (int) crc.getValue();
   }
 
+  /** Whether only {@link Segment#FILLER} follows a position. */
+  boolean isUnusedFrom(long from) throws IOException {
+    for (long position = from; position < size; ) {
+      for (ByteBuffer chunk = at(position, BUFFER_BYTES); chunk.hasRemaining(); position++) {
+        if (chunk.get() != Segment.FILLER) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
   /** The first position from one on that holds a number of four bytes, or -1. */
   long next(int number, long from) throws IOException {
     int window = 0;

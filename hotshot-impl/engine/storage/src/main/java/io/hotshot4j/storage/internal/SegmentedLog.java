@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -26,6 +27,15 @@ final class SegmentedLog implements Closeable {
   /** A segment is closed once it has as many: until then the heap knows where each of them is. */
   private static final int MAX_RECORDS = 1 << 16;
 
+  /**
+   * The file is extended ahead of its frames once it has this many records, of at most this average
+   * length.
+   */
+  private static final int MIN_RECORDS_TO_EXTEND = 128;
+
+  private static final int SMALL_RECORD_BYTES = 4 << 10;
+  private static final int MAX_EXTENSION_BYTES = 128 << 10;
+
   private final Disk disk;
   private final long segmentBytes;
   private final IntSupplier salts;
@@ -38,6 +48,9 @@ final class SegmentedLog implements Closeable {
 
   private Segment segment = new Segment(0, 1, 0);
   private long position;
+
+  /** The length of the active file, if that is beyond the position. */
+  private long allocated;
 
   /** Records in the active segment. */
   private int records;
@@ -110,10 +123,27 @@ final class SegmentedLog implements Closeable {
       }
     }
     flush(file, buffer);
+    extend(file);
     lastSequence++;
     records += items.size();
     safetySequence = durableSafety;
     return locations;
+  }
+
+  /**
+   * A sync is faster if the file has not grown. Large records would lose more by being written
+   * twice.
+   */
+  private void extend(StorageFile file) throws IOException {
+    if (position > allocated
+        && !isFull()
+        && records >= MIN_RECORDS_TO_EXTEND
+        && position / records <= SMALL_RECORD_BYTES) {
+      byte[] filler = new byte[(int) Math.min(MAX_EXTENSION_BYTES, position / 8)];
+      Arrays.fill(filler, Segment.FILLER);
+      file.write(position, ByteBuffer.wrap(filler));
+      allocated = position + filler.length;
+    }
   }
 
   /** Makes everything durable that is not yet. */
@@ -161,7 +191,7 @@ final class SegmentedLog implements Closeable {
     disk.syncDirectory();
   }
 
-  /** Cuts off what is left of an earlier use of the active segment's file; durable at once. */
+  /** Cuts off the filler, or what is left of an earlier use of the active file; durable at once. */
   void trim() throws IOException {
     if (active != null && active.size() > position) {
       active.truncate(position);
@@ -208,6 +238,7 @@ final class SegmentedLog implements Closeable {
     segments.addLast(next.number());
     segment = next;
     position = Segment.HEADER_BYTES;
+    allocated = file.size();
     records = 0;
     return file;
   }
