@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignerCache {
   /** The memory that an account takes at most. */
-  public static final int BYTES_PER_ACCOUNT = 2_300;
+  public static final int BYTES_PER_ACCOUNT = 4_400;
 
   /** A table costs about as much as a recovery, so an account gets it only after so many. */
   static final int RECOVERIES = 4;
 
-  private static final int KEY_ROWS = 5;
+  private static final int KEY_ROWS = 6;
 
   /** Built at its first use, which many nodes never have. */
   private static final class Generator {
-    static final Comb TABLE = new Comb(Secp256k1.CURVE.getG(), 10);
+    static final Comb TABLE = new Comb(Secp256k1.CURVE.getG(), 12);
   }
 
   private static final class Entry {
