@@ -342,20 +342,19 @@ final class LogRecovery {
       throw damaged(name, position, RecordReader.DAMAGED_BATCH);
     }
     long lost = reader.size() - position;
-    boolean isUnused = reader.isUnusedFrom(position);
+    String kind = reader.isUnusedFrom(position) ? " reserved bytes" : " bytes";
     repair =
         () -> {
           file.truncate(position);
           file.force();
-          if (!isUnused) {
-            notes.add(
-                "truncated "
-                    + lost
-                    + " bytes after the last complete batch at offset "
-                    + position
-                    + " of "
-                    + disk.describe(name));
-          }
+          notes.add(
+              "truncated "
+                  + lost
+                  + kind
+                  + " after the last complete batch at offset "
+                  + position
+                  + " of "
+                  + disk.describe(name));
         };
   }
 

@@ -2,6 +2,7 @@ package io.hotshot4j.storage.internal;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -51,12 +52,12 @@ class SegmentExtensionTest {
   }
 
   @Test
-  void theFillerIsRemovedSilently() throws IOException {
+  void recoveryRemovesTheFiller() throws IOException {
     SimulatedDisk killed = killedAfter(Batches::vote);
     int used = disk.content(NAME).length;
     int extra = killed.content(NAME).length - used;
     assertTrue(extra > 0 && extra <= used / 8, extra + " bytes after " + used);
-    assertEquals(List.of(), recover(killed).notes());
+    assertTrue(recover(killed).notes().get(0).startsWith("truncated " + extra + " reserved bytes"));
     assertArrayEquals(disk.content(NAME), killed.content(NAME));
   }
 
@@ -77,7 +78,7 @@ class SegmentExtensionTest {
     byte[] content = killed.content(NAME);
     content[content.length - 1] = 0;
     killed.overwrite(NAME, content);
-    assertEquals(1, recover(killed.copy()).notes().size());
+    assertFalse(recover(killed.copy()).notes().get(0).contains("reserved"));
     Arrays.fill(content, disk.content(NAME).length - 1_000, content.length, Segment.FILLER);
     killed.overwrite(NAME, content);
     String why =
