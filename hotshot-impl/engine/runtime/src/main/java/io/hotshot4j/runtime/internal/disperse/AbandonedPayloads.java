@@ -86,6 +86,10 @@ final class AbandonedPayloads {
         : Optional.of(new Heights(heights.first(), heights.last()));
   }
 
+  synchronized boolean hasUnasked() {
+    return !unasked.isEmpty();
+  }
+
   /** Returns a member that has connected since it could not be asked. */
   synchronized Optional<PeerId> newcomer(Predicate<PeerId> present) {
     return unasked.stream().filter(present).findFirst();

@@ -309,7 +309,11 @@ public final class Refill implements Holdings, Retrieval.Follower {
         || !block.leaf().epoch().equals(node.epochs().current().epoch())
             && (node.components().options().retrieval()
                 || current.storesPayloads()
-                || SoleCopies.areIn(node.epochs().history().at(block.height())));
+                || mayBeSoleCopy(block));
+  }
+
+  private boolean mayBeSoleCopy(Block block) {
+    return SoleCopies.areIn(node.epochs().history().at(block.height()));
   }
 
   private Custody custody(Block block) {
@@ -334,7 +338,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
       marker.write(abandoned.range());
       isRunning = abandoned.range().isPresent();
     }
-    copying.ifPresent(soleCopies::onCopied);
+    copying.ifPresent(heights -> soleCopies.onChecked(heights, abandoned.hasUnasked()));
     copying = Optional.empty();
   }
 
@@ -348,6 +352,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
     return isRunning
         && !node.components().options().retrieval()
         && !needsPayload(block)
+        && !mayBeSoleCopy(block)
         && custody(block).keepsShares();
   }
 

@@ -72,9 +72,14 @@ final class SoleCopies {
     return node.epochs().history().membership(epoch).orElseThrow();
   }
 
-  /** The payloads of these heights are durable, or given up on. On one thread. */
-  void onCopied(Heights heights) {
-    marker.write(Optional.of(new Heights(1, heights.last())));
+  /**
+   * The payloads of these heights are durable, or given up on. If a possible holder was absent, the
+   * next start checks them again. On one thread.
+   */
+  void onChecked(Heights heights, boolean wasHolderAbsent) {
+    if (!wasHolderAbsent) {
+      marker.write(Optional.of(new Heights(1, heights.last())));
+    }
     synchronized (this) {
       copied = heights.last();
     }
