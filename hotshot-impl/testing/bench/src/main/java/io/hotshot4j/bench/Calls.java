@@ -35,7 +35,7 @@ final class Calls extends Series {
 
   Calls() {
     repeat = 3;
-    warmup = 90;
+    warmup = 120;
     seconds = 60;
   }
 

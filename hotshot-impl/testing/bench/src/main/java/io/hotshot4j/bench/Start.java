@@ -8,7 +8,7 @@ enum Start {
   aeronDurable("Aeron Cluster, durable", "--peer aeron --storage durable"),
   durable("Engine over the CDN, durable", "--processes --storage durable"),
   noFlags("Engine over the CDN, durable, no JVM flags", "--processes --storage durable"),
-  jraft("SOFAJRaft, durable, 1,024 in flight", "--peer jraft --storage durable --window 1024"),
+  jraft("SOFAJRaft, durable, 256 in flight", "--peer jraft --storage durable --window 256"),
   ratis("Apache Ratis, durable, 256 in flight", "--peer ratis --storage durable --window 256"),
   jraftAlone("SOFAJRaft", "--peer jraft --storage durable --window 1"),
   embedded("Embedded engine", ""),

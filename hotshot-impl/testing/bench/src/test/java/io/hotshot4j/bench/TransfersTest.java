@@ -53,6 +53,15 @@ class TransfersTest {
         outcome.errors().lines().findFirst().orElseThrow().contains(option), outcome::errors);
   }
 
+  @ParameterizedTest
+  @CsvSource({"--accounts, 0", "--returning, 101", "--reads, 0", "--windows, 2", "--base, absent"})
+  void callsRejectsBadOptions(String option, String value) {
+    Outcome outcome = Programs.run(new Calls(), option, value);
+    assertEquals(2, outcome.exitCode());
+    assertTrue(
+        outcome.errors().lines().findFirst().orElseThrow().contains(option), outcome::errors);
+  }
+
   @Test
   void httpStartsTheLaunchersOfEachVersion(@TempDir Path base) throws IOException {
     Programs.bench(base.resolve("hotshot-impl/testing/bench"), "");

@@ -1,5 +1,6 @@
 package io.hotshot4j.bench.rollup;
 
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -21,7 +22,7 @@ public final class RollupSettings {
       names = "--jvm",
       paramLabel = "FLAG",
       description = "A flag for the members' JVMs. May be repeated.")
-  public List<String> flags = List.of("-Xmx2g");
+  public List<String> flags = new ArrayList<>(List.of("-Xmx2g"));
 
   @Option(
       names = "--anvil",

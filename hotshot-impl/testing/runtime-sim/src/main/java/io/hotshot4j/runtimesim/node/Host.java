@@ -1,7 +1,7 @@
 package io.hotshot4j.runtimesim.node;
 
-import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
@@ -121,10 +121,12 @@ public final class Host {
 
   public boolean isReady() {
     Incarnation node = node();
-    if (node == null) { return false; }
-NodeReadiness readiness = node.node().readiness();
-universe.log(() -> index + " reports " + readiness);
-return readiness.isReady();
+    if (node == null) {
+      return false;
+    }
+    NodeReadiness readiness = node.node().readiness();
+    universe.log(() -> index + " reports " + readiness);
+    return readiness.isReady();
   }
 
   /** Requires that its payloads and shares between two heights would survive a loss of power. */

@@ -1,5 +1,7 @@
 package io.hotshot4j.state.internal.store;
 
+import java.time.Duration;
+
 /**
  * How much work is collected for one call to a backend.
  *
@@ -12,6 +14,8 @@ public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPer
   /** A checkpoint sweeps about so much of a large state. */
   private static final long SWEPT_BYTES = 4 << 20;
 
+  private static final long MAX_DATABASE_BYTES = 96 << 20;
+
   /** Each block is a checkpoint. */
   static final Batching NONE = of(0);
 
@@ -20,11 +24,17 @@ public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPer
 
   /** A database rewrites a page for each scattered deletion, unless many come together. */
   public static final Batching DATABASE =
-      new Batching(Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 16), 4, 512);
+      new Batching(Math.min(MAX_DATABASE_BYTES, Runtime.getRuntime().maxMemory() / 16), 4, 512);
 
   /** Returns settings that any backend accepts. */
   public static Batching of(long checkpointBytes) {
     return new Batching(checkpointBytes, 1, StoredNodes.BATCH);
+  }
+
+  /** Returns the age at which changes are written, which limits the replay after a crash. */
+  Duration maxAge() {
+    return Duration.ofSeconds(
+        Math.max(5, 15 * Math.min(checkpointBytes, MAX_DATABASE_BYTES) / MAX_DATABASE_BYTES));
   }
 
   /** Returns how many stripes a checkpoint sweeps. */

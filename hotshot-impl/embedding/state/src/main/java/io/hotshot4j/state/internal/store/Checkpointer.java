@@ -17,9 +17,6 @@ public final class Checkpointer implements AutoCloseable {
 
   private static final Duration QUIET = Duration.ofSeconds(1);
 
-  /** Limits the time that a restart spends on replaying blocks. */
-  private static final Duration MAX_AGE = Duration.ofSeconds(5);
-
   private static final Duration IDLE = Duration.ofHours(1);
   private static final Duration CLOSE = Duration.ofSeconds(5);
 
@@ -42,13 +39,14 @@ public final class Checkpointer implements AutoCloseable {
       Versions versions, Batching batching, Scheduler time, Consumer<Throwable> onFailure) {
     Checkpointer checkpointer = new Checkpointer(versions, time, onFailure);
     versions.writeBehind(batching, () -> checkpointer.signal.complete(null));
-    checkpointer.task = time.daemons().start("hotshot-checkpoints", checkpointer::run);
+    checkpointer.task =
+        time.daemons().start("hotshot-checkpoints", () -> checkpointer.run(batching.maxAge()));
     return checkpointer;
   }
 
-  private void run() {
+  private void run(Duration maxAge) {
     try {
-      writeUntilClosed();
+      writeUntilClosed(maxAge);
       versions.flush();
     } catch (Exception | VirtualMachineError | LinkageError | AssertionError e) {
       // Failure policy: the node stops, and its next start replays the blocks.
@@ -65,7 +63,7 @@ public final class Checkpointer implements AutoCloseable {
     ended.complete(null);
   }
 
-  private void writeUntilClosed() throws InterruptedException {
+  private void writeUntilClosed(Duration maxAge) throws InterruptedException {
     long sinceNanos = time.nanoTime();
     while (!isClosing) {
       versions.writeCheckpoint();
@@ -76,7 +74,7 @@ public final class Checkpointer implements AutoCloseable {
       } else if (seen.equals(versions.current().height()) && versions.hasFewChanges()) {
         // Under load, a quiet second is only a slow block.
         versions.flush();
-      } else if (time.nanoTime() - sinceNanos >= MAX_AGE.toNanos()) {
+      } else if (time.nanoTime() - sinceNanos >= maxAge.toNanos()) {
         versions.beginCheckpoint();
       }
     }

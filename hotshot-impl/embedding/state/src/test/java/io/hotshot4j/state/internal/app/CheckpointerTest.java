@@ -36,12 +36,12 @@ class CheckpointerTest implements Scheduler {
 
   private Runnable thread = () -> {};
   private IntConsumer onTick = any -> {};
+  private Batching batching = Batching.of(50_000);
   private int tick;
   private boolean isInterrupted;
 
   private void run(int ticks, IntConsumer script) {
-    Checkpointer checkpointer =
-        Checkpointer.start(versions, Batching.of(50_000), this, failures::add);
+    Checkpointer checkpointer = Checkpointer.start(versions, batching, this, failures::add);
     onTick =
         now -> {
           if (now < ticks) {
@@ -58,6 +58,14 @@ class CheckpointerTest implements Scheduler {
     run(120, now -> node.next());
     assertEquals(Map.of(0L, 0, 51L, 51, 102L, 102), stored);
     assertEquals(120, versions.storedHeight().value());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"32,51", "64,101", "96,151", "1024,151"})
+  void largerCheckpointsAreRarer(long mebibytes, long firstHeight) {
+    batching = Batching.of(mebibytes << 20);
+    run(160, now -> node.next());
+    assertEquals(firstHeight, List.copyOf(stored.keySet()).get(1));
   }
 
   @Test

@@ -49,6 +49,9 @@ final class RollupNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RollupNode.class);
 
+  /** With the default journal, reads would wait for each checkpoint. */
+  private static final String SQLITE_OPTIONS = "?journal_mode=WAL&synchronous=NORMAL";
+
   private final Resources parts = new Resources();
   private final Rollup<?> rollup;
 
@@ -139,7 +142,8 @@ final class RollupNode implements AutoCloseable {
     StartMode mode = given.start.mode(StartMode.EXISTING);
     Timing timing = given.timing.get();
     // As a URI, because the driver would take a question mark in the path for its options.
-    String database = "jdbc:sqlite:" + home.path().resolve("machine-state.db").toUri();
+    String database =
+        "jdbc:sqlite:" + home.path().resolve("machine-state.db").toUri() + SQLITE_OPTIONS;
     StateBuilder<?> node = ReplicatedState.builder(machine, Backend.jdbc(database));
     Optional.ofNullable(given.genesis).map(GenesisFile::read).ifPresent(node::genesis);
     Retain retain = given.retain;

@@ -287,6 +287,7 @@ class CommandsTest {
       Json l1 = http.getJson(URI.create(url(operator)), "/v0/status/l1", Eventually.LIMIT);
       assertEquals(0, l1.field("undelivered").integer());
       assertTrue(Files.exists(directory.resolve("a?b/machine-state.db")));
+      assertTrue(Files.exists(directory.resolve("a?b/machine-state.db-wal")));
     }
   }
 
