@@ -4,6 +4,7 @@ import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.rollup.RollupNetwork;
 import io.hotshot4j.bench.rollup.RollupSettings;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ final class CallRun implements AutoCloseable {
         run.generator.drain();
         run.network.stop();
       }
-      Files.move(partial, homes);
+      DurableFiles.rename(partial, homes);
     } finally {
       FileTrees.delete(partial);
     }
