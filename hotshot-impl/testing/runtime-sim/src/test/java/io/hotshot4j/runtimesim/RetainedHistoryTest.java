@@ -191,6 +191,7 @@ class RetainedHistoryTest extends HistoryFixture {
     alter((from, range) -> Optional.of(range));
     network.run(Duration.ofMinutes(1));
     network.start(0, 1, 2);
+    network.require("the reconnection", () -> network.node(NEW).status().connected());
     awaitChain();
     assertHoldsUpToTheTip();
   }
