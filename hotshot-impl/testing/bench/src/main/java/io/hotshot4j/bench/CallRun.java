@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /** One start of a rollup program under the load of its wallets. */
@@ -50,7 +51,11 @@ final class CallRun implements AutoCloseable {
     try {
       try (CallRun run = new CallRun(new RollupNetwork(partial, settings, jars))) {
         run.generator.closedLoop(WINDOW);
+        long deadline = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
         do {
+          if (System.nanoTime() - deadline > 0) {
+            throw new IOException("the history is not full after an hour");
+          }
           run.pass("filling the history", STEP_SECONDS, 1);
         } while (!run.network.hasFullHistory());
         run.generator.drain();
@@ -71,7 +76,7 @@ final class CallRun implements AutoCloseable {
   }
 
   /** Measures a closed loop with readers. Costs are per call and member. */
-  void measure(int warmup, int seconds, int readsPerSecond, HttpParts figures)
+  void measure(int warmup, int seconds, int readsPerSecond, Recorder figures)
       throws IOException, InterruptedException {
     long stored = network.transfers(0);
     generator.closedLoop(COLD_WINDOW);
@@ -86,9 +91,7 @@ final class CallRun implements AutoCloseable {
     figures.record("reads", pass("saturation", seconds, readsPerSecond));
     double calls = generator.decidedCount() - done;
     figures.record(RATE, calls * 1e9 / (System.nanoTime() - began));
-    costs()
-        .forEach(
-            (name, cost) -> figures.record(name, (cost - before.getOrDefault(name, 0.0)) / calls));
+    figures.recordPerCall(before, costs(), calls);
     figures.record("calls", generator.takeLatencies());
     figures.record("failed calls", generator.failedCount() - failed);
     figures.record("RSS MB", network.average(Child::rssMegabytes));

@@ -59,7 +59,7 @@ final class Calls extends Series {
       for (int round = 1; round <= repeat; round++) {
         for (Comparison.Side side : comparison.sides(round)) {
           attempt(side.name(), round, () -> measure(homes, side))
-              .ifPresent(load -> side.figures().accept(HeadlineReport.OTHER_LOAD, load));
+              .ifPresent(load -> side.figures().record(HeadlineReport.OTHER_LOAD, load));
         }
       }
     }
@@ -70,7 +70,7 @@ final class Calls extends Series {
   private void measure(Path homes, Comparison.Side side) throws IOException, InterruptedException {
     try (Workspace workspace = new Workspace();
         CallRun run = CallRun.onCopy(homes, workspace.directory(0), settings, side.jars())) {
-      run.measure(warmup, seconds, reads, new HttpParts(0, 0, side.figures()));
+      run.measure(warmup, seconds, reads, side.figures());
     }
   }
 }

@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -27,7 +26,7 @@ final class Comparison {
    *
    * @param other empty for this build
    */
-  record Side(String name, Optional<Checkout> other, ObjDoubleConsumer<String> figures) {
+  record Side(String name, Optional<Checkout> other, Recorder figures) {
     /** Returns what precedes this build's class path in a member's JVM. */
     List<String> jars() {
       return other.map(it -> it.jars() + "/*").stream().toList();
@@ -54,10 +53,11 @@ final class Comparison {
     return new Side(
         side,
         other,
-        (name, value) -> {
-          names.add(name);
-          samples.add(round, side + name, value);
-        });
+        new Recorder(
+            (name, value) -> {
+              names.add(name);
+              samples.add(round, side + name, value);
+            }));
   }
 
   String table() {

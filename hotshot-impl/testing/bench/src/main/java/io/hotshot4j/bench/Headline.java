@@ -234,7 +234,8 @@ final class Headline extends Series {
       save(start.key(HeadlineReport.RESUMED), 1);
     }
     HttpParts http =
-        new HttpParts(BYTES, HttpParts.WINDOW, (name, value) -> save(start.key(name), value));
+        new HttpParts(
+            BYTES, HttpParts.WINDOW, new Recorder((name, value) -> save(start.key(name), value)));
     switch (start) {
       case etcd -> etcd(http);
       case defaults, noWait -> sequencers(start, http);
@@ -271,7 +272,7 @@ final class Headline extends Series {
     CallRun.prepare(homes, settings, List.of());
     try (Workspace workspace = new Workspace();
         CallRun run = CallRun.onCopy(homes, workspace.directory(0), settings, List.of())) {
-      run.measure(stateWarmup, 8 * seconds, CallRun.READS_PER_SECOND, http);
+      run.measure(stateWarmup, 8 * seconds, CallRun.READS_PER_SECOND, http.figures());
     }
   }
 
@@ -301,13 +302,14 @@ final class Headline extends Series {
       // Batches make few views, which would leave the code that runs once per view cold.
       int light = httpWarmup / 4;
       Trips.warmUp(http.trip(network), light, HttpParts.STEADY_RATE);
-      http.record("batches", http.batches(network).measure(httpWarmup - light, 2 * seconds));
+      http.figures()
+          .record("batches", http.batches(network).measure(httpWarmup - light, 2 * seconds));
       int settling = 1 + httpWarmup / 20;
       Trips.warmUp(http.trip(network), settling, HttpParts.STEADY_RATE);
       http.steady(network, seconds, HttpParts.STEADY_RATE);
       http.idle(http.trip(network), seconds, HttpParts.PAUSE_MILLIS);
       if (hasDefaults) {
-        http.record("single", http.singles(network).measure(settling + 1, seconds));
+        http.figures().record("single", http.singles(network).measure(settling + 1, seconds));
       }
     }
   }

@@ -166,7 +166,14 @@ record HeadlineReport(Samples samples) {
       }
     }
     return text
-        + String.join("\n", ratios(), engine(), lightLoads(), state(), http(), conditions());
+        + String.join(
+            "\n",
+            ratios(),
+            engine(),
+            byStart("After a start, with default settings", LIGHT_ROWS, quiet, embedded),
+            state(),
+            byStart("Over HTTP", HTTP_ROWS, defaults, noWait, etcd),
+            conditions());
   }
 
   private List<Double> ofAllStarts(String name) {
@@ -222,16 +229,6 @@ record HeadlineReport(Samples samples) {
     return table.toString();
   }
 
-  private String lightLoads() {
-    MarkdownTable table = new MarkdownTable();
-    for (Map.Entry<String, String> row : LIGHT_ROWS) {
-      table.row().cell("After a start, with default settings", row.getKey());
-      Stream.of(quiet, embedded)
-          .forEach(start -> table.cell(start.title, spread(start, row.getValue())));
-    }
-    return table.toString();
-  }
-
   private String state() {
     MarkdownTable table =
         new MarkdownTable().row().cell("State machine, costs per call and member", state.title);
@@ -239,12 +236,11 @@ record HeadlineReport(Samples samples) {
     return table.toString();
   }
 
-  private String http() {
+  private String byStart(String heading, List<Map.Entry<String, String>> rows, Start... starts) {
     MarkdownTable table = new MarkdownTable();
-    for (Map.Entry<String, String> row : HTTP_ROWS) {
-      table.row().cell("Over HTTP", row.getKey());
-      Stream.of(defaults, noWait, etcd)
-          .forEach(start -> table.cell(start.title, spread(start, row.getValue())));
+    for (Map.Entry<String, String> row : rows) {
+      table.row().cell(heading, row.getKey());
+      Stream.of(starts).forEach(start -> table.cell(start.title, spread(start, row.getValue())));
     }
     return table.toString();
   }

@@ -137,7 +137,7 @@ final class Http extends Series {
       case latency -> latency(network());
       case idle -> idle(network());
       case steady -> steady(network());
-      case batch -> loads().record("batches", batches(network()));
+      case batch -> side.figures().record("batches", batches(network()));
       case growth -> growth(network());
       case overload -> overload(network());
     }
@@ -165,7 +165,9 @@ final class Http extends Series {
   private void engine() throws IOException, InterruptedException {
     Figures medians =
         Figures.medians(measure("--processes --storage durable --window 8192 --payload " + bytes));
-    record("engine", new Rate(medians.number("txPerSecond"), medians.number("cpuSecondsPer10k")));
+    side.figures()
+        .record(
+            "engine", new Rate(medians.number("txPerSecond"), medians.number("cpuSecondsPer10k")));
   }
 
   /** etcd is compiled ahead of time, so a short warm-up is enough. */
@@ -174,7 +176,7 @@ final class Http extends Series {
       if (parts.contains(Part.idle)) {
         Trips.Trip trip = number -> etcd.trip(number, bytes);
         Trips.oneAtATime(trip, 1, 0);
-        loads().record("etcd, idle", Trips.oneAtATime(trip, seconds, pause));
+        side.figures().record("etcd, idle", Trips.oneAtATime(trip, seconds, pause));
       }
       loads().puts(etcd, "etcd", Math.min(warmup, 5), seconds);
     }
@@ -184,17 +186,17 @@ final class Http extends Series {
     try (HttpRun run = loads().singles(network)) {
       if (warmup >= COLD_SECONDS) {
         run.pass(COLD_SECONDS - 5);
-        record("single, in seconds 26 to 30, tx/s", run.pass(5).perSecond());
+        side.figures().record("single, in seconds 26 to 30, tx/s", run.pass(5).perSecond());
       }
       run.pass(warmup >= COLD_SECONDS ? warmup - COLD_SECONDS : warmup);
-      record("single", run.pass(seconds));
+      side.figures().record("single", run.pass(seconds));
     }
   }
 
   private void latency(Sequencers network) throws IOException, InterruptedException {
     Trips.Trip trip = loads().trip(network);
     Trips.oneAtATime(trip, warmup, 0);
-    loads().record("one in flight", Trips.oneAtATime(trip, seconds, 0));
+    side.figures().record("one in flight", Trips.oneAtATime(trip, seconds, 0));
   }
 
   private void idle(Sequencers network) throws IOException, InterruptedException {
@@ -208,7 +210,8 @@ final class Http extends Series {
     long before = network.diskBytes();
     loads().steady(network, seconds, rate);
     double perSecond = (double) (network.diskBytes() - before) / seconds;
-    record("steady, disk GB per day and member", perSecond * TimeUnit.DAYS.toSeconds(1) / 1e9);
+    side.figures()
+        .record("steady, disk GB per day and member", perSecond * TimeUnit.DAYS.toSeconds(1) / 1e9);
   }
 
   private Rate batches(Sequencers network) throws IOException, InterruptedException {
@@ -221,17 +224,18 @@ final class Http extends Series {
     while (hashes.size() < LOOK_UPS) {
       hashes.add(network.trip(hashes.size(), bytes));
     }
-    record("look-up, empty store, p50 ms", lookUpMillis(network, hashes));
-    record("batches, empty store", batches(network));
+    side.figures().record("look-up, empty store, p50 ms", lookUpMillis(network, hashes));
+    side.figures().record("batches, empty store", batches(network));
     Template small = Template.batch(Template.SHORTEST_TRANSACTION, 4 * BATCH);
     try (HttpRun run = new HttpRun(network, "filling", small, BATCH_CONNECTIONS, 4 * window)) {
       while (network.served() < stored) {
         run.pass(1);
       }
     }
-    record("transactions stored", network.served());
-    record("look-up, full store, p50 ms", lookUpMillis(network, hashes));
-    record("batches, full store", loads().batches(network).measure(warmup / 4, seconds));
+    side.figures().record("transactions stored", network.served());
+    side.figures().record("look-up, full store, p50 ms", lookUpMillis(network, hashes));
+    side.figures()
+        .record("batches, full store", loads().batches(network).measure(warmup / 4, seconds));
   }
 
   /** Only the last of many passes counts, because the others compile the code. */
@@ -245,7 +249,7 @@ final class Http extends Series {
 
   private void overload(Sequencers network) throws IOException, InterruptedException {
     Rate sustainable = batches(network);
-    record("batches before the overload", sustainable);
+    side.figures().record("batches before the overload", sustainable);
     long before = network.servedByAny();
     long start = System.nanoTime();
     double perNano = 3 * sustainable.perSecond() / 1e9;
@@ -259,26 +263,20 @@ final class Http extends Series {
     try (load) {
       for (int third = 1; third <= 3; third++) {
         TimeUnit.SECONDS.sleep(seconds);
-        record("overload, RSS MB after " + third * seconds + " s", network.rssMegabytes());
+        side.figures()
+            .record("overload, RSS MB after " + third * seconds + " s", network.rssMegabytes());
       }
       double elapsed = (System.nanoTime() - start) / 1e9;
-      record("overload, accepted tx/s", load.accepted() / elapsed);
-      record("overload, refused tx/s", load.refused() / elapsed);
-      record(
-          "overload, accepted but not served at kill -9",
-          (double) before + load.accepted() - network.served());
+      side.figures().record("overload, accepted tx/s", load.accepted() / elapsed);
+      side.figures().record("overload, refused tx/s", load.refused() / elapsed);
+      side.figures()
+          .record(
+              "overload, accepted but not served at kill -9",
+              (double) before + load.accepted() - network.served());
       network.killAndRestart();
     }
     network.awaitReady();
     HttpRun.awaitServed(network, before + load.accepted());
-    record("overload, accepted and served after kill -9", load.accepted());
-  }
-
-  private void record(String name, Rate rate) {
-    loads().record(name, rate);
-  }
-
-  private void record(String name, double value) {
-    loads().record(name, value);
+    side.figures().record("overload, accepted and served after kill -9", load.accepted());
   }
 }

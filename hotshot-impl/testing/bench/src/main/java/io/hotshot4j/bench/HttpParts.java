@@ -7,8 +7,6 @@ import io.hotshot4j.bench.http.Sequencers;
 import io.hotshot4j.bench.http.Template;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ObjDoubleConsumer;
-import org.HdrHistogram.Histogram;
 
 /**
  * The loads over HTTP that {@code http} and {@code headline} share.
@@ -17,7 +15,7 @@ import org.HdrHistogram.Histogram;
  * @param window the most transactions that are submitted but not served yet
  * @param figures receives each figure with its name
  */
-record HttpParts(int bytes, int window, ObjDoubleConsumer<String> figures) {
+record HttpParts(int bytes, int window, Recorder figures) {
   static final int WINDOW = 16_384;
   static final int BATCH = 512;
   static final int BATCH_CONNECTIONS = 8;
@@ -40,7 +38,7 @@ record HttpParts(int bytes, int window, ObjDoubleConsumer<String> figures) {
   void idle(Trips.Trip trip, int seconds, int pauseMillis)
       throws IOException, InterruptedException {
     Measurement.progress("lone transactions for " + seconds + " s");
-    record("idle", Trips.oneAtATime(trip, seconds, pauseMillis));
+    figures.record("idle", Trips.oneAtATime(trip, seconds, pauseMillis));
   }
 
   void steady(Sequencers network, int seconds, int perSecond)
@@ -48,9 +46,9 @@ record HttpParts(int bytes, int window, ObjDoubleConsumer<String> figures) {
     Measurement.progress(perSecond + " transactions/s for " + seconds + " s");
     long blocks = network.blocks();
     long start = System.nanoTime();
-    record("steady", Trips.steady(trip(network), seconds, perSecond));
+    figures.record("steady", Trips.steady(trip(network), seconds, perSecond));
     double minutes = (System.nanoTime() - start) / 60e9;
-    record("steady, blocks per minute", (network.blocks() - blocks) / minutes);
+    figures.record("steady, blocks per minute", (network.blocks() - blocks) / minutes);
   }
 
   void puts(Etcd etcd, String name, int warmup, int seconds)
@@ -63,24 +61,9 @@ record HttpParts(int bytes, int window, ObjDoubleConsumer<String> figures) {
       double cpu = etcd.cpuSeconds();
       long start = System.nanoTime();
       TimeUnit.SECONDS.sleep(seconds);
-      record(
+      figures.record(
           name,
           Rate.of(load.accepted() - first, System.nanoTime() - start, etcd.cpuSeconds() - cpu));
     }
-  }
-
-  void record(String name, Histogram latencies) {
-    record(name + ", p50 ms", latencies.getValueAtPercentile(50) / 1e6);
-    record(name + ", p99 ms", latencies.getValueAtPercentile(99) / 1e6);
-  }
-
-  void record(String name, Rate rate) {
-    record(name + ", tx/s", rate.perSecond());
-    record(name + ", CPU s/10k", rate.cpuSecondsPer10k());
-  }
-
-  void record(String name, double value) {
-    Measurement.progress(name + ": " + MarkdownTable.number(value));
-    figures.accept(name, value);
   }
 }

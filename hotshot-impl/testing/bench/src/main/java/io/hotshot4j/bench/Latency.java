@@ -73,9 +73,7 @@ final class Latency extends Series {
   }
 
   private void measure(Part part, Comparison.Side side) throws IOException, InterruptedException {
-    var run =
-        new LatencyRun(
-            warmup, seconds, (name, value) -> side.figures().accept(part + ": " + name, value));
+    var run = new LatencyRun(warmup, seconds, side.figures().prefixed(part + ": "));
     if (part == Part.engine) {
       run.engine(side.jars(), flags, more);
     } else {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.DoubleSupplier;
-import java.util.function.ObjDoubleConsumer;
 import org.HdrHistogram.Histogram;
 
 /** One start of a network under light loads. */
@@ -17,22 +16,22 @@ final class LatencyRun {
   private final long beganNanos = System.nanoTime();
   private final int warmup;
   private final int seconds;
-  private final HttpParts figures;
+  private final Recorder figures;
 
   private interface Load {
     Histogram run() throws IOException, InterruptedException;
   }
 
   /** Takes the seconds of the quiet time and of each window. */
-  LatencyRun(int warmup, int seconds, ObjDoubleConsumer<String> figures) {
+  LatencyRun(int warmup, int seconds, Recorder figures) {
     this.warmup = warmup;
     this.seconds = seconds;
-    this.figures = new HttpParts(EmbeddedMember.PAYLOAD, 1, figures);
+    this.figures = figures;
   }
 
   void sequencers(Path bin) throws IOException, InterruptedException {
     try (Sequencers network = new Sequencers(bin, null)) {
-      Trips.Trip trip = figures.trip(network);
+      Trips.Trip trip = number -> network.trip(number, EmbeddedMember.PAYLOAD);
       quiet(trip, network::cpuSeconds);
       long bytes = network.diskBytes();
       long blocks = network.blocks();

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ObjDoubleConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -23,12 +22,11 @@ import org.HdrHistogram.Histogram;
 final class TransferRun implements AutoCloseable {
   static final int WINDOW = 2048;
   private static final String RATE = "calls/s";
-  private static final String P50 = "p50 ms";
+
   private static final String CPU = "CPU µs";
   private static final String DISK = "disk KB";
   private static final String STATEMENTS = "SQL statements";
   private static final String DELETED = "rows deleted";
-  private static final String LONE = "lone call, ";
 
   private static final int OVERLOAD = 3;
   private static final int PAUSE_MILLIS = 200;
@@ -37,7 +35,7 @@ final class TransferRun implements AutoCloseable {
   private Generator generator;
   private final int members;
   private final int window;
-  private final ObjDoubleConsumer<String> figures;
+  private final Recorder figures;
 
   // The calls of the generators before this one.
   private long doneBefore;
@@ -66,7 +64,7 @@ final class TransferRun implements AutoCloseable {
   }
 
   /** Takes over a network, which it closes. */
-  TransferRun(BankCluster cluster, int window, ObjDoubleConsumer<String> figures) {
+  TransferRun(BankCluster cluster, int window, Recorder figures) {
     this.cluster = cluster;
     this.window = window;
     this.figures = figures;
@@ -92,17 +90,16 @@ final class TransferRun implements AutoCloseable {
     if (calls == 0) {
       throw new IOException("no call has succeeded in " + seconds + " s");
     }
-    record(RATE, after.perSecond(before, Sample::done));
-    record("", latencies);
-    record("BUSY/s", after.perSecond(before, Sample::busy));
-    record("failed/s", after.perSecond(before, Sample::failed));
-    last.costs.forEach(
-        (name, cost) -> record(name, (cost - first.costs.getOrDefault(name, 0.0)) / calls));
+    figures.record(RATE, after.perSecond(before, Sample::done));
+    figures.record("calls", latencies);
+    figures.record("BUSY/s", after.perSecond(before, Sample::busy));
+    figures.record("failed/s", after.perSecond(before, Sample::failed));
+    figures.recordPerCall(first.costs, last.costs, calls);
     double blocks = last.height - first.height;
-    record("calls per block", calls / blocks);
-    record("heights dropped in the warm-up", first.oldestHeight);
-    record("heights dropped per block", (last.oldestHeight - first.oldestHeight) / blocks);
-    record("RSS MB", cluster.rssMegabytes());
+    figures.record("calls per block", calls / blocks);
+    figures.record("heights dropped in the warm-up", first.oldestHeight);
+    figures.record("heights dropped per block", (last.oldestHeight - first.oldestHeight) / blocks);
+    figures.record("RSS MB", cluster.rssMegabytes());
     if (first.oldestHeight == 0 || first.costs.getOrDefault(DELETED, 0.0) == 0) {
       Measurement.progress("WARNING: the warm-up ended before history was being deleted");
     }
@@ -125,15 +122,15 @@ final class TransferRun implements AutoCloseable {
     List<Double> direct = rates.getOrDefault(Route.DIRECT, List.of());
     rates.forEach(
         (route, own) -> {
-          record(route.title + ", " + RATE, average(own));
+          figures.record(route.title + ", " + RATE, average(own));
           if (route != Route.DIRECT) {
             var ratios =
                 IntStream.range(0, rounds)
                     .mapToDouble(i -> 100 * own.get(i) / direct.get(i))
                     .summaryStatistics();
-            record(route.title + ", % of in process", 100 * average(own) / average(direct));
-            record(route.title + ", % in the worst round", ratios.getMin());
-            record(route.title + ", % in the best round", ratios.getMax());
+            figures.record(route.title + ", % of in process", 100 * average(own) / average(direct));
+            figures.record(route.title + ", % in the worst round", ratios.getMin());
+            figures.record(route.title + ", % in the best round", ratios.getMax());
           }
         });
   }
@@ -184,7 +181,7 @@ final class TransferRun implements AutoCloseable {
     if (generator.fullCount() + generator.failedCount() > refused) {
       throw new IOException("a lone call has failed");
     }
-    record(LONE, generator.takeLatencies());
+    figures.record("lone call", generator.takeLatencies());
   }
 
   /**
@@ -210,17 +207,17 @@ final class TransferRun implements AutoCloseable {
     pass("overload", seconds);
     Histogram latencies = generator.takeLatencies();
     Sample after = sample();
-    record("overload, capacity in calls/s", capacity);
-    record("overload, offered/s", after.perSecond(before, Sample::offered));
-    record("overload, successes/s", after.perSecond(before, Sample::done));
-    record(
+    figures.record("overload, capacity in calls/s", capacity);
+    figures.record("overload, offered/s", after.perSecond(before, Sample::offered));
+    figures.record("overload, successes/s", after.perSecond(before, Sample::done));
+    figures.record(
         "overload, successes in % of capacity",
         100 * after.perSecond(before, Sample::done) / capacity);
-    record("overload, ", latencies);
+    figures.record("overload", latencies);
     settle();
-    record("overload, total successes", generator.decidedCount() - before.done);
-    record("overload, total BUSY", generator.fullCount() - before.busy);
-    record("overload, total failed", generator.failedCount() - before.failed);
+    figures.record("overload, total successes", generator.decidedCount() - before.done);
+    figures.record("overload, total BUSY", generator.fullCount() - before.busy);
+    figures.record("overload, total failed", generator.failedCount() - before.failed);
     cluster.wallets().signAhead(0, 0);
   }
 
@@ -237,9 +234,9 @@ final class TransferRun implements AutoCloseable {
     cluster.killLast();
     long start = System.nanoTime();
     cluster.startMissing();
-    record("restart, s until ready", (System.nanoTime() - start) / 1e9);
+    figures.record("restart, s until ready", (System.nanoTime() - start) / 1e9);
     verify();
-    record("restart, s until a linearizable read", (System.nanoTime() - start) / 1e9);
+    figures.record("restart, s until a linearizable read", (System.nanoTime() - start) / 1e9);
   }
 
   /** Lets the load run. A closed loop keeps its size even if calls fail. */
@@ -313,16 +310,6 @@ final class TransferRun implements AutoCloseable {
 
   private double mean(Count count) {
     return cluster.count(count).getAverage();
-  }
-
-  private void record(String prefix, Histogram latencies) {
-    record(prefix + P50, latencies.getValueAtPercentile(50) / 1e6);
-    record(prefix + "p99 ms", latencies.getValueAtPercentile(99) / 1e6);
-  }
-
-  private void record(String name, double value) {
-    Measurement.progress(name + ": " + MarkdownTable.number(value));
-    figures.accept(name, value);
   }
 
   @Override

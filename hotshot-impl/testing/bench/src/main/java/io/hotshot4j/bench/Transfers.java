@@ -81,7 +81,7 @@ final class Transfers extends Series {
     for (int round = 1; round <= repeat; round++) {
       for (Comparison.Side side : comparison.sides(round)) {
         attempt(side.name(), round, () -> measure(side, accounts))
-            .ifPresent(load -> side.figures().accept(HeadlineReport.OTHER_LOAD, load));
+            .ifPresent(load -> side.figures().record(HeadlineReport.OTHER_LOAD, load));
       }
     }
     System.out.print(comparison.table());

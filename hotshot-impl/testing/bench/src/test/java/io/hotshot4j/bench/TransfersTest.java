@@ -80,7 +80,7 @@ class TransfersTest {
     for (int round = 1; round <= 3; round++) {
       for (Comparison.Side side : comparison.sides(round)) {
         order.add(side.name());
-        side.figures().accept("rate", side.other().isPresent() ? 100 * round : 600);
+        side.figures().record("rate", side.other().isPresent() ? 100 * round : 600);
       }
     }
     assertEquals(List.of("base", "new", "new", "base", "base", "new"), order);

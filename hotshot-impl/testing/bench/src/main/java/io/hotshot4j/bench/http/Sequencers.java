@@ -10,11 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -29,10 +26,9 @@ public final class Sequencers implements AutoCloseable {
   private final Workspace workspace = new Workspace();
   private final List<Integer> ports = Stream.generate(FreePorts::next).limit(MEMBERS + 1).toList();
 
-  private final List<LoopbackClient> apis = connections();
+  private final List<LoopbackClient> apis = ports().stream().map(LoopbackClient::new).toList();
 
-  /** Connections to all members, one set for each {@link #trip} that was under way at a time. */
-  private final Deque<List<LoopbackClient>> spare = new ConcurrentLinkedDeque<>();
+  private final ClientPool clients = new ClientPool(ports.subList(0, MEMBERS));
 
   /** The members, followed by the CDN server. */
   private final List<Child> processes = new ArrayList<>();
@@ -59,10 +55,6 @@ public final class Sequencers implements AutoCloseable {
       close();
       throw e;
     }
-  }
-
-  private List<LoopbackClient> connections() {
-    return ports().stream().map(LoopbackClient::new).toList();
   }
 
   private Child start(int member) throws IOException {
@@ -150,12 +142,7 @@ public final class Sequencers implements AutoCloseable {
    * @return the hash of the transaction
    */
   public String trip(int from, int length) throws IOException, InterruptedException {
-    List<LoopbackClient> own = Objects.requireNonNullElseGet(spare.poll(), this::connections);
-    try {
-      return trip(own.get(from % MEMBERS), own.get((from + 2) % MEMBERS), length);
-    } finally {
-      spare.push(own);
-    }
+    return clients.use(own -> trip(own.get(from % MEMBERS), own.get((from + 2) % MEMBERS), length));
   }
 
   private static String trip(LoopbackClient first, LoopbackClient second, int length)
@@ -217,7 +204,7 @@ public final class Sequencers implements AutoCloseable {
     processes.forEach(Child::signalKill);
     processes.forEach(Child::close);
     apis.forEach(LoopbackClient::close);
-    spare.forEach(each -> each.forEach(LoopbackClient::close));
+    clients.close();
     workspace.close();
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.bench.rollup;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.bench.http.ClientPool;
 import io.hotshot4j.bench.http.RollupTarget;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.Target;
@@ -18,11 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,8 +44,7 @@ public final class RollupNetwork implements AutoCloseable {
   private final List<Child> members = new ArrayList<>();
   private final List<Target> targets = new ArrayList<>();
 
-  /** Connections to all members, one set for each read that was under way at a time. */
-  private final Deque<List<LoopbackClient>> spare = new ConcurrentLinkedDeque<>();
+  private final ClientPool clients = new ClientPool(ports.subList(0, MEMBERS));
 
   private final Child anvil;
   private final Users users;
@@ -102,6 +99,9 @@ public final class RollupNetwork implements AutoCloseable {
   }
 
   private void found() throws IOException, InterruptedException {
+    try (LoopbackClient provider = new LoopbackClient(l1.getPort())) {
+      provider.awaitListening();
+    }
     Path addresses = directory.resolve("addresses");
     Users.create(addresses, settings.accounts);
     List<Seat> seats =
@@ -151,7 +151,7 @@ public final class RollupNetwork implements AutoCloseable {
   }
 
   /** Reads a random balance. The number selects the member. Any thread. */
-  public void read(int number) throws IOException {
+  public void read(int number) throws IOException, InterruptedException {
     if (get(number % MEMBERS, "/v0/tables/cash?key=" + users.anyAccount())
         .filter(VALUE.asPredicate())
         .isEmpty()) {
@@ -160,7 +160,7 @@ public final class RollupNetwork implements AutoCloseable {
   }
 
   /** Returns the number of transfers in a member's state, by a linearizable read. */
-  public long transfers(int member) throws IOException {
+  public long transfers(int member) throws IOException, InterruptedException {
     Matcher value =
         VALUE.matcher(
             get(member, "/v0/tables/totals?key=fees&consistency=linearizable")
@@ -168,20 +168,19 @@ public final class RollupNetwork implements AutoCloseable {
     return value.find() ? Long.parseLong(value.group(1)) : 0;
   }
 
-  /** Returns whether a member has begun to drop its oldest states. */
-  public boolean hasFullHistory() throws IOException {
-    return get(0, "/v0/tables/totals?key=fees&consistency=at:1").isEmpty();
+  /** Returns whether each member serves its latest state, but no longer its oldest. */
+  public boolean hasFullHistory() throws IOException, InterruptedException {
+    String fees = "/v0/tables/totals?key=fees";
+    for (int member = 0; member < MEMBERS; member++) {
+      if (get(member, fees + "&consistency=at:1").isPresent() || get(member, fees).isEmpty()) {
+        return false;
+      }
+    }
+    return true;
   }
 
-  private Optional<String> get(int member, String path) throws IOException {
-    List<LoopbackClient> own =
-        Objects.requireNonNullElseGet(
-            spare.poll(), () -> ports.stream().limit(MEMBERS).map(LoopbackClient::new).toList());
-    try {
-      return own.get(member).get(path);
-    } finally {
-      spare.push(own);
-    }
+  private Optional<String> get(int member, String path) throws IOException, InterruptedException {
+    return clients.use(own -> own.get(member).get(path));
   }
 
   /** Returns the average of a figure over the members' processes. */
@@ -199,7 +198,7 @@ public final class RollupNetwork implements AutoCloseable {
   @Override
   public void close() {
     targets.forEach(Target::close);
-    spare.forEach(each -> each.forEach(LoopbackClient::close));
+    clients.close();
     members.forEach(Child::signalKill);
     members.forEach(Child::close);
     anvil.end();

@@ -58,6 +58,6 @@ public final class PayloadWatch {
   }
 
   private static DurableImage open(Platter platter) {
-    return DurableImage.open(platter.durable(), UnaryOperator.identity(), "a disk");
+    return DurableImage.open(platter.durableCopy(), UnaryOperator.identity(), "a disk");
   }
 }

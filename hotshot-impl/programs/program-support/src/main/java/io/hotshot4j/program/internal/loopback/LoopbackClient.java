@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +42,18 @@ public final class LoopbackClient implements AutoCloseable {
 
   /** Waits until a path answers 200, which includes waiting for the server to listen. */
   public void await(String path) throws IOException, InterruptedException {
+    await(path, Optional::isPresent);
+  }
+
+  /** Waits until the server answers with any status. */
+  public void awaitListening() throws IOException, InterruptedException {
+    await("/", any -> true);
+  }
+
+  private void await(String path, Predicate<Optional<String>> isWanted)
+      throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-    while (!answers(path)) {
+    while (!answers(path, isWanted)) {
       if (System.nanoTime() - deadline > 0) {
         throw new IOException("port " + port + " has not answered " + path + " within 3 minutes");
       }
@@ -50,9 +61,9 @@ public final class LoopbackClient implements AutoCloseable {
     }
   }
 
-  private boolean answers(String path) {
+  private boolean answers(String path, Predicate<Optional<String>> isWanted) {
     try {
-      return get(path).isPresent();
+      return isWanted.test(get(path));
     } catch (IOException e) {
       return false;
     }
