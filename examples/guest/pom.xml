@@ -56,14 +56,6 @@
       <artifactId>hotshot-adaptor</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-transport-cdn</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-transport-tcp</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
       <version>4.1.118.Final</version>

@@ -1,6 +1,6 @@
-# Sourced by a network script with the arguments CLASSPATH ANVIL, and with $here and $port set.
-# Compiles the programs beside that script in a temporary directory, and starts anvil on $port.
-classpath=$1:classes anvil=$2
+# Sourced by a network script with the arguments CLASSPATH [ANVIL], and with $here and $port set.
+# Compiles the programs beside that script in a temporary directory, and starts anvil, if given, on $port.
+classpath=$1:classes anvil=${2:-}
 work=$(mktemp -d)
 cd "$work"
 declare -A pid=() input=()
@@ -29,6 +29,7 @@ await() { # DESCRIPTION COMMAND...
 }
 
 javac --release 17 -d classes -cp "$classpath" "$here"/*.java
+[ -n "$anvil" ] || return 0
 HOME=$work "$anvil" --host 127.0.0.1 --port "$port" --slots-in-an-epoch 1 --block-time 0.5 --silent >anvil.log 2>&1 &
 pid[anvil]=$!
 # The mnemonic of anvil's public test accounts.

@@ -21,18 +21,6 @@
       <artifactId>hotshot4j</artifactId>
     </dependency>
     <!-- The remaining dependencies are for the guides; the greeting example does not need them. -->
-    <!-- snippet:cdn -->
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-transport-cdn</artifactId>
-    </dependency>
-    <!-- end:cdn -->
-    <!-- snippet:tcp -->
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-transport-tcp</artifactId>
-    </dependency>
-    <!-- end:tcp -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-nats</artifactId>

@@ -11,7 +11,7 @@
 
   <artifactId>hotshot4j</artifactId>
   <name>hotshot4j</name>
-  <description>A single dependency for the runtime with its default crypto, storage and in-JVM transport. It contains no code.</description>
+  <description>A single dependency for the runtime with its crypto, storage, CDN, mesh and in-JVM transport. It contains no code.</description>
 
   <dependencies>
     <dependency>
@@ -33,6 +33,14 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-memory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-cdn</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-tcp</artifactId>
     </dependency>
   </dependencies>
 

@@ -2,6 +2,7 @@
 open module io.hotshot4j.spring {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.state;
+  requires io.hotshot4j.ethereum;
   requires io.hotshot4j.micrometer;
   requires io.hotshot4j.transport.tcp;
   requires spring.beans;

@@ -5,4 +5,6 @@ module io.hotshot4j {
   requires transitive io.hotshot4j.state;
   requires transitive io.hotshot4j.storage;
   requires transitive io.hotshot4j.transport.memory;
+  requires transitive io.hotshot4j.transport.cdn;
+  requires transitive io.hotshot4j.transport.tcp;
 }

@@ -7,6 +7,7 @@ module io.hotshot4j.runtime {
   requires io.hotshot4j.support;
   requires io.hotshot4j.vid;
   requires org.slf4j;
+  requires static jdk.jfr;
 
   // The published jar has a copy of its own, which needs these two.
   requires static com.google.protobuf;

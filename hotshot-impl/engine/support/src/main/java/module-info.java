@@ -34,7 +34,9 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.genesis to
       io.hotshot4j.engine,
       io.hotshot4j.ethereum,
+      io.hotshot4j.l1,
       io.hotshot4j.rollup,
+      io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.storage;
   // The driver instantiates TimedSockets.
@@ -110,6 +112,7 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.l1,
       io.hotshot4j.program,
+      io.hotshot4j.runtime,
       io.hotshot4j.settlement,
       io.hotshot4j.transport.cdn,
       io.hotshot4j.transport.nats,

@@ -16,7 +16,8 @@ module io.hotshot4j.ethereum {
       io.hotshot4j.program,
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
-      io.hotshot4j.settlement;
+      io.hotshot4j.settlement,
+      io.hotshot4j.spring;
   exports io.hotshot4j.ethereum.internal.l1 to
       io.hotshot4j.adaptor,
       io.hotshot4j.l1,

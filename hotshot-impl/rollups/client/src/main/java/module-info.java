@@ -7,6 +7,7 @@ module io.hotshot4j.client {
   requires transitive io.hotshot4j.l1;
   requires io.hotshot4j.ethereum;
   requires io.hotshot4j.support;
+  requires org.slf4j;
 
   exports io.hotshot4j.client;
 }

@@ -5,6 +5,7 @@ module io.hotshot4j.rollup {
   requires transitive io.hotshot4j.state;
   requires transitive io.hotshot4j.transport.tcp;
   requires io.hotshot4j.support;
+  requires org.slf4j;
   requires java.net.http;
 
   exports io.hotshot4j.rollup;

@@ -1,12 +1,15 @@
 package io.hotshot4j.api;
 
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.crypto.EquivocationProof;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.BiConsumer;
 
 /** A running node. Thread-safe. */
 public interface HotShotNode extends AutoCloseable {
@@ -186,10 +190,57 @@ public interface HotShotNode extends AutoCloseable {
 
   /**
    * Makes an idle network decide another block soon, as a pending transaction would. Use it if the
-   * application has something to put into a header. Does not block, and has no effect on an
-   * observer. To keep blocks coming until this member has led, call it after each decided block.
+   * application has something to put into a block, such as transactions of its own pool. Does not
+   * block, and has no effect on an observer. To keep blocks coming until this member has led, call
+   * it after each decided block.
    */
   default void requestBlock() {}
+
+  /**
+   * Returns the first proof that this node has found for each member and epoch since its start,
+   * oldest first. Unlike {@link NodeEvent.Equivocation}, which follows it, a proof is never
+   * dropped.
+   */
+  default List<EquivocationProof> equivocations() {
+    return List.of();
+  }
+
+  /**
+   * Opens a channel for the application's own messages, until the node stops. Earlier messages are
+   * lost.
+   *
+   * <p>Each member may send at the given rate, and so may all observers that are allowed to submit
+   * transactions, together. A message counts as 256 bytes more than its length. Messages are
+   * dropped above that rate, and while 4,096 of a sender wait for the receiver.
+   *
+   * @param number 0 to 255
+   * @param bytesPerSecond 1 KiB to 1 GiB, and the same on all nodes. Consensus uses the same links,
+   *     so stay well below their capacity
+   * @param receiver gets the sender and the message. A relay can claim any sender, so {@linkplain
+   *     #sign sign} what must be authentic. It has its own thread, and exceptions are reported
+   * @throws IllegalStateException if the channel is open already
+   */
+  default MessageChannel openChannel(
+      int number, int bytesPerSecond, BiConsumer<PublicKey, Bytes> receiver) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not have channels");
+  }
+
+  /**
+   * Signs {@link io.hotshot4j.api.types.Statement#application data of the application} with this
+   * node's key, without blocking. The signer gets one such request at a time, on a separate thread,
+   * and only while no consensus statement is waiting. The stage fails if the signer does, if 1,024
+   * requests are waiting, or if the node stops.
+   */
+  default CompletionStage<Signature> sign(String purpose, Bytes data) {
+    return CompletableFuture.failedStage(
+        new UnsupportedOperationException(getClass().getName() + " does not sign data"));
+  }
+
+  /**
+   * Reports durations and votes to a listener until the node stops. Without a listener or a JFR
+   * recording, nothing is timed.
+   */
+  default void addStepListener(StepListener listener) {}
 
   /** Returns a stage that completes normally when the node has stopped, even after a failure. */
   CompletionStage<Termination> termination();

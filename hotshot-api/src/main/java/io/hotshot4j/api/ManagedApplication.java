@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * An application that needs its engine and has resources of its own. If the application factory of
@@ -30,6 +31,7 @@ public interface ManagedApplication extends Application, AutoCloseable {
   void attach(HotShotNode engine);
 
   /** Returns a stage that fails if the node must stop. */
+  @NullUnmarked
   CompletionStage<Void> failure();
 
   /** Called after the engine has been closed, or has failed to start. */

@@ -31,7 +31,7 @@ public sealed interface NodeEvent {
   record BlockDecided(long sequence, BlockHeight height, View view, Hash leaf, int transactions)
       implements NodeEvent {}
 
-  /** A member signed two conflicting statements. */
+  /** A member signed two conflicting statements. {@link HotShotNode#equivocations} has a proof. */
   record Equivocation(long sequence, PublicKey culprit, View view, String what)
       implements NodeEvent {}
 

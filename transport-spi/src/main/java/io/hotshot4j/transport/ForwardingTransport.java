@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullUnmarked;
 
 /** Forwards all calls to another transport. Extend it to count, filter or add frames. */
 public abstract class ForwardingTransport implements ReportingTransport {
@@ -17,6 +18,7 @@ public abstract class ForwardingTransport implements ReportingTransport {
   }
 
   @Override
+  @NullUnmarked
   public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
     return transport.start(topics, handler);
   }

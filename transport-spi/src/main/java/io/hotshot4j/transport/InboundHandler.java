@@ -16,9 +16,10 @@ public interface InboundHandler {
 
   /**
    * Reports whether a peer appears reachable; the engine uses this only for performance. Called
-   * once for each peer that is present when the transport starts, then on every change. Transport
-   * threads call this serially for each peer, possibly concurrently with any other callback. It
-   * never blocks or throws.
+   * once for each peer that is present when the transport starts, then on every change. It is never
+   * called for the local peer. A peer that closes its transport becomes absent. Transport threads
+   * call this serially for each peer, possibly concurrently with any other callback. It never
+   * blocks or throws.
    *
    * @param peer the peer
    * @param present whether frames sent to the peer are likely to arrive

@@ -5,19 +5,24 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * Carries opaque frames between peers. It may lose, duplicate, delay and reorder frames, but must
- * not alter them.
+ * not alter them. A frame that is sent repeatedly to a present peer eventually arrives.
  *
  * <p>Threads: {@link #start} is called once, by one thread. {@link #send} and {@link #broadcast}
- * may be called concurrently; they never block and never throw because of a network failure.
+ * may be called concurrently; they never block and never throw because of a network failure. They
+ * work on an interrupted thread and keep its interrupt status. The queues for a peer are bounded,
+ * and a peer that does not read must not stop delivery to others.
  */
 public interface Transport extends AutoCloseable {
   /**
    * Subscribes to the topics and starts delivery. The stage completes when frames can be received,
-   * or fails with a {@link TransportException}. A second call fails.
+   * or fails with a {@link TransportException}. The stage of a second call, or of one after {@link
+   * #close}, fails in that way, and the call changes nothing.
    */
+  @NullUnmarked
   CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler);
 
   /**
@@ -121,7 +126,10 @@ public interface Transport extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** Stops delivery and all threads of this transport, and waits for running callbacks. */
+  /**
+   * Stops delivery and all threads of this transport, and waits for running callbacks. It may be
+   * called without {@link #start}, and from a callback, for which it then does not wait.
+   */
   @Override
   void close();
 }

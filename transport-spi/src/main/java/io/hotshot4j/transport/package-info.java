@@ -9,7 +9,9 @@
  *   <li><b>Nullness</b>: nothing is nullable unless annotated.
  *   <li><b>Buffers</b>: a frame is the remaining bytes of a heap buffer ({@code hasArray()}). Once
  *       it has been handed over, in either direction, neither side may modify it and both may keep
- *       it indefinitely. Many receivers may share one buffer.
+ *       it indefinitely. Many receivers may share the bytes of one buffer. Each still gets its own
+ *       position and limit, as from {@code duplicate}. Sending leaves those of the sender
+ *       unchanged.
  *   <li><b>Back-pressure</b> is reported as a return value ({@link
  *       io.hotshot4j.transport.SendResult}, {@link io.hotshot4j.transport.Admission}), never by
  *       throwing or blocking.

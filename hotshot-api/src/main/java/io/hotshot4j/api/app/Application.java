@@ -11,10 +11,24 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
- * Builds, validates and applies the blocks of a chain. The package documentation defines threading
- * and rules A1 to A7.
+ * Builds, validates and applies the blocks of a chain. Two methods are required: {@link #validate}
+ * checks a proposed block, and {@link #onDecide} applies a final one. The others are optional:
+ *
+ * <ul>
+ *   <li>Building blocks: {@link #build(BuildContext, BlockStamp) build}, {@link #commit}.
+ *   <li>Admitting transactions: {@link #objectionTo}, {@link #objectionToPending}, {@link
+ *       #quotaKey}, {@link #screening}.
+ *   <li>Durable state: {@link #onStart}, {@link #stateCommitmentAtStart}, {@link
+ *       #oldestNeededBlock}.
+ *   <li>Members: {@link #setProposerSchedule}, {@link #setEpochHistory}, {@link #committee}.
+ *   <li>Slow blocks: {@link #validateForVote}, {@link #validationSpread}.
+ *   <li>Health: {@link #unreadyReason}.
+ * </ul>
+ *
+ * <p>The package documentation defines threading and rules A1 to A7.
  */
 public interface Application {
   /**
@@ -101,7 +115,8 @@ public interface Application {
 
   /**
    * Returns the commitment to a payload. This must be a pure function that gives the same result on
-   * every member. It is called concurrently.
+   * every member. It is called concurrently. Payloads that differ in their transactions or in their
+   * order must have different commitments. It must accept any transactions.
    */
   default Hash commit(Payload payload) {
     return payload.merkleRoot();
@@ -172,10 +187,11 @@ public interface Application {
   }
 
   /**
-   * Builds a block whose state depends on its timestamp or proposer. The node calls only this
-   * method; the default calls {@link #build(BuildContext)}, which describes the contract.
+   * Builds a block whose state depends on its timestamp or proposer, or whose transactions come
+   * from the application's {@linkplain BlockStamp#withoutUndecided own pool}. The node calls only
+   * this method; the default calls {@link #build(BuildContext)}, which describes the contract.
    *
-   * @param stamp the timestamp and proposer that the block will have
+   * @param stamp the timestamp, the proposer, and what the node knows of the ancestors
    */
   default CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
     return build(context);
@@ -190,7 +206,8 @@ public interface Application {
    * <p>The draft must stay within {@link BuildContext#maxTransactions} and {@link
    * BuildContext#maxPayloadBytes}, which the pending transactions alone may reach. If it does not,
    * the leader reports that and calls this method again with fewer of them, in the same view while
-   * there is time. A transaction whose draft is too large even alone counts as skipped.
+   * there is time. A transaction whose draft is too large even alone counts as skipped. Leave out
+   * pending transactions that {@link #objectionTo} or {@link #objectionToPending} rejects (A3, A6).
    *
    * <p>Skipped transactions move to the back of the queue and are offered again until they are
    * {@linkplain #objectionToPending rejected}. If they resulted in an empty block, they do not
@@ -213,7 +230,9 @@ public interface Application {
    *
    * <p>Return the state that results from the block, and leave it to the node to compare its
    * commitment with the header's. A leader may call this method before it proposes a block, to
-   * {@linkplain BlockDraft#of find that commitment}.
+   * {@linkplain BlockDraft#of find that commitment}. The verdict must therefore not depend on the
+   * block's hash or on the state commitment in its header. Reject a malformed block instead of
+   * failing.
    */
   CompletionStage<Verdict> validate(ProposedBlock block);
 
@@ -247,7 +266,10 @@ public interface Application {
 
   /**
    * Applies a decided block (A4). Blocks arrive in height order without gaps, each after the
-   * previous stage has completed. If this method throws or the stage fails, the node stops.
+   * previous stage has completed. The resulting state must be the one that {@link #validate}
+   * computes, even if this node has not validated the block. If this method throws or the stage
+   * fails, the node stops.
    */
+  @NullUnmarked
   CompletionStage<Void> onDecide(DecidedBlock block);
 }

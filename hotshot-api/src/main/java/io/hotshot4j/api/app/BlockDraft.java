@@ -10,7 +10,8 @@ import io.hotshot4j.api.types.Payload;
  *
  * @param payload the transactions
  * @param stateCommitment the commitment to the state after the block
- * @param header the application's part of the header
+ * @param header the application's part of the header, of at most {@link
+ *     io.hotshot4j.api.types.BlockHeader#MAX_APPLICATION_BYTES} bytes
  */
 public record BlockDraft(Payload payload, Hash stateCommitment, Bytes header) {
   /**

@@ -1,12 +1,19 @@
 package io.hotshot4j.api.app;
 
 import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Transaction;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * The timestamp and proposer of a block that is being built. {@code validate} and {@code onDecide}
- * see the same values on every node.
+ * What the node knows about a block that is being built. {@code validate} and {@code onDecide} see
+ * the same timestamp, proposer, end and missed leaders on every node.
  */
 public interface BlockStamp {
   /**
@@ -24,6 +31,49 @@ public interface BlockStamp {
    */
   default Optional<NextEpoch> end() {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the {@linkplain io.hotshot4j.api.types.Membership#missedLeaders leaders that missed
+   * their views} since the parent.
+   */
+  default List<Proposer> missedLeaders() {
+    return List.of();
+  }
+
+  /**
+   * Returns the highest certificate that this node has for an ancestor in the block's epoch, which
+   * is the parent or its parent. Nodes may hold certificates with different signers, so state may
+   * depend on it only if {@code build} copies it into the block, and {@code validate} checks it
+   * with {@link io.hotshot4j.api.types.EpochHistory#objectionTo(QuorumCertificate,
+   * io.hotshot4j.api.types.Leaf)}. Consecutive blocks may get certificates for the same view.
+   */
+  default Optional<QuorumCertificate> certificate() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the payloads of the ancestors that {@link Application#onDecide} has not finished
+   * applying, oldest first. The result is empty if the node lacks one of them, because payloads are
+   * dispersed or the application is far behind. With dispersal, it does not cover an applied block
+   * whose payload is not retrieved, is lost, or was missing at a restart.
+   */
+  default Optional<List<Payload>> undecided() {
+    return Optional.of(List.of());
+  }
+
+  /**
+   * Returns the candidates that are in no {@linkplain #undecided undecided} ancestor, in their
+   * order, or none if that is unknown. An application with its own pool must propose only those.
+   * {@link BuildContext#pending} is filtered already.
+   */
+  default List<Transaction> withoutUndecided(Collection<Transaction> candidates) {
+    Set<Transaction> fresh = new LinkedHashSet<>(candidates);
+    undecided()
+        .ifPresentOrElse(
+            all -> all.forEach(payload -> payload.transactions().forEach(fresh::remove)),
+            fresh::clear);
+    return List.copyOf(fresh);
   }
 
   /** Returns a stamp with these values, for example to call {@code build} in a test. */

@@ -1,9 +1,11 @@
 package io.hotshot4j.api.app;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -30,5 +32,26 @@ public record BuildContext(
   /** Creates a context with a copy of the list. */
   public BuildContext {
     pending = List.copyOf(pending);
+  }
+
+  /**
+   * Returns the first transactions that fit in this block, in their order. One that is too large
+   * even alone is skipped.
+   */
+  public List<Transaction> fit(Iterable<Transaction> candidates) {
+    List<Transaction> fitting = new ArrayList<>();
+    int capacity = maxPayloadBytes - Integer.BYTES;
+    int room = capacity;
+    for (Transaction each : candidates) {
+      int length = Payload.encodedLength(each);
+      if (length <= capacity) {
+        if (length > room || fitting.size() >= maxTransactions) {
+          break;
+        }
+        fitting.add(each);
+        room -= length;
+      }
+    }
+    return List.copyOf(fitting);
   }
 }

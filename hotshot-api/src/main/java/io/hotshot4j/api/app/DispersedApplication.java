@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Payload;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * An application that validates and applies blocks from their headers, and receives payloads later,
@@ -55,13 +56,15 @@ public interface DispersedApplication extends Application {
    * @param block the leaf and header
    * @param proof a proof of finality, as in {@link DecidedBlock#proof}
    */
+  @NullUnmarked
   CompletionStage<Void> onDecideHeader(Block block, CommitProof proof);
 
   /**
    * Returns the part of a payload that takes effect; by default, all of it. Most payloads are not
    * validated before they are decided, so a faulty leader can have one decided that {@code build}
    * would never produce. To ignore such a payload, return the empty payload: its transactions then
-   * stay in the pools for a later block.
+   * stay in the pools for a later block. A payload that {@code build} produces must be returned
+   * whole.
    *
    * <p>This must be a pure function that gives the same result on every node. It is called
    * concurrently. If it throws, the node stops.
@@ -80,6 +83,7 @@ public interface DispersedApplication extends Application {
    * @param payload the {@linkplain #effective effective} payload, identical on every node; empty if
    *     the data that the leader committed to is not a valid payload
    */
+  @NullUnmarked
   CompletionStage<Void> onPayload(BlockHeight height, Payload payload);
 
   /**
@@ -105,6 +109,7 @@ public interface DispersedApplication extends Application {
   }
 
   @Override
+  @NullUnmarked
   default CompletionStage<Void> onDecide(DecidedBlock block) {
     return onDecideHeader(block.block(), block.proof())
         .thenCompose(done -> onPayload(block.height(), effective(block.payload())));

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * An application whose state can be transferred to another node instead of replaying all blocks.
@@ -40,6 +41,7 @@ public interface SnapshotApplication extends Application {
    * be called before {@link #onStart}, must not change the state, and must complete in limited
    * time.
    */
+  @NullUnmarked
   default CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
     return CompletableFuture.allOf();
   }

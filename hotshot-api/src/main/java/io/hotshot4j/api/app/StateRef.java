@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * state of the block's children, so it never has to copy state for competing branches.
  *
  * @param commitment the state commitment that the block's header must contain
- * @param reference an object of the application's choice; null after a restart, when the state of
- *     the last decided block is the one that {@code onDecide} produced
+ * @param reference an object of the application's choice; it may be null for the last decided
+ *     block, as after a restart, when the state of the last decided block is the one that {@code
+ *     onDecide} produced
  */
 public record StateRef(Hash commitment, @Nullable Object reference) {
   /** Returns a handle that consists only of a commitment. */

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * An application whose state is transferred in chunks, so that it can be larger than the heap. The
@@ -46,10 +47,12 @@ public interface StreamingSnapshotApplication extends Application {
   /**
    * Replaces the state with a snapshot, atomically: after a failure or a crash, the state is the
    * old one or the new one (A5). Called on the application thread, which it may block, at the same
-   * points as {@link SnapshotApplication#restore}.
+   * points as {@link SnapshotApplication#restore}. If a chunk cannot be read, the call fails and
+   * the state is the old one. After a restore, {@link #onStart} returns the height of this block.
    *
    * @param at the final block after which the snapshot was taken
    * @param chunks the verified chunks, which the node closes once the stage has completed
    */
+  @NullUnmarked
   CompletionStage<Void> restore(Block at, SnapshotChunks chunks);
 }

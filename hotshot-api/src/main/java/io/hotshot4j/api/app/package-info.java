@@ -11,7 +11,8 @@
  *   <li><b>A3</b> A block that {@code build} produces passes {@code validate} on the same parent.
  *   <li><b>A4</b> Each decided block takes effect exactly once, even across restarts. {@code
  *       onStart} returns the last height whose effects were kept. After a crash, {@code onDecide}
- *       may receive the last applied block again and must not apply it twice.
+ *       may receive the last applied block again and must not apply it twice. This holds even if
+ *       {@code onStart} has returned its height.
  *   <li><b>A5</b> {@code restore} replaces the state only if the snapshot's state commitment equals
  *       the one in the block header. Otherwise, or if it fails, the state is unchanged. For a
  *       streamed snapshot the verifier makes this check: it accepts only the chunks of that state.
@@ -21,6 +22,10 @@
  *       same members until they have taken over or the change is canceled. If payloads are
  *       dispersed, it must follow from headers alone.
  * </ul>
+ *
+ * <p>Only applying a block or restoring a snapshot changes the decided state; building, validating
+ * and taking a snapshot do not. If an empty first block changes nothing, {@code validate} must
+ * return the genesis's initial state for it.
  *
  * <p>A4 is about blocks. The same transaction {@linkplain io.hotshot4j.api.HotShotNode#submit can
  * be decided more than once}, so an application that must not execute it twice needs replay

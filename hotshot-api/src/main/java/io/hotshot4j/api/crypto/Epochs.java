@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Follows a network's committees from its genesis. Each {@linkplain #add added} end is verified
@@ -31,10 +33,11 @@ import java.util.function.BooleanSupplier;
 public final class Epochs implements EpochHistory {
   private final QuorumScheme quorums;
   private final int highestVersion;
+  private final Function<Leaf, Optional<Leaf>> parents;
 
   // Written under this. An end is added before the membership that it declares.
-  private final List<EpochEnd> ends = new CopyOnWriteArrayList<>();
-  private final List<Membership> memberships = new CopyOnWriteArrayList<>();
+  private final List<EpochEnd> ends;
+  private final List<Membership> memberships;
 
   /** Starts with the first epoch of a network. */
   public Epochs(Genesis genesis, QuorumScheme quorums) {
@@ -45,7 +48,25 @@ public final class Epochs implements EpochHistory {
   public Epochs(Genesis genesis, QuorumScheme quorums, int highestVersion) {
     this.quorums = quorums;
     this.highestVersion = highestVersion;
-    memberships.add(Membership.of(genesis));
+    parents = child -> Optional.empty();
+    ends = new CopyOnWriteArrayList<>();
+    memberships = new CopyOnWriteArrayList<>(List.of(Membership.of(genesis)));
+  }
+
+  private Epochs(Epochs shared, Function<Leaf, Optional<Leaf>> parents) {
+    this.parents = parents;
+    quorums = shared.quorums;
+    highestVersion = shared.highestVersion;
+    ends = shared.ends;
+    memberships = shared.memberships;
+  }
+
+  /**
+   * Returns a view of this history that finds the parent of a leaf with the given function, as a
+   * node's does. It stays current.
+   */
+  public EpochHistory withParents(Function<Leaf, Optional<Leaf>> finder) {
+    return new Epochs(this, finder);
   }
 
   /**
@@ -128,6 +149,17 @@ public final class Epochs implements EpochHistory {
     return objectionTo(membership.get(), subject, () -> isCertified(proof));
   }
 
+  @Override
+  public Optional<String> objectionTo(QuorumCertificate certificate, Leaf block) {
+    if (!certificate.epoch().equals(block.epoch()) || !isCertified(certificate)) {
+      return Optional.of("the certificate is not from a quorum of epoch " + block.epoch());
+    }
+    Hash leaf = certificate.leaf();
+    return leaf.equals(block.parent()) || leaf.equals(parentOf(block).parent())
+        ? Optional.empty()
+        : Optional.of("the certificate is for neither of the two preceding blocks");
+  }
+
   private Optional<String> objectionTo(
       Membership membership, Leaf subject, BooleanSupplier certified) {
     if (!supports(membership)) {
@@ -142,7 +174,17 @@ public final class Epochs implements EpochHistory {
     }
     return certified.getAsBoolean()
         ? Optional.empty()
-        : Optional.of("its certificate is not from a quorum of epoch " + membership.epoch());
+        : Optional.of(
+            "its certificate is not from a quorum of epoch "
+                + membership.epoch()
+                + schemeHint(membership));
+  }
+
+  /** Most verifiers default to Ed25519, with which no certificate of another scheme is valid. */
+  private static String schemeHint(Membership membership) {
+    return membership.committee().member(0).key().encoded().length() == 32
+        ? ""
+        : ", or this verifier lacks the network's signature scheme, which is not Ed25519";
   }
 
   private static boolean isBelow(Leaf lower, Leaf higher) {
@@ -243,11 +285,31 @@ public final class Epochs implements EpochHistory {
 
   @Override
   public Proposer leader(Epoch epoch, View view) {
+    return known(epoch).leader(view);
+  }
+
+  @Override
+  public List<Proposer> missedLeaders(Leaf block) {
+    return known(block.epoch()).missedLeaders(parentOf(block).view(), block.view());
+  }
+
+  private Leaf parentOf(Leaf block) {
+    return Optional.of(known(block.epoch()).root().leaf())
+        .filter(block::isChildOf)
+        .or(() -> parents.apply(block).filter(block::isChildOf))
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    ("the parent of the block at height %s is not available; if the node's log is damaged,"
+                            + " restore it from a backup, or start with an empty one")
+                        .formatted(block.height())));
+  }
+
+  private Membership known(Epoch epoch) {
     return membership(epoch)
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "epoch " + epoch + " is not known; the latest is " + latest().epoch()))
-        .leader(view);
+                    "epoch " + epoch + " is not known; the latest is " + latest().epoch()));
   }
 }

@@ -13,7 +13,8 @@ import java.util.SortedMap;
  */
 public interface QuorumScheme {
   /**
-   * Returns a proof that these members signed the statement.
+   * Returns a proof that these members signed the statement. Any nonempty set of members can have a
+   * proof, whatever its stake.
    *
    * @param signatures already verified signatures, by member index
    */
@@ -21,8 +22,9 @@ public interface QuorumScheme {
       Committee committee, Statement statement, SortedMap<Integer, Signature> signatures);
 
   /**
-   * Returns whether every signer signed the statement. The signers must all be members. Does not
-   * check that their stake forms a quorum.
+   * Returns whether every signer signed the statement. Returns false if there is no signer, if one
+   * is not a member, or if the proof was assembled for other signers, altered, truncated or
+   * extended. Does not check that their stake forms a quorum.
    */
   boolean verify(Committee committee, Statement statement, SignerSet signers, Bytes proof);
 
@@ -38,6 +40,9 @@ public interface QuorumScheme {
         && verify(committee, statement, signers, proof);
   }
 
-  /** Returns the maximum proof size for this many signers. Longer proofs are rejected unread. */
+  /**
+   * Returns the maximum proof size for this many signers. Longer proofs are rejected unread. The
+   * result must not decrease with more signers.
+   */
   int maxProofLength(int signers);
 }

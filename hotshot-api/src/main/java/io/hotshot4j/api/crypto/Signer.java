@@ -7,7 +7,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Signs with one private key. Consensus statements are signed one at a time, after they are
- * durable. Remote and hardware signers are supported and can inspect the statement.
+ * durable. Other statements may be signed concurrently, so a signer must be thread-safe. Remote and
+ * hardware signers are supported and can inspect the statement.
  */
 public interface Signer {
   /** Returns the public key. */

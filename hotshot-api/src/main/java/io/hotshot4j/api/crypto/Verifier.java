@@ -11,7 +11,10 @@ import java.util.List;
  * yield false, identically on every node, and never an exception.
  */
 public interface Verifier {
-  /** Returns whether the key signed the statement. */
+  /**
+   * Returns whether the key signed the statement. A signature covers all fields of the statement,
+   * and is invalid if altered, truncated or extended.
+   */
   boolean verify(PublicKey key, Statement statement, Signature signature);
 
   /** Returns a set in which bit i is set if claim i is valid. Override to verify in batches. */

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * A node's durable storage. Only one instance may be open per location; a second attempt fails with
- * a message that names the location.
+ * a message that names the location. That failure is an {@link IOException}, from {@link #recover}
+ * at the latest.
  *
  * <p>Threading: {@link #recover} is called once, before anything except {@link
  * #discardSafetyRecord}. One thread calls {@link #append}, {@link #beginAnew} and {@link #prune}.
@@ -38,18 +40,23 @@ public interface ConsensusStorage extends AutoCloseable {
   RecoveredState recover() throws IOException;
 
   /**
-   * Appends a batch atomically. Stages complete in call order. A failure is permanent: all later
-   * appends also fail, a failed sync is never retried, and the node stops. A decision at a height
-   * that is already decided is ignored, but may replace an unreadable proof if the batch supersedes
-   * its block. See also {@link #canPrepend}.
+   * Appends a batch atomically. Stages complete in call order. A batch is readable once its stage
+   * completes. The stage fails, and nothing of the batch is stored, if it skips a height or decides
+   * a block that is not stored. An append before {@link #recover} or after {@link #close} fails its
+   * stage or throws an {@link IllegalStateException}. A failure is permanent: all later appends
+   * also fail, a failed sync is never retried, and the node stops. A decision at a height that is
+   * already decided is ignored, but may replace an unreadable proof if the batch supersedes its
+   * block. See also {@link #canPrepend}.
    */
+  @NullUnmarked
   CompletionStage<Void> append(WriteBatch batch, Durability durability);
 
   /**
    * Returns whether {@link #append} also takes older decided blocks; false by default. Such a batch
    * decides consecutive heights that end directly below the lowest one that is kept, and supersedes
-   * the block of each. These blocks are then kept like any others, whatever was pruned before.
-   * Without this, a member that begins at a peer's snapshot lacks the blocks below it.
+   * the block of each. These blocks are then kept like any others, whatever was pruned before. If
+   * such a batch ends further below, its decisions are ignored and the append succeeds. Without
+   * this, a member that begins at a peer's snapshot lacks the blocks below it.
    */
   default boolean canPrepend() {
     return false;
@@ -67,9 +74,10 @@ public interface ConsensusStorage extends AutoCloseable {
   /**
    * Restarts the stored chain from one block. In one atomic, synced step, appends a batch that
    * decides a block at any height above the last decided one, and deletes all lower decided blocks
-   * and all undecided blocks of lower views. Keeps the safety record. Stages behave as in {@link
-   * #append}.
+   * and all undecided blocks of lower views. Keeps the safety record. The stage fails if the height
+   * is not above the last decided one. Stages behave as in {@link #append}.
    */
+  @NullUnmarked
   default CompletionStage<Void> beginAnew(WriteBatch batch) {
     return CompletableFuture.failedStage(
         new UnsupportedOperationException("this storage does not support beginAnew"));
@@ -91,7 +99,8 @@ public interface ConsensusStorage extends AutoCloseable {
 
   /**
    * Allows the storage to delete undecided blocks below this view and decided blocks below this
-   * height. The safety record is never deleted.
+   * height. The safety record is never deleted. The view applies only to blocks that are already
+   * stored: a new epoch may reuse views, so later blocks may have lower views or share one.
    */
   void prune(View view, BlockHeight height);
 
@@ -155,7 +164,10 @@ public interface ConsensusStorage extends AutoCloseable {
     return List.of();
   }
 
-  /** Flushes all appended batches and releases the storage location. */
+  /**
+   * Flushes all appended batches and releases the storage location. Any thread may call this,
+   * repeatedly and without {@link #recover}.
+   */
   @Override
   void close();
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /** Forwards all calls to another storage. Extend it to add metrics, limits or encryption. */
 public abstract class ForwardingStorage implements ConsensusStorage {
@@ -29,6 +30,7 @@ public abstract class ForwardingStorage implements ConsensusStorage {
   }
 
   @Override
+  @NullUnmarked
   public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
     return storage.append(batch, durability);
   }
@@ -44,6 +46,7 @@ public abstract class ForwardingStorage implements ConsensusStorage {
   }
 
   @Override
+  @NullUnmarked
   public CompletionStage<Void> beginAnew(WriteBatch batch) {
     return storage.beginAnew(batch);
   }

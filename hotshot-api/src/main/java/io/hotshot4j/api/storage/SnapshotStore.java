@@ -14,7 +14,7 @@ import java.util.List;
  * lowercase letters, digits and hyphens.
  */
 public interface SnapshotStore {
-  /** Returns the names of all files, sorted. */
+  /** Returns the names of all files, sorted. Only files created by {@link #write} are listed. */
   List<String> names() throws IOException;
 
   /** Returns the length of a file, or 0 if it does not exist. */

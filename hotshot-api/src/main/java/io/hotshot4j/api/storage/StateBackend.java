@@ -30,6 +30,7 @@ public interface StateBackend extends AutoCloseable {
   /**
    * Applies an update atomically: removes records, then adds records, and replaces the head. A
    * crash may lose the latest updates, but only as a whole, because the node repeats their blocks.
+   * An update that expects another head changes nothing, and the backend remains usable.
    *
    * @throws IOException if it fails, or if the stored head is not the expected one
    */
@@ -47,7 +48,10 @@ public interface StateBackend extends AutoCloseable {
     return false;
   }
 
-  /** Releases what the backend has opened. */
+  /**
+   * Releases what the backend has opened. A backend that is opened afterwards sees every write that
+   * has returned.
+   */
   @Override
   default void close() {}
 
@@ -59,8 +63,9 @@ public interface StateBackend extends AutoCloseable {
    * @param head the new head, of at most 1 KiB, which differs from all earlier ones
    * @param height the height in that head, for display to operators
    * @param commitment the commitment in that head, for display to operators
-   * @param removed ranges of ids, which may be very large and need not be in use
-   * @param added records with unused ids, which may be negative
+   * @param removed ranges of ids, which may be very large and may overlap or be unused
+   * @param added records, possibly empty, with ids that are unused after the removal and may be
+   *     negative, which may be negative
    */
   record Update(
       Optional<Bytes> expected,

@@ -34,4 +34,27 @@ public interface EpochHistory extends ProposerSchedule {
    * subject must not be above its end, so a former committee cannot extend its chain.
    */
   Optional<String> objectionTo(CommitProof proof);
+
+  /**
+   * Returns why a block may not carry a certificate, or empty if a quorum of the block's epoch has
+   * signed it for the block's parent, or for the parent of that. The result is the same on every
+   * node.
+   *
+   * @throws IllegalStateException as {@link #missedLeaders} does
+   */
+  default Optional<String> objectionTo(QuorumCertificate certificate, Leaf block) {
+    throw new IllegalStateException(getClass().getName() + " does not know blocks");
+  }
+
+  /**
+   * Returns the {@linkplain Membership#missedLeaders leaders that missed their views} between a
+   * block and its parent. The result is the same on every node, also after a restart or a snapshot.
+   *
+   * @param block the leaf of a block that the application is validating or applying
+   * @throws IllegalStateException if the parent is not known. Let the call that asked fail, because
+   *     other nodes do have an answer
+   */
+  default List<Proposer> missedLeaders(Leaf block) {
+    throw new IllegalStateException(getClass().getName() + " does not know blocks");
+  }
 }

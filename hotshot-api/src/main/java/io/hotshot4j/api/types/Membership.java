@@ -1,6 +1,8 @@
 package io.hotshot4j.api.types;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Everything that is fixed during one epoch: its committee, protocol version and root. The root is
@@ -8,6 +10,8 @@ import java.util.Optional;
  * Immutable.
  */
 public final class Membership {
+  private static final int MAX_MISSED_VIEWS = 256;
+
   private final Genesis genesis;
   private final Epoch epoch;
   private final Committee committee;
@@ -154,6 +158,20 @@ public final class Membership {
   /** Returns the member that leads a view of this epoch. */
   public Proposer leader(View view) {
     return proposers.leader(epoch, view);
+  }
+
+  /**
+   * Returns the leader of each view between a block of this epoch and its parent, in order. Their
+   * blocks are not in the chain, whoever is at fault. Nobody is named for the network's first
+   * block, or for more than 256 views, as after a forced rejoin.
+   */
+  public List<Proposer> missedLeaders(View parent, View block) {
+    if (parent.equals(View.GENESIS) || block.value() - parent.value() - 1 > MAX_MISSED_VIEWS) {
+      return List.of();
+    }
+    return LongStream.range(parent.value() + 1, block.value())
+        .mapToObj(view -> leader(new View(view)))
+        .toList();
   }
 
   @Override

@@ -160,6 +160,24 @@ public record Statement(
     return new Statement(domain, StatementType.REQUEST, Epoch.FIRST, View.GENESIS, bodyOf(request));
   }
 
+  /**
+   * Returns a node's statement on data of its application, as {@link
+   * io.hotshot4j.api.HotShotNode#sign} signs it. It is an approval of a tagged hash in view 1.
+   * Every other approval has view 0, so the signature counts for nothing else.
+   *
+   * @param domain the signing domain of the genesis, in every epoch
+   * @param purpose separates the application's kinds of data, such as {@code "price"}
+   */
+  public static Statement application(SigningDomain domain, String purpose, Bytes data) {
+    Hash hash =
+        CanonicalWriter.tagged("hotshot4j/application-data", 64)
+            .bytes(Bytes.ofUtf8(purpose))
+            .hash(Sha256.hash(data))
+            .sha256();
+    return new Statement(
+        domain, StatementType.APPROVAL, Epoch.FIRST, View.GENESIS.next(), bodyOf(hash));
+  }
+
   private static Bytes bodyOf(Hash hash) {
     return Bytes.wrap(hash.toByteArray());
   }

@@ -31,7 +31,10 @@ public enum StatementType {
    * committee, and the highest protocol version that the member allows.
    */
   READY(6),
-  /** A member approves a change of members; body: a hash that the application defines. */
+  /**
+   * A member approves a change of members, or other data; body: a hash that the application
+   * defines.
+   */
   APPROVAL(17),
   /**
    * A node vouches for something that its transport uses, such as a TLS certificate or an address;

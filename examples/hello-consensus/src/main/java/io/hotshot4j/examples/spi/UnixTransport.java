@@ -27,6 +27,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects the processes of one machine through Unix domain sockets in a shared directory. Each
@@ -34,7 +36,7 @@ import java.util.concurrent.TimeUnit;
  * the sender's identity and its topics. Peers are not authenticated, so keep the directory private.
  */
 public final class UnixTransport implements Transport {
-  private static final System.Logger LOG = System.getLogger(UnixTransport.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(UnixTransport.class);
 
   private record Peer(PeerId id, List<String> topics, Link link) {}
 
@@ -216,7 +218,7 @@ public final class UnixTransport implements Transport {
             try {
               task.run();
             } catch (IOException | InterruptedException | RejectedExecutionException e) {
-              LOG.log(System.Logger.Level.DEBUG, "A task of {0} has ended: {1}", socket, e);
+              LOG.debug("A task of {} has ended: {}", socket, e.toString());
             }
           });
     }

@@ -48,7 +48,7 @@ class VaultTest {
   @Test
   void aLocalClusterTakesDeposits() {
     // snippet:cluster
-    try (var cluster = LocalCluster.start(4, new Vault())) {
+    try (var cluster = LocalCluster.startWithMembers(4, new Vault())) {
       Bytes data = Bytes.ofUtf8("any");
       assertEquals(5, cluster.deposit(SENDER, 5, data).refund().orElseThrow().gwei());
 

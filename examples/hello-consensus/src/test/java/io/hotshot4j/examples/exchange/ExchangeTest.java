@@ -49,7 +49,7 @@ class ExchangeTest {
   private static final Account RECIPIENT = Account.parse("aB".repeat(20));
 
   private final LocalCluster<String> cluster =
-      LocalCluster.start(1, new Exchange(account(BANK), 1));
+      LocalCluster.startWithMembers(1, new Exchange(account(BANK), 1));
   private long sequence;
 
   @AfterEach

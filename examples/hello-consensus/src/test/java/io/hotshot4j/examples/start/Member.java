@@ -8,10 +8,13 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.GenesisFile;
-import io.hotshot4j.transport.tcp.MeshTransport;
+import io.hotshot4j.transport.cdn.CdnClient;
+import io.hotshot4j.transport.cdn.CdnServer;
+import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +26,7 @@ final class Member {
   private Member() {}
 
   // snippet:program
-  public static void main(String[] args) {
+  public static void main(String[] args) throws Exception {
     Path path = Path.of(args[1]);
     switch (args[0]) {
       case "key" -> System.out.println(NodeHome.of(path).publicKey());
@@ -31,23 +34,29 @@ final class Member {
         List<PublicKey> keys = Stream.of(args).skip(2).map(PublicKey::parse).toList();
         GenesisFile.write(path, Genesis.of(Committee.ofEqualStake(keys)).withChainId(7));
       }
+      case "cdn" -> {
+        Genesis genesis = GenesisFile.read(path);
+        var options = CdnServerOptions.of(Integer.parseInt(args[2]), genesis.committee().size());
+        CdnServer.start(options.withGenesis(genesis), Ed25519.verifier());
+        Thread.currentThread().join(); // until the process is killed
+      }
       case "run" -> {
         try (Node node = builder(args).start()) {
           Runtime.getRuntime().addShutdownHook(new Thread(node::close));
           node.ended().toCompletableFuture().join(); // throws if the node fails
         }
       }
-      default -> throw new IllegalArgumentException("expected key, genesis or run");
+      default -> throw new IllegalArgumentException("expected key, genesis, cdn or run");
     }
   }
 
-  /** The arguments are: run HOME GENESIS MODE PORT PEERS. */
+  /** The arguments are: run HOME GENESIS MODE URL. */
   static Node.Builder builder(String... args) {
-    int port = Integer.parseInt(args[4]);
+
     return Node.builder(NodeHome.of(Path.of(args[1])))
         .genesis(Path.of(args[2]))
         .options(options -> options.withStartMode(StartMode.valueOf(args[3])))
-        .transport(run -> MeshTransport.open(run, port, args[5].split(",")))
+        .transport(run -> CdnClient.connect(run, args[4]))
         .application(run -> new MyApplication());
   }
 

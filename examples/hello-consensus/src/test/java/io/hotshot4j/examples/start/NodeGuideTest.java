@@ -8,6 +8,7 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
@@ -44,7 +45,7 @@ class NodeGuideTest {
   private final Path genesis;
   private final List<Timing> timings = new CopyOnWriteArrayList<>();
 
-  NodeGuideTest(@TempDir Path directory) {
+  NodeGuideTest(@TempDir Path directory) throws Exception {
     this.directory = directory;
     genesis = directory.resolve("genesis.json");
     List<String> command = new ArrayList<>(List.of("genesis", genesis.toString()));
@@ -57,7 +58,8 @@ class NodeGuideTest {
   }
 
   private Node.Builder member(int index, String mode, int port, String peers) {
-    return Member.builder("run", home(index) + "", genesis + "", mode, port + "", peers);
+    return Member.builder("run", home(index) + "", genesis + "", mode, "")
+        .transport(run -> MeshTransport.open(run, port, peers.split(",")));
   }
 
   /** Starts the members concurrently, because a CDN server waits for all of them. */
@@ -81,6 +83,28 @@ class NodeGuideTest {
       assertTrue(readiness.isReady(), readiness::detail);
     } finally {
       starts.forEach(start -> start.thenAccept(Node::close).exceptionally(any -> null).join());
+    }
+  }
+
+  @Test
+  void fourMembersDecideOverTheCdn() {
+    String port = "" + FreePorts.next();
+    List<String> command =
+        Program.java(
+            "-cp",
+            System.getProperty("java.class.path"),
+            Member.class.getName(),
+            "cdn",
+            genesis + "",
+            port);
+    try (var server =
+        new Program("cdn", directory.resolve("log"), directory.resolve("out"), () -> command)) {
+      server.start();
+      decideOnce(
+          i ->
+              Member.builder(
+                  "run", home(i) + "", genesis + "", "FOUNDING", "tcp://127.0.0.1:" + port),
+          "first");
     }
   }
 

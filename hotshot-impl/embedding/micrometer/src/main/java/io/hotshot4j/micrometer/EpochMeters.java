@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,6 +33,9 @@ final class EpochMeters {
 
   private final MeterRegistry registry;
   private final Supplier<Optional<EpochStatus>> status;
+
+  /** Consensus threads use it, and must not wait for this object's lock. */
+  private final Map<PublicKey, Counter> votes = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final Map<PublicKey, Set<Meter>> counters = new HashMap<>();
@@ -102,6 +106,20 @@ final class EpochMeters {
     counter.increment();
   }
 
+  void countVote(PublicKey member) {
+    votes(member).increment();
+  }
+
+  private Counter votes(PublicKey member) {
+    return votes.computeIfAbsent(
+        member,
+        key ->
+            Counter.builder("hotshot.votes")
+                .description("Votes that this node has seen of a member, including late ones.")
+                .tag("member", key.toString())
+                .register(registry));
+  }
+
   /** Events are lossy, and none says that a member is ready, so any of them prompts a refresh. */
   synchronized void onEvent(NodeEvent event) {
     if (event instanceof NodeEvent.EpochBegun begun) {
@@ -133,6 +151,13 @@ final class EpochMeters {
   }
 
   private void keepCountersOf(Committee committee) {
+    committee.members().forEach(member -> votes(member.key())); // A silent member shows as 0.
+    votes.forEach(
+        (key, counter) -> {
+          if (committee.indexOf(key).isEmpty() && votes.remove(key, counter)) {
+            registry.remove(counter);
+          }
+        });
     keep(counters, key -> committee.indexOf(key).isPresent());
   }
 

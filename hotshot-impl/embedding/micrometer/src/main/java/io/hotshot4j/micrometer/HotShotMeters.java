@@ -6,6 +6,7 @@ import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Role;
+import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -36,6 +37,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   private final Optional<Supplier<Optional<EpochStatus>>> epoch;
   private volatile @Nullable MeterRegistry registry;
   private volatile @Nullable EpochMeters members;
+  private volatile StepListener steps = (step, nanos) -> {};
 
   // On the thread that tells events, one at a time.
   private View view = View.GENESIS;
@@ -100,6 +102,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
           HotShotNode node = latest.get();
           if (node != subscribed.getAndSet(node)) {
             node.events().subscribe(meters.get());
+            Objects.requireNonNull(meters.get()).measure(node);
           }
           return node;
         };
@@ -130,6 +133,22 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
     return ofEthereum(metrics);
   }
 
+  /** Records a node's steps and votes. Call it for each new node if you have used a constructor. */
+  public void measure(HotShotNode node) {
+    node.addStepListener(
+        new StepListener() {
+          @Override
+          public void onStep(Step step, long nanos) {
+            steps.onStep(step, nanos);
+          }
+
+          @Override
+          public void onVote(PublicKey member) {
+            steps.onVote(member);
+          }
+        });
+  }
+
   private static Optional<EpochStatus> epochOf(HotShotNode node) {
     try {
       return Optional.of(node.epochStatus());
@@ -146,6 +165,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
       perEpoch.bind();
     }
     members = perEpoch;
+    steps = new StepMeters(target, perEpoch);
     gauge("height.decided", "Height of the last decided block.", s -> s.decidedHeight().value());
     gauge("height.applied", "Height of the last applied block.", s -> s.appliedHeight().value());
     gauge(

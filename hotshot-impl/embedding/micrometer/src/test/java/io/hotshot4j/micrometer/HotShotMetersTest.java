@@ -8,7 +8,10 @@ import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Role;
+import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +34,7 @@ class HotShotMetersTest {
   private static final PublicKey LEADER = Ed25519.insecureKeyPair(1).publicKey();
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private final List<StepListener> listeners = new ArrayList<>();
   private @Nullable NodeStatus status;
   private final HotShotMeters meters = new HotShotMeters(() -> Optional.ofNullable(status));
 
@@ -93,7 +98,7 @@ class HotShotMetersTest {
     assertEquals(List.of(1L, 2L), subscribed);
   }
 
-  private static HotShotNode engine(long height, List<Long> subscribed) {
+  private HotShotNode engine(long height, List<Long> subscribed) {
     Flow.Publisher<NodeEvent> events = subscriber -> subscribed.add(height);
     return (HotShotNode)
         Proxy.newProxyInstance(
@@ -103,6 +108,7 @@ class HotShotMetersTest {
                 switch (method.getName()) {
                   case "status" -> at(height);
                   case "events" -> events;
+                  case "addStepListener" -> listeners.add((StepListener) arguments[0]);
                   default -> throw new UnsupportedOperationException();
                 });
   }
@@ -128,5 +134,25 @@ class HotShotMetersTest {
         1, registry.get("hotshot.leader.failures").tag("leader", LEADER + "").counter().count());
     assertEquals(
         1, registry.get("hotshot.contradictions").tag("member", LEADER + "").counter().count());
+  }
+
+  @Test
+  void stepsAreHistogramsAndVotesAreCountedWhileTheirMemberStays() {
+    meters.measure(engine(1, new ArrayList<>()));
+    meters.bindTo(registry);
+    listeners.get(0).onStep(StepListener.Step.SIGN, 50_000_000);
+    listeners.get(0).onVote(LEADER);
+
+    var buckets =
+        registry.get("hotshot.step").tag("step", "sign").timer().takeSnapshot().histogramCounts();
+    assertEquals(
+        64e6, Stream.of(buckets).filter(it -> it.count() > 0).findFirst().orElseThrow().bucket());
+    assertEquals(1, registry.get("hotshot.votes").tag("member", LEADER + "").counter().count());
+
+    Committee next = Committee.ofEqualStake(List.of(Ed25519.insecureKeyPair(2).publicKey()));
+    meters.onNext(new NodeEvent.EpochBegun(1, Epoch.FIRST.next(), new BlockHeight(2), next, 1));
+    assertEquals(
+        List.of(0.0),
+        registry.get("hotshot.votes").counters().stream().map(it -> it.count()).toList());
   }
 }

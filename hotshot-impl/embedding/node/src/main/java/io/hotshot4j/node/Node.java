@@ -107,7 +107,7 @@ public final class Node implements AutoCloseable {
    * Returns a stage that completes when the node or its engine is closed, and fails if the node
    * fails. Leaving the network for a while does neither. A failed node must still be closed.
    */
-  public CompletionStage<Void> ended() {
+  public CompletionStage<@Nullable Void> ended() {
     return ended.minimalCompletionStage();
   }
 

@@ -24,6 +24,7 @@ import io.hotshot4j.node.internal.TimingFile;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.text.Callbacks;
 import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.support.internal.thread.Mutex;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -175,7 +176,11 @@ final class Run implements NodeRun, AutoCloseable {
     Optional<ManagedApplication> managed =
         application instanceof ManagedApplication it ? Optional.of(own(it)) : Optional.empty();
     if (managed.isPresent()) {
-      frames = replace(frames, managed.get().wrapTransport(id(), frames));
+      Transport inner = frames;
+      frames =
+          replace(
+              inner,
+              Callbacks.call("wrapTransport", () -> managed.get().wrapTransport(id(), inner)));
     }
     for (NodeExtension extension : plan.extensions()) {
       application = extension.wrapApplication(this, application);
@@ -198,7 +203,10 @@ final class Run implements NodeRun, AutoCloseable {
     outcome.started(this, engine);
     plan.home().ifPresent(home -> home.store(network));
     managed.ifPresent(it -> it.attach(engine));
-    managed.ifPresent(it -> it.failure().whenComplete((nothing, failure) -> fail(failure)));
+    managed.ifPresent(
+        it ->
+            Callbacks.call("failure", it::failure)
+                .whenComplete((nothing, failure) -> fail(failure)));
     if (mayHaveChain && engine.status().decidedHeight().isAfter(BlockHeight.GENESIS)) {
       providerWait = Optional.of(new ProviderWait(plan.time()::nanoTime));
     }
@@ -256,7 +264,9 @@ final class Run implements NodeRun, AutoCloseable {
       options = options.withTiming(suggested.get());
     }
     if (managed.isPresent()) {
-      options = options.withTiming(managed.get().timing(options.timing()));
+      Timing configured = options.timing();
+      options =
+          options.withTiming(Callbacks.call("timing", () -> managed.get().timing(configured)));
     }
     for (NodeExtension extension : plan.extensions()) {
       options = extension.options(this, options);
@@ -322,7 +332,8 @@ final class Run implements NodeRun, AutoCloseable {
     for (Member member : network.committee().members()) {
       if (!crypto().verifier().isValidKey(member.key())) {
         throw new NodeException(
-            "The genesis lists %s, which is not a valid public key; copy it again"
+            ("The genesis lists %s, which is not a valid public key; copy it again"
+                    + ". If the network has another signature scheme, give the node a suite of that scheme")
                 .formatted(member.key()));
       }
     }

@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.LocalInbox;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.receipt.MessageReceipt;
@@ -57,6 +58,7 @@ public final class LocalCluster<R> implements AutoCloseable {
   /** The parts of a member that survive its restart. */
   private record Stored(KeyPair key, MemoryStorage storage, StateBackend backend) {}
 
+  private final boolean hasMembers;
   private final Genesis genesis;
   private final LocalInbox inbox;
   private final List<Stored> stored;
@@ -64,7 +66,8 @@ public final class LocalCluster<R> implements AutoCloseable {
   private final List<ReplicatedState<R>> nodes = new CopyOnWriteArrayList<>();
   private final AtomicLong sequence = new AtomicLong();
 
-  private LocalCluster(List<KeyPair> keys, int machineVersion) {
+  private LocalCluster(List<KeyPair> keys, int machineVersion, boolean hasMembers) {
+    this.hasMembers = hasMembers;
     genesis =
         StateRules.third(
             Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))), machineVersion);
@@ -82,12 +85,24 @@ public final class LocalCluster<R> implements AutoCloseable {
    * @param machine shared by all members, which call it concurrently
    */
   public static <R> LocalCluster<R> start(int size, StateMachine<R> machine) {
+    return launch(size, machine, false);
+  }
+
+  /**
+   * Like {@link #start}, with the {@link Members} extension that every rollup has. The machine then
+   * cannot change the members itself.
+   */
+  public static <R> LocalCluster<R> startWithMembers(int size, StateMachine<R> machine) {
+    return launch(size, machine, true);
+  }
+
+  private static <R> LocalCluster<R> launch(int size, StateMachine<R> machine, boolean hasMembers) {
     if (size < 1 || size > Committee.MAX_MEMBERS) {
       throw new IllegalArgumentException(
           "a cluster must have 1 to " + Committee.MAX_MEMBERS + " members, not " + size);
     }
     List<KeyPair> keys = Stream.generate(Ed25519::generate).limit(size).toList();
-    LocalCluster<R> cluster = new LocalCluster<>(keys, machine.machineVersion());
+    LocalCluster<R> cluster = new LocalCluster<>(keys, machine.machineVersion(), hasMembers);
     try {
       // Safe, because a new key has never signed.
       cluster.stored.forEach(
@@ -101,7 +116,8 @@ public final class LocalCluster<R> implements AutoCloseable {
   }
 
   private ReplicatedState<R> open(Stored member, StateMachine<R> machine, StartMode mode) {
-    return ReplicatedState.builder(machine, member.backend())
+    StateBuilder<R> builder = ReplicatedState.builder(machine, member.backend());
+    return (hasMembers ? builder.with(Members.create()) : builder)
         .genesis(genesis)
         .l1Source(inbox)
         .crypto(Ed25519.suite(member.key()))

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running node of a replicated state machine. Thread-safe.
@@ -195,7 +196,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * as after a divergence or damage to its state. An outage of the backend and a full disk do
    * neither, because the node resumes by itself. A failed node must still be closed.
    */
-  default CompletionStage<Void> ended() {
+  default CompletionStage<@Nullable Void> ended() {
     return engine()
         .termination()
         .thenCompose(

@@ -10,6 +10,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.l1.L1Batch;
@@ -44,7 +45,11 @@ import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.support.internal.genesis.Ed25519Only;
+import io.hotshot4j.support.internal.genesis.GenesisRules;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +61,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives each run of a node its own application and frontend, on the same backend. */
 final class StateRuns<R> implements NodeExtension {
+  private static final NodeLog LOG = new NodeLog(StateRuns.class);
+
   /** Calls wait through an outage of the backend this long. After that, new ones are refused. */
   private static final Duration SHORT_OUTAGE = Duration.ofSeconds(5);
 
@@ -149,6 +156,19 @@ final class StateRuns<R> implements NodeExtension {
     l1 = source;
   }
 
+  private static void warnAtFirstStart(Genesis genesis, StateMachine<?> machine) {
+    if (GenesisRules.of(genesis).rules() == 1) {
+      LOG.get()
+          .warn(
+              "the genesis has state rules version 1, which lacks upgrades and messages from L1. If this"
+                  + " network is new, create its genesis with StateRules.third, or with \"stateRules\": 3");
+    }
+    if (machine instanceof TypedMachine) {
+      Ed25519Only.objection("an Account that is not an Ethereum address", genesis)
+          .ifPresent(LOG.get()::warn);
+    }
+  }
+
   /** A log on the heap ends with the process, so no start can need its blocks. Before the start. */
   void keepLogIn(ConsensusStorage storage) {
     hasDurableLog = !(storage instanceof MemoryStorage);
@@ -173,6 +193,9 @@ final class StateRuns<R> implements NodeExtension {
         new StateApplication<>(
             machine, retrying, run.genesis(), run.crypto(), settings.cacheBytes(), clock);
     run.own(application::close);
+    if (!run.hasRun() && application.decided().height().equals(BlockHeight.GENESIS)) {
+      warnAtFirstStart(run.genesis(), machine);
+    }
     self = run.crypto().signer().publicKey();
     endSigning = run.find(EndSigning.class);
     if (endSigning.isEmpty() && application.outdated().isPresent()) {

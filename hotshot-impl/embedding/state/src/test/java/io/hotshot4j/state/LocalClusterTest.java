@@ -3,10 +3,13 @@ package io.hotshot4j.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.internal.app.Driver;
@@ -16,6 +19,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
@@ -119,5 +123,19 @@ class LocalClusterTest {
         "a cluster must have 1 to 4096 members, not 0",
         assertThrows(IllegalArgumentException.class, () -> LocalCluster.start(0, COUNTER))
             .getMessage());
+  }
+
+  @Test
+  void withMembersAMachineCannotNameOthers() {
+    StateMachine<Long> naming =
+        (state, tx, block) -> {
+          state.nameCommittee(Committee.of(List.of(new Member(block.proposer().key(), 2))));
+          return Outcome.done(1L);
+        };
+    try (LocalCluster<Long> cluster = LocalCluster.startWithMembers(1, naming)) {
+      String failure =
+          assertThrows(CompletionException.class, cluster.node(0).execute(TICK)::join).toString();
+      assertTrue(failure.contains("Members"), failure);
+    }
   }
 }

@@ -46,7 +46,7 @@ public final class Ed25519 {
 
   /** Returns a signer that signs synchronously on the calling thread. */
   public static Signer signer(KeyPair pair) {
-    return new Ed25519Signer(pair);
+    return new KeySigner(pair.publicKey(), pair::sign);
   }
 
   /** Returns a new verifier. Reuse it, since it caches decoded keys and recent signatures. */

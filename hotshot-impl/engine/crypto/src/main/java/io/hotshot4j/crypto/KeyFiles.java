@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Reads and writes private keys as PKCS#8 PEM files (RFC 8410), compatible with {@code openssl
@@ -30,10 +31,16 @@ public final class KeyFiles {
    */
   public static void write(Path file, KeyPair pair, Optional<char[]> password)
       throws KeyFileException {
+    writeDer(file, () -> Pkcs8.encode(pair), password);
+  }
+
+  /** Writes a key of any algorithm, and wipes its PKCS#8 encoding. */
+  static void writeDer(Path file, Supplier<byte[]> key, Optional<char[]> password)
+      throws KeyFileException {
     if (password.isPresent() && password.get().length == 0) {
       throw new KeyFileException(file, "the password is empty; use a non-empty password or none");
     }
-    byte[] pem = encode(pair, password);
+    byte[] pem = encode(key.get(), password);
     try {
       DurableFiles.createPrivate(file, pem);
     } catch (FileAlreadyExistsException e) {
@@ -53,12 +60,22 @@ public final class KeyFiles {
    * @throws KeyFileException if the key cannot be read; the message gives the reason
    */
   public static KeyPair read(Path file, Optional<char[]> password) throws KeyFileException {
+    return read(file, password, Pkcs8::decode);
+  }
+
+  /** Decodes the PKCS#8 encoding of one algorithm. */
+  interface Decoder<K> {
+    K decode(byte[] der) throws Pkcs8Exception;
+  }
+
+  static <K> K read(Path file, Optional<char[]> password, Decoder<K> decoder)
+      throws KeyFileException {
     byte[] content = content(file);
     try {
       Pem pem = Pem.parse(content);
       byte[] der = decrypt(pem, password);
       try {
-        return Pkcs8.decode(der);
+        return decoder.decode(der);
       } finally {
         Arrays.fill(der, (byte) 0);
         Arrays.fill(pem.content(), (byte) 0);
@@ -70,8 +87,7 @@ public final class KeyFiles {
     }
   }
 
-  private static byte[] encode(KeyPair pair, Optional<char[]> password) {
-    byte[] der = Pkcs8.encode(pair);
+  private static byte[] encode(byte[] der, Optional<char[]> password) {
     try {
       return password.isPresent()
           ? new Pem(Pem.ENCRYPTED, Pbes2.encrypt(der, password.get())).encoded()

@@ -18,6 +18,10 @@ final class Pkcs8 {
   private static final AlgorithmIdentifier ED25519 =
       new AlgorithmIdentifier(new ASN1ObjectIdentifier("1.3.101.112"));
 
+  static final AlgorithmIdentifier SECP256K1 =
+      new AlgorithmIdentifier(
+          new ASN1ObjectIdentifier("1.2.840.10045.2.1"), new ASN1ObjectIdentifier("1.3.132.0.10"));
+
   private Pkcs8() {}
 
   static byte[] encode(KeyPair pair) {
@@ -37,7 +41,10 @@ final class Pkcs8 {
       throw new Pkcs8Exception(
           "it contains a key for algorithm "
               + info.getPrivateKeyAlgorithm().getAlgorithm()
-              + "; only Ed25519 (1.3.101.112) is allowed");
+              + "; only Ed25519 (1.3.101.112) is allowed"
+              + (info.getPrivateKeyAlgorithm().equals(SECP256K1)
+                  ? " here. An embedder reads this key with Secp256k1Key.read"
+                  : ""));
     }
     KeyPair pair = KeyPair.ofSeed(seed(info));
     ASN1BitString publicKey = info.getPublicKeyData();
@@ -58,7 +65,7 @@ final class Pkcs8 {
     }
   }
 
-  private static PrivateKeyInfo parse(byte[] der) throws Pkcs8Exception {
+  static PrivateKeyInfo parse(byte[] der) throws Pkcs8Exception {
     try {
       // Of nothing at all the parser makes null.
       return Objects.requireNonNull(PrivateKeyInfo.getInstance(ASN1Primitive.fromByteArray(der)));

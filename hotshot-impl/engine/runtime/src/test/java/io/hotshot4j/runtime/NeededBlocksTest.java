@@ -41,9 +41,9 @@ class NeededBlocksTest {
           if (ledger.transactions.size() == submitted) {
             node.submit(Transaction.ofUtf8("t" + submitted++));
           }
-          return pruned >= needed;
+          return pruned >= needed - 1;
         });
-    assertEquals(needed, pruned);
+    assertEquals(needed - 1, pruned, "the parent stays, for the missed leaders");
   }
 
   @Test

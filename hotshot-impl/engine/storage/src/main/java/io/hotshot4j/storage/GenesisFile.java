@@ -215,7 +215,7 @@ public final class GenesisFile {
       throw new IllegalArgumentException(
           name
               + " has an 'ethereum' field, which is part of the genesis but only a node can read;"
-              + " pass the file's path to its builder, or use the genesis.json in its home");
+              + " pass the file's path to its builder, or call GenesisFile.read(path, new EthereumFields())");
     }
     member.allowOnly(known);
     try {

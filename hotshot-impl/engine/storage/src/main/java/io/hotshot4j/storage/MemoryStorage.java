@@ -135,7 +135,8 @@ public final class MemoryStorage implements ConsensusStorage {
   }
 
   @Override
-  public synchronized CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+  public synchronized CompletionStage<@Nullable Void> append(
+      WriteBatch batch, Durability durability) {
     if (failure == null) {
       failure = problemWith(batch);
     }
@@ -166,7 +167,7 @@ public final class MemoryStorage implements ConsensusStorage {
   }
 
   @Override
-  public synchronized CompletionStage<Void> beginAnew(WriteBatch batch) {
+  public synchronized CompletionStage<@Nullable Void> beginAnew(WriteBatch batch) {
     if (failure == null) {
       failure =
           open

@@ -11,6 +11,7 @@ import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
+import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -130,6 +131,7 @@ public final class L1Follower implements L1Source {
     }
     Genesis genesis = engine.epochs().latest().genesis();
 
+    Ed25519Only.require("following L1", genesis, IllegalStateException::new);
     L1Client l1 = clients.get();
     Provider rpc = new PacedProvider(l1, inbox, isPaced);
     BatchReader reader = new BatchReader(rpc, inbox.bytes(), genesis.hash(), bridge, needsBridge);

@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * Receives notice of node failures, on the thread that uses the client or stream, or for {@link
  * HotShotClient#submitAsync} and overdue transactions on one of the client's threads. Without a
- * listener, they are logged through {@link System.Logger}.
+ * listener, they are logged through SLF4J.
  */
 @FunctionalInterface
 public interface ClientListener {

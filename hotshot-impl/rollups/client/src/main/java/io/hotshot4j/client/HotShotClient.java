@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.NamespacedTransaction;
@@ -142,10 +143,7 @@ public final class HotShotClient implements AutoCloseable {
 
   static boolean isNodeUrl(URI node) {
     boolean isHttp = "http".equals(node.getScheme()) || "https".equals(node.getScheme());
-    return isHttp
-        && node.getHost() != null
-        && node.getQuery() == null
-        && node.getFragment() == null;
+    return isHttp && Http.hasHost(node) && node.getQuery() == null && node.getFragment() == null;
   }
 
   /**

@@ -2,25 +2,20 @@ package io.hotshot4j.client;
 
 import java.net.URI;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The default listener, which logs. */
 final class ListenerLog implements ClientListener {
-  private static final System.Logger LOG = System.getLogger(HotShotClient.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(HotShotClient.class);
 
   @Override
   public void nodeLeft(URI node, String reason) {
-    LOG.log(
-        System.Logger.Level.WARNING,
-        "switching away from node {0}: {1}",
-        NodeUrls.shown(node),
-        reason);
+    LOG.warn("switching away from node {}: {}", NodeUrls.shown(node), reason);
   }
 
   @Override
   public void allFailed(Duration pause) {
-    LOG.log(
-        System.Logger.Level.WARNING,
-        "all nodes have failed, trying again in {0} ms",
-        pause.toMillis());
+    LOG.warn("all nodes have failed, trying again in {} ms", pause.toMillis());
   }
 }

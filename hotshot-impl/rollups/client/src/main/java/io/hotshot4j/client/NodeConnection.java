@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.light.NamespacedTransaction;
@@ -411,8 +412,7 @@ final class NodeConnection {
   }
 
   static HttpRequest.Builder request(URI uri, String path) {
-    String base = uri.toString().replaceFirst("/+$", "");
-    return HttpRequest.newBuilder(URI.create(base + "/v0/" + path))
+    return Http.request(uri, "/v0/" + path)
         .header("Accept", BINARY)
         .header("User-Agent", USER_AGENT);
   }

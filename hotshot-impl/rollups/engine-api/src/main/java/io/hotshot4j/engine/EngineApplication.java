@@ -386,7 +386,7 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
    * its next decided block. The stage completes normally on {@link #close}.
    */
   @Override
-  public CompletionStage<Void> failure() {
+  public CompletionStage<@Nullable Void> failure() {
     return worker.ended();
   }
 
@@ -471,7 +471,7 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
 
   /** Waits until the client has answered VALID, unless it is syncing from its peers. */
   @Override
-  public CompletionStage<Void> onDecide(DecidedBlock block) {
+  public CompletionStage<@Nullable Void> onDecide(DecidedBlock block) {
     if (decisions.isReplayed(block.height())) {
       return CompletableFuture.completedStage(null);
     }

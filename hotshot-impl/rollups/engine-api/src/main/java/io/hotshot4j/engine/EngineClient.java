@@ -103,9 +103,11 @@ public final class EngineClient implements AutoCloseable {
         throw new IllegalArgumentException(
             "the " + what + " URL must start with http:// or https:// and name a host");
       }
-      if (url.getHost() == null) {
+      if (!Http.hasHost(url)) {
         throw new IllegalArgumentException(
-            "the " + what + " URL has an invalid host or port; a host name must not contain '_'");
+            "the "
+                + what
+                + " URL has an invalid host or port; with https or a user, a host name must not contain '_'");
       }
       if (url.getPort() == 0 || url.getPort() > 65_535) {
         throw new IllegalArgumentException(

@@ -3,10 +3,12 @@ package io.hotshot4j.query;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /** An archive for one run of a node that may delay writes. Thread-safe. */
 public interface ArchiveWriter extends BlockArchive, AutoCloseable {
   /** Writes the blocks that are held back. Call it several times a second. */
+  @NullUnmarked
   default CompletionStage<Void> flush() {
     return CompletableFuture.completedStage(null);
   }

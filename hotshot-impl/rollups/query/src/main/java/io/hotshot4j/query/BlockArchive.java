@@ -9,6 +9,7 @@ import io.hotshot4j.light.BlockTree;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * Where decided blocks are kept for queries, and the tree over them: the sequencer's only state.
@@ -44,6 +45,7 @@ public interface BlockArchive {
    *
    * @param below the tree over the blocks below it
    */
+  @NullUnmarked
   default CompletionStage<Void> begin(Block at, BlockTree below) {
     return CompletableFuture.failedStage(
         new UnsupportedOperationException("this archive cannot start from a snapshot"));
@@ -53,11 +55,14 @@ public interface BlockArchive {
   List<Long> missingPayloads(int limit);
 
   /** Keeps a block; one that is there already is kept once. Fails if another is at its height. */
+  @NullUnmarked
   CompletionStage<Void> add(DecidedBlock block);
 
   /** The same with a block whose payload may still come. */
+  @NullUnmarked
   CompletionStage<Void> addHeader(Block block, CommitProof proof);
 
   /** Keeps the payload of a block that is there; what is there already is kept once. */
+  @NullUnmarked
   CompletionStage<Void> addPayload(long height, Payload payload);
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * Reads the stored chain: its blocks, their proofs and indexes, and what arrives. The rules of
@@ -20,6 +21,7 @@ public interface ChainReader extends BlockReader {
    * Completes when there is a block at a height, on the thread that writes; fails with a {@link
    * java.util.concurrent.TimeoutException} if there is none in time.
    */
+  @NullUnmarked
   CompletableFuture<Void> arrival(long height, Duration timeout);
 
   /**

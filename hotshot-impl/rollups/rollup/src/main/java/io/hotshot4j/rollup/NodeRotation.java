@@ -21,12 +21,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Asks a rollup's nodes in turn, from the one that last answered promptly. Thread-safe. */
 final class NodeRotation implements AutoCloseable {
   static final int MAX_RESPONSE_BYTES = 16 << 20;
 
-  private static final System.Logger LOG = System.getLogger(RollupClient.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(RollupClient.class);
 
   /** On a slow network all nodes are slow, so one that was left is passed over for this long. */
   private static final Duration AVOIDANCE = Duration.ofMinutes(1);
@@ -159,11 +161,7 @@ final class NodeRotation implements AutoCloseable {
 
   private void leave(URI node, String reason) {
     leftAt.put(node, time.nanoTime());
-    LOG.log(
-        System.Logger.Level.WARNING,
-        "switching away from node {0}: {1}",
-        Http.origin(node),
-        reason);
+    LOG.warn("switching away from node {}: {}", Http.origin(node), reason);
   }
 
   /** Makes one attempt at a node that is not in use, another each time. Empty if it fails. */

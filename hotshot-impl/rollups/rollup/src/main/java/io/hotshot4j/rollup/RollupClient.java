@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
@@ -20,6 +21,7 @@ import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -37,8 +39,8 @@ import java.util.function.BiPredicate;
 /**
  * A wallet that uses a rollup through the HTTP API of its nodes. If a node fails, or its proof does
  * not verify, the client asks the next. It also leaves a node that is slow, and logs each switch
- * through {@link System.Logger}. Methods block, and throw a {@link RequestException} that names
- * each node's problem if none succeeds. Thread-safe.
+ * through SLF4J. Methods block, and throw a {@link RequestException} that names each node's problem
+ * if none succeeds. Thread-safe.
  */
 public final class RollupClient implements AutoCloseable {
   private static final Duration LIFETIME = Duration.ofMinutes(10);
@@ -319,11 +321,11 @@ public final class RollupClient implements AutoCloseable {
     private Builder(Genesis genesis, List<URI> nodes) {
       if (nodes.isEmpty()
           || !nodes.stream()
-              .allMatch(
-                  it -> it.getHost() != null && it.toString().matches("(?i)https?://[^?#@]+"))) {
+              .allMatch(it -> Http.hasHost(it) && it.toString().matches("(?i)https?://[^?#@]+"))) {
         throw new IllegalArgumentException(
             "give one or more nodes as http:// or https:// URLs, without a user or a query");
       }
+      Ed25519Only.require("a rollup", genesis, IllegalArgumentException::new);
       this.genesis = genesis;
       this.nodes = nodes.stream().distinct().toList();
     }

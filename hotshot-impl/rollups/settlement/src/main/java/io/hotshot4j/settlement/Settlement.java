@@ -43,6 +43,7 @@ import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.settlement.types.SettlementTree;
 import io.hotshot4j.support.internal.chain.HomeNames;
+import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.PeerId;
@@ -173,6 +174,7 @@ public final class Settlement implements NodeExtension {
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport inner) {
+    Ed25519Only.require("settlement", run.genesis(), NodeException::new);
     // The key and the file are read now, so that a failure comes before the engine starts.
     EthereumKey own = EthereumKey.ofMember(key(run)::deriveSecret);
     SignatureFile file = read(run.file("end-signatures"));

@@ -24,6 +24,7 @@ import io.hotshot4j.settlement.internal.seats.Agreement;
 import io.hotshot4j.settlement.internal.seats.Sealed;
 import io.hotshot4j.settlement.internal.seats.SeatChannel;
 import io.hotshot4j.settlement.internal.seats.TableReader;
+import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -110,6 +111,7 @@ public final class StakedMembers implements NodeExtension {
 
   @Override
   public Transport wrapTransport(NodeRun run, Transport transport) {
+    Ed25519Only.require("a stake table", run.genesis(), NodeException::new);
 
     follower.restrictBridge(reader::objectionTo);
     SeatChannel wrapped = new SeatChannel(transport);

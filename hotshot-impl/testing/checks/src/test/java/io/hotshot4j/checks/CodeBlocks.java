@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds fenced blocks that nothing in the build covers. Java and XML are {@link Snippets}. Shell
- * blocks go through the script {@code guide-commands}. Any other block follows the comment {@code
- * checked: FILE}, which names the test that reads it from the page.
+ * Finds fenced blocks that nothing in the build covers. Java, Kotlin and XML are {@link Snippets}.
+ * Shell blocks go through the script {@code guide-commands}. Any other block follows the comment
+ * {@code checked: FILE}, which names the test that reads it from the page.
  */
 final class CodeBlocks {
   private static final Pattern FENCE = Pattern.compile("([ >]*)(`{3,}|~{3,})(.*)");
@@ -54,7 +54,7 @@ final class CodeBlocks {
     if (language.equals("sh")) {
       return Optional.empty();
     }
-    if (language.equals("java") || language.equals("xml")) {
+    if (language.matches("java|kotlin|xml")) {
       return fence.group(1).isEmpty() && above.matches("<!-- snippet: \\S+ \\S+ -->")
           ? Optional.empty()
           : Optional.of("put it at the left margin, below <!-- snippet: FILE NAME -->");

@@ -3,11 +3,16 @@ package io.hotshot4j.checks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -67,5 +72,28 @@ class ExportedApiTest {
       }
     }
     return named;
+  }
+
+  /**
+   * Kotlin would take the result of a stage of plain {@code Void} for a value that is never null.
+   */
+  @ParameterizedTest
+  @EnumSource(Part.class)
+  void promisesNoValueOfVoid(Part part) throws Exception {
+    List<Method> promising = new ArrayList<>();
+    for (String line : withTypes(ExportedApi.lines(classes(part)))) {
+      if (line.contains("<Void> ")) {
+        Stream.of(Class.forName(line.split(" ", -1)[0]).getDeclaredMethods())
+            .filter(
+                method ->
+                    Modifier.isPublic(method.getModifiers())
+                        && !method.isAnnotationPresent(NullUnmarked.class))
+            .filter(
+                method -> method.getAnnotatedReturnType().toString().contains("<java.lang.Void>"))
+            .forEach(promising::add);
+      }
+    }
+    assertEquals(
+        List.of(), promising, "use @Nullable Void, or @NullUnmarked if users implement the method");
   }
 }

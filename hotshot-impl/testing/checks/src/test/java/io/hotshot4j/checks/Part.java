@@ -30,7 +30,7 @@ enum Part {
       "hotshot-impl/engine/runtime",
       "runtime..",
       List.of(API, TRANSPORT, CORE, VID, SUPPORT),
-      List.of("com.google.common..", "com.google.protobuf..", "org.slf4j..")),
+      List.of("com.google.common..", "com.google.protobuf..", "org.slf4j..", "jdk.jfr")),
   CRYPTO(
       "hotshot-impl/engine/crypto",
       "crypto..",
@@ -83,7 +83,7 @@ enum Part {
       "hotshot-impl/rollups/client",
       "client..",
       List.of(API, LIGHT, CRYPTO, L1, SUPPORT, ETHEREUM_SUPPORT),
-      List.of()),
+      List.of("org.slf4j..")),
   ENGINE(
       "hotshot-impl/rollups/engine-api",
       "engine..",
@@ -203,7 +203,7 @@ enum Part {
   SPRING(
       "hotshot-impl/embedding/spring",
       "spring..",
-      List.of(API, TRANSPORT, STATE, L1, TRANSPORT_TCP, MICROMETER),
+      List.of(API, TRANSPORT, STATE, L1, TRANSPORT_TCP, MICROMETER, ETHEREUM_SUPPORT),
       List.of("org.springframework..", "io.micrometer.core..")),
   SIM(
       "hotshot-impl/testing/sim",

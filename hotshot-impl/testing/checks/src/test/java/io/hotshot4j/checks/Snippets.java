@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class Snippets {
   private static final Pattern BLOCK =
       Pattern.compile(
-          "<!-- snippet: (\\S+) (\\S+) -->\\n```(?:java|xml)\\n(.*?)```", Pattern.DOTALL);
+          "<!-- snippet: (\\S+) (\\S+) -->\\n```(?:java|kotlin|xml)\\n(.*?)```", Pattern.DOTALL);
   private static final Pattern JAVA = Pattern.compile("(?m)^```java$");
   private static final String METHOD = "(?m)(^  [/ @][*A-Z].*\n)*^  \\w.* %s\\((?s:.*?)^  }";
 

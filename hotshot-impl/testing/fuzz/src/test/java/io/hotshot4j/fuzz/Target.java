@@ -1,6 +1,7 @@
 package io.hotshot4j.fuzz;
 
 import io.hotshot4j.adaptor.AdaptorFuzz;
+import io.hotshot4j.crypto.EvidenceFuzz;
 import io.hotshot4j.crypto.KeyFilesFuzz;
 import io.hotshot4j.crypto.KeyTableFuzz;
 import io.hotshot4j.examples.sequencer.cli.OptionsFuzz;
@@ -34,6 +35,7 @@ enum Target {
       SnapshotFileFuzz.class, SnapshotFileFuzz::fuzzerTestOneInput, SnapshotFileFuzz::seeds),
   ENDS_FILE(EndsFileFuzz.class, EndsFileFuzz::fuzzerTestOneInput, EndsFileFuzz::seeds),
   KEY_FILES(KeyFilesFuzz.class, KeyFilesFuzz::fuzzerTestOneInput, KeyFilesFuzz::seeds),
+  EVIDENCE(EvidenceFuzz.class, EvidenceFuzz::fuzzerTestOneInput, EvidenceFuzz::seeds),
   KEY_TABLE(KeyTableFuzz.class, KeyTableFuzz::fuzzerTestOneInput, KeyTableFuzz::seeds),
   SIGNATURES(SignaturesFuzz.class, SignaturesFuzz::fuzzerTestOneInput, SignaturesFuzz::seeds),
   CDN_MESSAGES(CdnMessagesFuzz.class, CdnMessagesFuzz::fuzzerTestOneInput, CdnMessagesFuzz::seeds),

@@ -9,8 +9,6 @@ import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
-import io.hotshot4j.api.crypto.Epochs;
-import io.hotshot4j.api.crypto.SignatureList;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -23,7 +21,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
@@ -37,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Drives an application through a chain, as an engine would. */
@@ -48,7 +46,6 @@ final class ApplicationDriver {
                   .mapToObj(i -> Statements.hash(i + 1))
                   .map(hash -> new PublicKey(new CanonicalWriter(Hash.LENGTH).hash(hash).toBytes()))
                   .toList()));
-  private static final ProposerSchedule PROPOSERS = ProposerSchedule.of(GENESIS);
 
   /** A block with what it is judged on, and the driver that made it. */
   record Step(Block block, Payload payload, StateRef parentState, ApplicationDriver leader) {
@@ -63,6 +60,9 @@ final class ApplicationDriver {
 
   private final Application application;
   private final Waiting waiting;
+  private final KitChain chain;
+  private UnaryOperator<List<Transaction>> pool = UnaryOperator.identity();
+  private List<Payload> undecided = List.of();
   private Block parent;
   private StateRef state;
   private Optional<NextEpoch> end = Optional.empty();
@@ -73,20 +73,25 @@ final class ApplicationDriver {
   private final Set<Hash> accepted = new HashSet<>();
 
   /** From a genesis that names the application's initial state. */
-  ApplicationDriver(Application application, Hash initialState, Waiting waiting) {
-    this.application = scheduled(application);
+  ApplicationDriver(KitChain chain, Application application, Hash initialState, Waiting waiting) {
+    this.chain = chain;
+    this.application = chain.scheduled(application);
     this.waiting = waiting;
     this.parent = GENESIS.withInitialState(initialState).block();
     this.state = StateRef.of(initialState);
     application.onStart(BlockHeight.GENESIS);
   }
 
-  /** Gives an application the proposers and epochs, as a node does before any other call. */
-  static <A extends Application> A scheduled(A application) {
-    application.setProposerSchedule(PROPOSERS);
-    application.setEpochHistory(
-        new Epochs(GENESIS, new SignatureList(1, (key, message, signature) -> false)));
-    return application;
+  /** Passes the transactions for each draft to a function, which returns those that are pending. */
+  void offerTo(UnaryOperator<List<Transaction>> ownPool) {
+    pool = ownPool;
+  }
+
+  /** Builds the next blocks on one that is accepted, but not decided yet. */
+  void extend(Step step, StateRef after) {
+    parent = step.block();
+    state = after;
+    undecided = List.of(step.payload());
   }
 
   /** Sets how many views and milliseconds lie between a parent and the blocks built on it. */
@@ -138,13 +143,20 @@ final class ApplicationDriver {
   BlockDraft draft(List<Transaction> pending, int maxTransactions, int maxBytes) {
     BuildContext context =
         new BuildContext(
-            view(), parent, state, pending, maxTransactions, maxBytes, Duration.ofSeconds(10));
-    BlockStamp stamp = BlockStamp.of(timestampMillis(), PROPOSERS.leader(Epoch.FIRST, view()), end);
+            view(),
+            parent,
+            state,
+            pool.apply(pending),
+            maxTransactions,
+            maxBytes,
+            Duration.ofSeconds(10));
+    BlockStamp stamp = chain.stamp(context, timestampMillis(), end, undecided);
     return result("build", subject(pending), () -> application.build(context, stamp));
   }
 
   /** The block of a draft on the last decided one. */
   Step step(BlockDraft draft) {
+    chain.add(parent.leaf());
     Payload payload = draft.payload();
     BlockHeader header =
         new BlockHeader(
@@ -180,9 +192,14 @@ final class ApplicationDriver {
 
   /** Whether it is submitted now or waits already. */
   Optional<String> objectionTo(Transaction transaction) {
-    return application
-        .objectionTo(transaction)
-        .or(() -> application.objectionToPending(transaction));
+    try {
+      return application
+          .objectionTo(transaction)
+          .or(() -> application.objectionToPending(transaction));
+    } catch (RuntimeException e) {
+      // Failure policy: as on a node, the transaction is not admitted.
+      return Optional.of(e.toString());
+    }
   }
 
   /** Validates a built block, which must be accepted with the state in its header. */
@@ -256,6 +273,7 @@ final class ApplicationDriver {
   DecidedBlock decide(Step step, StateRef after) {
     parent = step.block();
     state = after;
+    undecided = List.of();
     DecidedBlock decided = decided(step);
     // Every other block comes with its state, as a node gives some with and some without.
     Optional<StateRef> given = Optional.of(after).filter(any -> decided.height().value() % 2 == 0);

@@ -9,6 +9,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.Test;
 public abstract class ApplicationTck {
   private static final int BLOCKS = 8;
   private static final int PER_BLOCK = 5;
+
+  private final KitChain known = new KitChain();
 
   /**
    * Returns a new application in its initial state. Each call represents a different node.
@@ -67,17 +70,30 @@ public abstract class ApplicationTck {
     return Hash.ZERO;
   }
 
+  /**
+   * Adds transactions to the application's own pool and returns true, if it has one. By default
+   * they are passed to {@code build} as pending.
+   */
+  protected boolean submitToOwnPool(Application application, List<Transaction> transactions) {
+    return false;
+  }
+
   /** Returns the time limit for one call. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
 
   private ApplicationDriver driver() throws Exception {
-    return new ApplicationDriver(application(), initialState(), new Waiting(patience()));
+    var driver =
+        new ApplicationDriver(known, application(), initialState(), new Waiting(patience()));
+    driver.offerTo(
+        transactions ->
+            submitToOwnPool(driver.application(), transactions) ? List.of() : transactions);
+    return driver;
   }
 
   private Application fresh() throws Exception {
-    return ApplicationDriver.scheduled(application());
+    return known.scheduled(application());
   }
 
   private void requireSameState(
@@ -372,6 +388,33 @@ public abstract class ApplicationTck {
   }
 
   @Test
+  @DisplayName("an own pool does not repeat the transactions of an undecided parent")
+  void undecidedTransactionsAreNotRepeated() throws Exception {
+    ApplicationDriver leader = driver();
+    ApplicationDriver.Step parent = leader.build(ofBlock(0));
+    StateRef after = leader.accept(parent);
+    leader.extend(parent, after);
+    List<Transaction> repeated =
+        new ArrayList<>(
+            leader
+                .draft(List.of(), Genesis.DEFAULT_MAX_TRANSACTIONS, Genesis.DEFAULT_MAX_BLOCK_BYTES)
+                .payload()
+                .transactions());
+    repeated.retainAll(parent.payload().transactions());
+    leader.decide(parent, after);
+    // An application may put the same transaction into every block on purpose.
+    repeated.removeAll(
+        leader
+            .draft(List.of(), Genesis.DEFAULT_MAX_TRANSACTIONS, Genesis.DEFAULT_MAX_BLOCK_BYTES)
+            .payload()
+            .transactions());
+    Rule.OWN_POOL.require(
+        repeated.isEmpty(),
+        leader.subject(repeated),
+        "build repeats transactions until onDecide removes them; select them with BlockStamp.withoutUndecided");
+  }
+
+  @Test
   @DisplayName("A6: rejections are permanent")
   void objectionsAreForEver() throws Exception {
     ApplicationDriver leader = driver();
@@ -434,7 +477,7 @@ public abstract class ApplicationTck {
       Application before = fresh();
       before.onStart(BlockHeight.GENESIS);
       chain.subList(0, crash).forEach(block -> plain.apply(before, block));
-      Application after = ApplicationDriver.scheduled(restarted(before));
+      Application after = known.scheduled(restarted(before));
       BlockHeight resumed = after.onStart(new BlockHeight(crash));
       Rule.Subject last =
           new Rule.Subject(crash, crash == 0 ? List.of() : chain.get(crash - 1).transactions());

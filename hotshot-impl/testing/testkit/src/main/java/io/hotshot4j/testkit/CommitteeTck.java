@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 public abstract class CommitteeTck {
   private static final int BLOCKS = 6;
 
+  private final KitChain known = new KitChain();
+
   /**
    * Returns a new application in its initial state. Each call represents a different node.
    *
@@ -45,7 +47,7 @@ public abstract class CommitteeTck {
   }
 
   private ApplicationDriver driver() throws Exception {
-    return new ApplicationDriver(application(), initialState(), new Waiting(patience()));
+    return new ApplicationDriver(known, application(), initialState(), new Waiting(patience()));
   }
 
   private ApplicationDriver.Step changing(ApplicationDriver leader, int number) {

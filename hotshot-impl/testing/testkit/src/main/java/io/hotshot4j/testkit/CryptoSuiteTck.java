@@ -123,7 +123,8 @@ public abstract class CryptoSuiteTck {
           verifies(key(1), Statements.vote(), new Signature(Bytes.wrap(changed))),
           () -> "still valid with bit " + flipped + " flipped");
     }
-    for (int length : new int[] {0, 1, bytes.length / 2, bytes.length - 1, bytes.length + 1}) {
+    int extended = bytes.length < Signature.MAX_LENGTH ? bytes.length + 1 : 0;
+    for (int length : new int[] {0, 1, bytes.length / 2, bytes.length - 1, extended}) {
       byte[] resized = java.util.Arrays.copyOf(bytes, length);
       assertFalse(
           verifies(key(1), Statements.vote(), new Signature(Bytes.wrap(resized))),

@@ -21,7 +21,7 @@ final class Receiver implements InboundHandler {
 
   private final List<Arrival> arrivals = new ArrayList<>();
   private final Map<PeerId, List<Boolean>> notices = new HashMap<>();
-  private final Map<PeerId, AtomicInteger> inside = new HashMap<>();
+  private final Map<List<?>, AtomicInteger> inside = new HashMap<>();
   private final List<String> faults = new ArrayList<>();
   private volatile BiFunction<PeerId, String, Admission> answer =
       (from, text) -> Admission.ACCEPTED;
@@ -43,7 +43,7 @@ final class Receiver implements InboundHandler {
 
   @Override
   public Admission onFrame(PeerId from, ByteBuffer frame) {
-    AtomicInteger here = enter(from);
+    AtomicInteger here = enter("onFrame", from);
     try {
       if (!frame.hasArray()) {
         fault("received a frame without a backing array");
@@ -62,7 +62,7 @@ final class Receiver implements InboundHandler {
 
   @Override
   public void onPeer(PeerId peer, boolean present) {
-    AtomicInteger here = enter(peer);
+    AtomicInteger here = enter("onPeer", peer);
     try {
       synchronized (this) {
         notices.computeIfAbsent(peer, key -> new ArrayList<>()).add(present);
@@ -72,14 +72,14 @@ final class Receiver implements InboundHandler {
     }
   }
 
-  private AtomicInteger enter(PeerId peer) {
+  private AtomicInteger enter(String callback, PeerId peer) {
     AtomicInteger here;
     synchronized (this) {
       callbacks++;
-      here = inside.computeIfAbsent(peer, key -> new AtomicInteger());
+      here = inside.computeIfAbsent(List.of(callback, peer), key -> new AtomicInteger());
     }
     if (here.incrementAndGet() > 1) {
-      fault("concurrent callbacks for one peer");
+      fault("concurrent callbacks for one peer: " + callback);
     }
     return here;
   }

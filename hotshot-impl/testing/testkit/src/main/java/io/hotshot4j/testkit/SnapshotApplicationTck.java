@@ -3,6 +3,7 @@ package io.hotshot4j.testkit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.Test;
 public abstract class SnapshotApplicationTck {
   private static final int BLOCKS = 8;
   static final int PER_BLOCK = 5;
+
+  private final KitChain known = new KitChain();
 
   /** The height of an application that has fallen behind. */
   static final int BEHIND = 2;
@@ -135,7 +138,7 @@ public abstract class SnapshotApplicationTck {
     List<Checkpoint> chain = chain(PER_BLOCK);
     SnapshotApplication before = fresh();
     restore(before, chain.get(OFFERED - 1));
-    SnapshotApplication after = ApplicationDriver.scheduled(restarted(before));
+    SnapshotApplication after = known.scheduled(restarted(before));
     long kept = after.onStart(new BlockHeight(OFFERED)).value();
     assertTrue(
         kept <= OFFERED, "onStart returned " + kept + ", above the last decided height " + OFFERED);
@@ -240,7 +243,7 @@ public abstract class SnapshotApplicationTck {
   List<Checkpoint> chain(int perBlock) throws Exception {
     SnapshotApplication application = application();
     ApplicationDriver leader =
-        new ApplicationDriver(application, initialState(), new Waiting(patience()));
+        new ApplicationDriver(known, application, initialState(), new Waiting(patience()));
     List<Checkpoint> chain = new ArrayList<>();
     for (int first = 0; chain.size() < BLOCKS; first += perBlock) {
       ApplicationDriver.Step step =
@@ -248,6 +251,9 @@ public abstract class SnapshotApplicationTck {
               IntStream.range(first, first + perBlock).mapToObj(this::transaction).toList());
       DecidedBlock decided = leader.decide(step, leader.accept(step));
       Object state = state(application);
+      assumeTrue(
+          application.canSnapshot(decided.block()),
+          "this test needs canSnapshot to allow each of its blocks");
       Bytes snapshot = result("snapshot", application.snapshot(decided));
       assertEquals(state, state(application), "the state after taking a snapshot");
       chain.add(new Checkpoint(step.parentState().commitment(), decided, state, snapshot));
@@ -278,7 +284,7 @@ public abstract class SnapshotApplicationTck {
   }
 
   private SnapshotApplication fresh() throws Exception {
-    return ApplicationDriver.scheduled(application());
+    return known.scheduled(application());
   }
 
   private Hash restore(SnapshotApplication application, Checkpoint at) {

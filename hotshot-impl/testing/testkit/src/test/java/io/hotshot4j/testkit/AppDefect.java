@@ -25,6 +25,7 @@ enum AppDefect implements Defect {
       "objectionsAreForEver",
       "judgesWithoutReferences"),
   COMPUTES_ANOTHER_STATE_FROM_THE_HEADER(
+      "undecidedTransactionsAreNotRepeated",
       "emptyBlockGetsItsStateFromValidate",
       "emptyBlockIsValidOnGenesis",
       "timeAndProposerComeFromTheBlock",

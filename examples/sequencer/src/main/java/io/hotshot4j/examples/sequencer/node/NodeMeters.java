@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
@@ -91,6 +92,10 @@ final class NodeMeters {
         .flatMap(now -> node.activity().members(now, node.key()).stream())
         .filter(MemberActivity::present)
         .count();
+  }
+
+  void measure(HotShotNode started) {
+    engine.measure(started);
   }
 
   void onEvent(NodeEvent event) {

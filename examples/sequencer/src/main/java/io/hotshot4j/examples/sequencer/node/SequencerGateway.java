@@ -141,6 +141,7 @@ public final class SequencerGateway implements NodeGateway {
     Health health = new Health(timing, size);
     // Not under the state's lock, because the hand-over may wait for the disk.
     if (state.start(running, health)) {
+      meters.measure(running);
       running
           .events()
           .subscribe(new EventBursts(List.of(activity::onNext, meters::onEvent, health::onEvent)));

@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.storage.GenesisFile;
@@ -108,7 +107,7 @@ final class ChainFileReader {
       throw damaged(String.valueOf(e.getMessage()));
     }
     next = first;
-    epochs = new Epochs(genesis, Ed25519.quorumScheme());
+    epochs = settings.firstEpoch(genesis);
     for (record(genesis); type != ChainFile.BLOCK; record(genesis)) {
       keepExtra();
     }

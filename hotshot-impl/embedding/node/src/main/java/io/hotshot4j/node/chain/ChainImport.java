@@ -15,7 +15,6 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
@@ -113,7 +112,7 @@ final class ChainImport {
     try (NodeHome home = target.lockForImport()) {
       Path place = home.path();
       home.genesis().ifPresent(genesis -> requireSame(file, genesis, "the genesis in " + place));
-      Epochs epochs = importedEpochs(home, file.genesis);
+      Epochs epochs = importedEpochs(home, file.genesis, settings);
       ImportGuard guard = new ImportGuard(home, settings.checkpoint, file.kind);
       ChainReport report;
       try {
@@ -145,13 +144,14 @@ final class ChainImport {
   }
 
   /** Returns the epochs of what was imported before. */
-  private static Epochs importedEpochs(NodeHome home, Genesis genesis) throws IOException {
+  private static Epochs importedEpochs(NodeHome home, Genesis genesis, Settings settings)
+      throws IOException {
     if (!home.hasRun()) {
-      return new Epochs(genesis, Ed25519.quorumScheme());
+      return settings.firstEpoch(genesis);
     }
     try (StorageView view = StorageView.open(home.consensus())) {
       requireImported(home, view);
-      return StoredEnds.read(home, genesis, view);
+      return StoredEnds.read(home, genesis, settings, view);
     }
   }
 

@@ -3,6 +3,8 @@ package io.hotshot4j.node.chain;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -26,9 +28,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Backs up, restores, checks, exports and imports the chain in a home whose network signs with
- * Ed25519. Backups, checks and exports also work while the node runs, in this process or another. A
- * job that fails throws a {@link NodeException}. Not thread-safe.
+ * Backs up, restores, checks, exports and imports the chain in a home. Backups, checks and exports
+ * also work while the node runs, in this process or another. A job that fails throws a {@link
+ * NodeException}. Not thread-safe.
  */
 public final class ChainTools {
   /** A job starts over if the node prunes one of its blocks, but reading is faster than pruning. */
@@ -96,6 +98,15 @@ public final class ChainTools {
    */
   public ChainTools checkpoint(BlockHeight height, Hash leaf) {
     settings.checkpoint = Optional.of(new Checkpoint(height, leaf));
+    return this;
+  }
+
+  /**
+   * Sets the network's signature scheme, which the genesis does not name. The default is Ed25519.
+   */
+  public ChainTools crypto(Verifier verifier, QuorumScheme quorums) {
+    settings.verifier = Objects.requireNonNull(verifier, "verifier");
+    settings.quorums = Objects.requireNonNull(quorums, "quorums");
     return this;
   }
 
@@ -189,7 +200,7 @@ public final class ChainTools {
         () -> {
           Genesis genesis = StoredState.genesis(home);
           try (StorageView storage = StorageView.openInUse(home.consensus())) {
-            return StoredEnds.read(home, genesis, storage);
+            return StoredEnds.read(home, genesis, settings, storage);
           }
         });
   }
@@ -205,7 +216,7 @@ public final class ChainTools {
   }
 
   private ChainReport write(OutputStream out, Writing writing) throws IOException {
-    try (StoredState state = StoredState.open(home)) {
+    try (StoredState state = StoredState.open(home, settings)) {
       return writing.with(new ChainExport(state, settings, out));
     }
   }

@@ -18,7 +18,7 @@ final class HomeCheck {
 
   static ChainReport run(NodeHome home, Settings settings, Consumer<String> repairs)
       throws IOException {
-    try (StoredState state = StoredState.open(home)) {
+    try (StoredState state = StoredState.open(home, settings)) {
       ChainReport report = run(state, settings);
       if (!home.isInUse()) {
         state.storage.state().notes().forEach(repairs);

@@ -4,7 +4,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.crypto.Secp256k1Key;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
@@ -40,7 +42,12 @@ final class HomeFiles {
           return Optional.empty();
         }
       }
-      throw e;
+      try {
+        return Optional.of(Secp256k1Key.read(home.keyFile(), Optional.empty()).publicKey());
+      } catch (KeyFileException other) {
+        e.addSuppressed(other);
+        throw e;
+      }
     }
   }
 

@@ -2,10 +2,16 @@ package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.SnapshotVerifier;
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.node.NodeException;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -21,5 +27,22 @@ final class Settings {
   StateRule stateRule = (epochs, parent, snapshot) -> block -> Optional.empty();
   Optional<Genesis> genesis = Optional.empty();
   Optional<Checkpoint> checkpoint = Optional.empty();
+  Verifier verifier = Ed25519.verifier();
+  QuorumScheme quorums = Ed25519.quorumScheme();
   Progress progress = (step, done, total) -> {};
+
+  /**
+   * Returns a history with the first epoch. A wrong scheme would make valid blocks look damaged.
+   */
+  Epochs firstEpoch(Genesis network) {
+    for (Member member : network.committee().members()) {
+      if (!verifier.isValidKey(member.key())) {
+        throw new NodeException(
+            ("the network has another signature scheme, as its key %s shows. The programs support"
+                    + " only Ed25519; in Java, set the scheme with ChainTools.crypto")
+                .formatted(member.key()));
+      }
+    }
+    return new Epochs(network, quorums);
+  }
 }

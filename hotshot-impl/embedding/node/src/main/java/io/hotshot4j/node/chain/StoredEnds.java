@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.StorageView;
@@ -26,8 +25,9 @@ final class StoredEnds {
 
   private StoredEnds() {}
 
-  private static Epochs verify(NodeHome home, Genesis genesis, List<Bytes> ends) {
-    Epochs epochs = new Epochs(genesis, Ed25519.quorumScheme());
+  private static Epochs verify(
+      NodeHome home, Genesis genesis, Settings settings, List<Bytes> ends) {
+    Epochs epochs = settings.firstEpoch(genesis);
     for (Bytes end : ends) {
       Optional<String> objection = append(epochs, end);
       if (objection.isPresent() && isSecondEnd(epochs, end)) {
@@ -76,8 +76,9 @@ final class StoredEnds {
    * @throws IOException if the file is damaged
    * @throws NodeException if an end is invalid or lost
    */
-  static Epochs read(NodeHome home, Genesis genesis, StorageView storage) throws IOException {
-    Epochs epochs = verify(home, genesis, storage.ends());
+  static Epochs read(NodeHome home, Genesis genesis, Settings settings, StorageView storage)
+      throws IOException {
+    Epochs epochs = verify(home, genesis, settings, storage.ends());
     Optional<ChainBlock> top = block(storage, last(storage));
     while (top.filter(block -> isPast(block, epochs.latest().epoch())).isPresent()) {
       Epoch epoch = epochs.latest().epoch();

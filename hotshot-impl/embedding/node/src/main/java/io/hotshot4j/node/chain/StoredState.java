@@ -42,7 +42,11 @@ final class StoredState implements Closeable {
   private final DataInputStream chunks;
 
   private StoredState(
-      NodeHome home, Genesis genesis, StorageView storage, Optional<Snapshot> snapshot)
+      NodeHome home,
+      Genesis genesis,
+      Settings settings,
+      StorageView storage,
+      Optional<Snapshot> snapshot)
       throws IOException {
     this.home = home;
     this.genesis = genesis;
@@ -52,7 +56,7 @@ final class StoredState implements Closeable {
     if (signed.isPresent()) {
       HomeFiles.ownership(home).requireGenesis(signed.get(), genesis);
     }
-    this.epochs = StoredEnds.read(home, genesis, storage);
+    this.epochs = StoredEnds.read(home, genesis, settings, storage);
     Optional<Path> file =
         snapshot
             .flatMap(Snapshot::file)
@@ -67,7 +71,7 @@ final class StoredState implements Closeable {
    *
    * @throws NodeException if there is no chain, or it cannot be read
    */
-  static StoredState open(NodeHome home) {
+  static StoredState open(NodeHome home, Settings settings) {
     Optional<String> unfinished = home.requireReadable().unfinishedImport();
     if (unfinished.isPresent()) {
       throw new NodeException(unfinished.get());
@@ -89,7 +93,7 @@ final class StoredState implements Closeable {
                 .findFirst();
         earlier = latest;
         if (latest.isEmpty() || usable.isPresent()) {
-          StoredState state = new StoredState(home, genesis, view, usable);
+          StoredState state = new StoredState(home, genesis, settings, view, usable);
           storage = null;
           return state;
         }

@@ -9,7 +9,6 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
-import io.hotshot4j.crypto.Ed25519;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,8 +17,8 @@ record Approval(int member, Signature signature) {
   static final int SIGNATURE_BYTES = 64;
 
   /** Verifies approvals in ascending order of their members, up to the first invalid one. */
-  static void verify(List<Approval> approvals, Committee committee, Statement statement) {
-    Verifier verifier = Ed25519.verifier();
+  static void verify(
+      List<Approval> approvals, Committee committee, Statement statement, Verifier verifier) {
     for (Approval approval : approvals) {
       PublicKey key = committee.member(approval.member).key();
       if (!verifier.verify(key, statement, approval.signature)) {
@@ -36,9 +35,20 @@ record Approval(int member, Signature signature) {
     return SignerSet.of(approvals.stream().mapToInt(Approval::member).toArray());
   }
 
+  static ListFormat format(List<Approval> approvals) {
+    return ListFormat.of(
+        approvals.stream().map(each -> each.signature.encoded()).toList(), SIGNATURE_BYTES);
+  }
+
+  /** Returns the most bytes that one of these approvals takes in a list. */
+  static int maxBytes(List<Approval> approvals) {
+    return Integer.BYTES + format(approvals).maxBytes(Signature.MAX_LENGTH);
+  }
+
   static CanonicalWriter writeAll(CanonicalWriter writer, List<Approval> approvals) {
-    writer.i32(approvals.size());
-    approvals.forEach(each -> writer.i32(each.member).raw(each.signature.encoded()));
+    ListFormat format = format(approvals);
+    format.write(writer);
+    approvals.forEach(each -> format.writeValue(writer.i32(each.member), each.signature.encoded()));
     return writer;
   }
 
@@ -46,14 +56,17 @@ record Approval(int member, Signature signature) {
   static List<Approval> readAll(CanonicalReader reader, int members) throws DecodeException {
     List<Approval> approvals = new ArrayList<>();
     int previous = -1;
-    for (int i = reader.count(members, "number of approvals"); i > 0; i--) {
+    ListFormat format = ListFormat.read(reader, members, SIGNATURE_BYTES, "number of approvals");
+    for (int i = format.count(); i > 0; i--) {
       int member = reader.count(members - 1, "index of an approving member");
       if (member <= previous) {
         throw new DecodeException("approvals must be from distinct members, in ascending order");
       }
       previous = member;
-      approvals.add(new Approval(member, new Signature(reader.raw(SIGNATURE_BYTES))));
+      approvals.add(
+          new Approval(member, new Signature(format.readValue(reader, Signature.MAX_LENGTH))));
     }
+    format.require(format(approvals));
     return approvals;
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.node.members;
 
 import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -184,8 +185,8 @@ public final class Change {
   }
 
   /** Verifies the signatures of the approvals, however few. */
-  void verifyApprovals() {
-    Approval.verify(approvals, current, statement());
+  void verifyApprovals(Verifier verifier) {
+    Approval.verify(approvals, current, statement(), verifier);
   }
 
   /** Throws unless the approvals are from more than two thirds of the stake. */

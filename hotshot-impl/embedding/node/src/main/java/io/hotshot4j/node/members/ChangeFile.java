@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
@@ -158,10 +159,15 @@ public final class ChangeFile {
    * @throws ChangeException if the file is unreadable or invalid
    */
   public static Change read(Path file) {
+    return read(file, Ed25519.verifier());
+  }
+
+  /** Like {@link #read(Path)}, for a network with another signature scheme. */
+  public static Change read(Path file, Verifier verifier) {
     return read(
         file,
         "a change file, as from " + Setting.CHANGE_FILE,
-        root -> change(new JsonObject(root, "the change")));
+        root -> change(new JsonObject(root, "the change"), verifier));
   }
 
   /**
@@ -170,12 +176,17 @@ public final class ChangeFile {
    * @throws ChangeException if the file is unreadable or invalid
    */
   public static Seat readEntry(Path file) {
+    return readEntry(file, Ed25519.verifier());
+  }
+
+  /** Like {@link #readEntry(Path)}, for a network with another signature scheme. */
+  public static Seat readEntry(Path file, Verifier verifier) {
     return read(
         file,
         "an entry from " + Setting.MEMBER_ENTRY,
         root -> {
-          Seat seat = seat(root, "the entry");
-          seat.verify();
+          Seat seat = seat(root, "the entry", verifier);
+          seat.verify(verifier);
           return seat;
         });
   }
@@ -198,14 +209,14 @@ public final class ChangeFile {
     }
   }
 
-  private static Change change(JsonObject root) {
+  private static Change change(JsonObject root, Verifier verifier) {
     root.allowOnly(FIELDS);
     for (String field : new TreeSet<>(FIELDS)) {
       if (!root.has(field) && !field.equals("approvals")) {
         throw new IllegalArgumentException("'" + field + "' is missing");
       }
     }
-    Roster current = roster(root, "current");
+    Roster current = roster(root, "current", verifier);
     if (current.hasAddresses()) {
       throw new IllegalArgumentException("'current' must have only keys and stakes");
     }
@@ -219,20 +230,28 @@ public final class ChangeFile {
             current.committee(),
             root.number("number", 1, 1, View.MAX_VALUE),
             expiry(root.text("expires")),
-            roster(root, "members"));
-    change.next().seats().forEach(Seat::verify);
+            roster(root, "members", verifier));
+    change.next().seats().forEach(seat -> seat.verify(verifier));
     List<Approval> approvals = new ArrayList<>();
     for (Object item : list(root, "approvals")) {
       JsonObject approval = new JsonObject(item, "an approval");
       approval.allowOnly(Set.of("key", "signature"));
       approvals.add(
           new Approval(
-              change.indexOf(parseKey(approval.text("key"))),
-              new Signature(hex(approval, "signature", Approval.SIGNATURE_BYTES))));
+              change.indexOf(parseKey(approval.text("key"), verifier)), signature(approval)));
     }
     Change approved = change.with(approvals);
-    approved.verifyApprovals();
+    approved.verifyApprovals(verifier);
     return approved;
+  }
+
+  private static Signature signature(JsonObject approval) {
+    String text = approval.text("signature");
+    // An Ed25519 signature of another length is a copying mistake, which the message should name.
+    return new Signature(
+        Ed25519.verifier().isValidKey(PublicKey.parse(approval.text("key")))
+            ? hex(approval, "signature", Approval.SIGNATURE_BYTES)
+            : Bytes.ofHex(text));
   }
 
   private static Instant expiry(String text) {
@@ -254,13 +273,14 @@ public final class ChangeFile {
    * @throws IllegalArgumentException or {@link ChangeException} if they are not a committee
    */
   public static Roster parseMembers(String json) {
-    return roster(new JsonObject(Json.parseStrictly(json), "the text"), "members");
+    return roster(
+        new JsonObject(Json.parseStrictly(json), "the text"), "members", Ed25519.verifier());
   }
 
-  private static Roster roster(JsonObject parent, String field) {
+  private static Roster roster(JsonObject parent, String field, Verifier verifier) {
     List<Seat> seats = new ArrayList<>();
     for (Object entry : list(parent, field)) {
-      seats.add(seat(entry, "entry %d of '%s'".formatted(seats.size() + 1, field)));
+      seats.add(seat(entry, "entry %d of '%s'".formatted(seats.size() + 1, field), verifier));
     }
     if (seats.isEmpty()) {
       throw ChangeException.invalid("'" + field + "' is empty, but a committee needs a member");
@@ -268,12 +288,13 @@ public final class ChangeFile {
     return new Roster(seats);
   }
 
-  private static Seat seat(@Nullable Object item, String where) {
+  private static Seat seat(@Nullable Object item, String where, Verifier verifier) {
     JsonObject entry = new JsonObject(item, where);
     entry.allowOnly(Set.of("key", "stake", "ethereum"));
     try {
       Member member =
-          new Member(parseKey(entry.text("key")), entry.number("stake", 1, 1, Long.MAX_VALUE));
+          new Member(
+              parseKey(entry.text("key"), verifier), entry.number("stake", 1, 1, Long.MAX_VALUE));
       return entry.get("ethereum") == null || entry.text("ethereum").isEmpty()
           ? Seat.of(member)
           : Seat.decoded(member, hex(entry, "ethereum", MemberAddress.LENGTH));
@@ -288,9 +309,13 @@ public final class ChangeFile {
    * @throws IllegalArgumentException with the likely mistake, if it is not a valid key
    */
   public static PublicKey parseKey(String text) {
+    return parseKey(text, Ed25519.verifier());
+  }
+
+  private static PublicKey parseKey(String text, Verifier verifier) {
     try {
       PublicKey key = new PublicKey(Bytes.ofHex(text));
-      if (Ed25519.verifier().isValidKey(key)) {
+      if (verifier.isValidKey(key)) {
         return key;
       }
     } catch (IllegalArgumentException e) {
@@ -303,7 +328,10 @@ public final class ChangeFile {
                 text.length(),
                 text.length() == 64
                     ? "a digit is wrong, so copy the key again"
-                    : "expected the 64 hex digits that " + Setting.MEMBER_ENTRY + " prints"));
+                    : "expected the 64 hex digits that "
+                        + Setting.MEMBER_ENTRY
+                        + " prints"
+                        + ". Keys of other schemes than Ed25519 need the Java API and their verifier"));
   }
 
   private static List<?> list(JsonObject parent, String field) {

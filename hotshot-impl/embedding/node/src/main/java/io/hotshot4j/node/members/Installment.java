@@ -22,11 +22,16 @@ record Installment(Terms terms, List<Approval> approvals, List<Seat> seats, Hash
   /** The space for approvals and seats in a header, after everything of fixed length. */
   private static final int SPACE = BlockHeader.MAX_APPLICATION_BYTES - 256;
 
+  /** Returns {@link #FULL}, or less if the signatures do not have the usual length. */
+  static int full(List<Approval> approvals) {
+    return Math.min(FULL, SPACE / Approval.maxBytes(approvals));
+  }
+
   /** Returns an installment with as many of the seats from an index on as fit. */
   static Installment of(Change change, List<Approval> approvals, int from) {
     List<Seat> all = change.next().seats();
-    int room = SPACE - approvals.size() * (Integer.BYTES + Approval.SIGNATURE_BYTES);
-    int to = Math.min(all.size(), from + room / Seat.MAX_BYTES);
+    int room = SPACE - approvals.size() * Approval.maxBytes(approvals);
+    int to = Math.min(all.size(), from + room / Seat.maxBytes(all));
     return new Installment(
         change.terms(),
         approvals,

@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -17,6 +18,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
@@ -71,6 +73,7 @@ public final class Members implements NodeExtension {
   private final AtomicLong polledAt = new AtomicLong();
   private final IgnoredCommittee ignored = new IgnoredCommittee();
   private volatile InstantSource clock;
+  private volatile Verifier verifier = Ed25519.verifier();
   private volatile Scheduler scheduler = Scheduler.SYSTEM;
   private volatile Set<PublicKey> upgraded = Set.of();
   private volatile Optional<L1Source> l1 = Optional.empty();
@@ -138,6 +141,7 @@ public final class Members implements NodeExtension {
 
   @Override
   public Application wrapApplication(NodeRun run, Application application) {
+    verifier = run.crypto().verifier();
     scheduler = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
     clock = () -> Instant.ofEpochMilli(scheduler.currentTimeMillis());
     Optional<L1Source> ofRun =
@@ -161,6 +165,7 @@ public final class Members implements NodeExtension {
     var host =
         new MembersApplication.Host(
             genesis,
+            verifier,
             format,
             stored,
             this::onApplied,
@@ -375,10 +380,10 @@ public final class Members implements NodeExtension {
               "this node already holds another change, number %d: propose and approve a new one"
                   .formatted(before.number()));
         }
-        change.verifyApprovals();
+        change.verifyApprovals(verifier);
         MembersState.requirePossible(state.membership(), state.roster(), change.next());
         requireAddresses(state.roster(), change.next());
-        state.roster().verifyNew(change.next().seats());
+        state.roster().verifyNew(change.next().seats(), verifier);
         held.set(change);
         LOG.get()
             .info("took change {}, which names {}", change.number(), change.next().committee());

@@ -11,6 +11,7 @@ import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -58,6 +59,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
    */
   record Host(
       Genesis genesis,
+      Verifier verifier,
       ChainFormat format,
       StoredMembers stored,
       Consumer<Applied> onApplied,
@@ -294,7 +296,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   private MembersState validated(
       Block block, @Nullable Payload payload, MembersState parent, Hash parentState) {
     boolean isFallback = host.format().isFallback(block, parentState);
-    MembersState after = parent.validate(block, isFallback);
+    MembersState after = parent.validate(block, isFallback, host.verifier());
     Optional<L1Position> named = HeaderPart.position(host.format(), block.header());
     Optional<String> objection = l1.objectionTo(block, payload, parent, isFallback, named);
     if (objection.isPresent()) {

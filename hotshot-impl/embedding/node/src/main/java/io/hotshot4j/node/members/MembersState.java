@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
@@ -179,7 +180,7 @@ final class MembersState {
   /** Returns the application's part of a header with the next installment of a verified change. */
   Bytes carrying(Change change, int proposer, long timeMillis) {
     Installment installment = nextInstallment(change, proposer);
-    return with(installment, proposer, link, timeMillis, false)
+    return with(installment, proposer, link, timeMillis, null)
         .summary(link, Optional.of(installment))
         .encoded();
   }
@@ -193,10 +194,11 @@ final class MembersState {
     Committee committee = membership().committee();
     SignerSet counted = transfer.signers(proposer, terms);
     long stake = committee.weightOf(counted);
+    int full = Installment.full(change.approvals());
     List<Approval> more = new ArrayList<>();
     for (Approval approval : change.approvals()) {
       if (stake < committee.quorum()
-          && more.size() < Installment.FULL
+          && more.size() < full
           && !counted.contains(approval.member())) {
         more.add(approval);
         stake += committee.member(approval.member()).stake();
@@ -216,22 +218,23 @@ final class MembersState {
    * @param isFallback whether the block {@linkplain ChainFormat#isFallback may be the engine's}.
    *     Only such a block may omit the summary, and no snapshot is taken at it
    */
-  MembersState validate(Block block, boolean isFallback) {
+  MembersState validate(Block block, boolean isFallback, Verifier verifier) {
     if (isFallback && !ChainFormat.isBare(block.header())) {
       throw ChangeException.invalid("a block that repeats its parent's state must change nothing");
     }
     if (!isFallback && !isUntouched() && base.format().isSilent(block.header())) {
       throw ChangeException.invalid("the header must repeat the number and hash of the change");
     }
-    return after(block, true);
+    return after(block, verifier);
   }
 
   /** Returns the state after a decided block, whose signatures a quorum has verified. */
   MembersState apply(Block block) {
-    return after(block, false).at(block);
+    return after(block, null).at(block);
   }
 
-  private MembersState after(Block block, boolean verifies) {
+  /** Without a verifier, keys and signatures are trusted. */
+  private MembersState after(Block block, @Nullable Verifier verifier) {
     BlockHeader header = block.header();
     if (header.end().isPresent()) {
       requirePart(block, at(block).ending(header.end().get()));
@@ -259,7 +262,7 @@ final class MembersState {
             proposer,
             block.height().value(),
             header.timestampMillis(),
-            verifies);
+            verifier);
     requirePart(block, next.summary(link, installment).encoded());
     return next;
   }
@@ -291,7 +294,11 @@ final class MembersState {
   }
 
   private MembersState with(
-      Installment installment, int proposer, long height, long timeMillis, boolean verifies) {
+      Installment installment,
+      int proposer,
+      long height,
+      long timeMillis,
+      @Nullable Verifier verifier) {
     Terms terms = installment.terms();
     terms.requireUnexpired(timeMillis);
     Optional<Transfer.Arriving> begun = transfer.arriving(terms);
@@ -299,7 +306,7 @@ final class MembersState {
       if (!installment.approvals().isEmpty() || installment.seats().isEmpty()) {
         throw ChangeException.invalid("an approved change must continue with members only");
       }
-      return withSeats(installment, transfer, begun.get(), height, verifies);
+      return withSeats(installment, transfer, begun.get(), height, verifier);
     }
     requireNext(terms);
     Committee committee = membership().committee();
@@ -308,24 +315,25 @@ final class MembersState {
     SignerSet all = counted.union(added);
     boolean isQuorum = committee.weightOf(all) >= committee.quorum();
     boolean isFull =
-        added.size() == Installment.FULL
+        added.size() == Installment.full(installment.approvals())
             && installment.equals(Installment.ofApprovals(terms, installment.approvals()));
     if (counted.intersects(added) || !(isQuorum || isFull)) {
       throw new ChangeException("too_few_approvals", "the change has too few distinct approvals");
     }
-    if (verifies) {
+    if (verifier != null) {
       Hash hash = terms.hash(membership());
       Approval.verify(
           installment.approvals(),
           committee,
-          Statement.approval(membership().domain(), membership().epoch(), hash));
+          Statement.approval(membership().domain(), membership().epoch(), hash),
+          verifier);
     }
     if (!isQuorum) {
       Transfer tallied = transfer.with(proposer, new Transfer.Tally(terms, all));
       return new MembersState(base, number, height, latest, tallied);
     }
     Transfer.Arriving approved = new Transfer.Arriving(terms, List.of(), terms.roster());
-    return withSeats(installment, Transfer.NONE, approved, height, verifies);
+    return withSeats(installment, Transfer.NONE, approved, height, verifier);
   }
 
   private MembersState withSeats(
@@ -333,11 +341,11 @@ final class MembersState {
       Transfer others,
       Transfer.Arriving before,
       long height,
-      boolean verifies) {
+      @Nullable Verifier verifier) {
     Terms terms = installment.terms();
     Transfer.Arriving arriving = before.with(installment);
-    if (verifies) {
-      roster().verifyNew(installment.seats());
+    if (verifier != null) {
+      roster().verifyNew(installment.seats(), verifier);
     }
     if (!arriving.isComplete()) {
       return new MembersState(

@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -132,11 +133,11 @@ public final class Roster {
   }
 
   /** Verifies those of some seats that this roster does not have with the same address. */
-  void verifyNew(List<Seat> others) {
+  void verifyNew(List<Seat> others, Verifier keys) {
     for (Seat seat : others) {
       OptionalInt index = committee.indexOf(seat.key());
       if (index.isEmpty() || !seats.get(index.getAsInt()).ethereum().equals(seat.ethereum())) {
-        seat.verify();
+        seat.verify(keys);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.hotshot4j.node.members;
 
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -7,11 +8,11 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
 import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,8 +56,8 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
   }
 
   /** Verifies the key and the address's proof, which takes about a millisecond. */
-  void verify() {
-    if (!Ed25519.verifier().isValidKey(key())) {
+  void verify(Verifier keys) {
+    if (!keys.isValidKey(key())) {
       throw ChangeException.invalid(key() + " is not a valid public key");
     }
     if (ethereum.isPresent() && !isProven(ethereum.get())) {
@@ -83,22 +84,39 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
     return writer.bytes(ethereum.orElse(Bytes.EMPTY));
   }
 
+  static ListFormat format(List<Seat> seats) {
+    return ListFormat.of(seats.stream().map(seat -> seat.key().encoded()).toList(), KEY_BYTES);
+  }
+
+  /** Returns the most bytes that one of these seats takes in a list. */
+  static int maxBytes(List<Seat> seats) {
+    return MAX_BYTES - KEY_BYTES + format(seats).maxBytes(PeerId.MAX_LENGTH);
+  }
+
   static CanonicalWriter writeAll(CanonicalWriter writer, List<Seat> seats) {
-    writer.i32(seats.size());
-    seats.forEach(seat -> seat.write(writer));
+    ListFormat format = format(seats);
+    format.write(writer);
+    seats.forEach(
+        seat ->
+            seat.writeAddress(
+                format.writeValue(writer, seat.key().encoded()).i64(seat.member.stake())));
     return writer;
   }
 
   static List<Seat> readAll(CanonicalReader reader) throws DecodeException {
     List<Seat> seats = new ArrayList<>();
-    for (int i = reader.count(Committee.MAX_MEMBERS, "number of members"); i > 0; i--) {
-      PublicKey key = new PublicKey(Bytes.wrap(reader.raw(KEY_BYTES).toByteArray()));
+    ListFormat format =
+        ListFormat.read(reader, Committee.MAX_MEMBERS, KEY_BYTES, "number of members");
+    for (int i = format.count(); i > 0; i--) {
+      PublicKey key =
+          new PublicKey(Bytes.wrap(format.readValue(reader, PeerId.MAX_LENGTH).toByteArray()));
       long stake = reader.i64();
       if (stake < 1) {
         throw new DecodeException("the stake of " + key + " must be at least 1, not " + stake);
       }
       seats.add(readAddress(reader, new Member(key, stake)));
     }
+    format.require(format(seats));
     return seats;
   }
 

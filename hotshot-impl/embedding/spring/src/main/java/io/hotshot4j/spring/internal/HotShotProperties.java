@@ -3,13 +3,13 @@ package io.hotshot4j.spring.internal;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.ethereum.internal.http.ProviderUrls;
 import io.hotshot4j.state.Home;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.transport.tcp.MeshOptions;
 import io.hotshot4j.transport.tcp.MeshTransport;
 import io.hotshot4j.transport.tcp.PeerAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,10 +45,9 @@ record HotShotProperties(
       }
       URI url;
       try {
-        url = new URI(provider.strip().replaceAll("\\s*,\\s*", ","));
-      } catch (URISyntaxException e) {
-        // Without the cause, whose message has the URL and its secrets.
-        throw new HotShotException("hotshot.l1.provider is not a valid URL: " + e.getReason());
+        url = ProviderUrls.join(ProviderUrls.parse(provider));
+      } catch (IllegalArgumentException e) {
+        throw new HotShotException("hotshot.l1.provider is not a valid URL: " + e.getMessage(), e);
       }
       if (pollInterval == null) {
         builder.followL1(inbox, url);

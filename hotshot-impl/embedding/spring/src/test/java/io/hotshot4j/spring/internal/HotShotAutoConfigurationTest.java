@@ -190,6 +190,7 @@ class HotShotAutoConfigurationTest {
   @CsvSource({
     "provider, http://127.0.0.1/s3cret, Set both",
     "inbox provider, http://127.0.0.1/ s3cret, not a valid URL",
+    "inbox provider poll-interval, 'http://[::1]:1/s3cret,http://[::1]:2', 100 ms to 1 minute",
     "inbox provider, ws://127.0.0.1/s3cret, http://",
     "inbox provider poll-interval, http://127.0.0.1/s3cret, 100 ms to 1 minute"
   })

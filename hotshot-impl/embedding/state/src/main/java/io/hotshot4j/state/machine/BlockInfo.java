@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
 import java.time.Instant;
+import java.util.List;
 
 /** The block that a transaction is executed in, and its sender. It is the same on every node. */
 public interface BlockInfo {
@@ -16,6 +17,14 @@ public interface BlockInfo {
 
   /** Returns the member that has proposed the block. */
   Proposer proposer();
+
+  /**
+   * Returns the {@linkplain io.hotshot4j.api.types.Membership#missedLeaders leaders that missed
+   * their views} since the previous block.
+   */
+  default List<Proposer> missedLeaders() {
+    return List.of();
+  }
 
   /** Returns the members of the block's epoch. */
   Committee committee();

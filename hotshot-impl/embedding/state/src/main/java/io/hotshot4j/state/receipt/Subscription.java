@@ -1,6 +1,7 @@
 package io.hotshot4j.state.receipt;
 
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Passes the receipts of consecutive blocks to a {@link ReceiptHandler}. Thread-safe. */
 public interface Subscription extends AutoCloseable {
@@ -9,7 +10,7 @@ public interface Subscription extends AutoCloseable {
    * with the handler's exception, with a {@link ReceiptUnavailableException} if the next receipt is
    * gone, or with the failure that has stopped the node for good.
    */
-  CompletionStage<Void> ended();
+  CompletionStage<@Nullable Void> ended();
 
   /**
    * Ends the subscription. Waits up to 5 s for a running handler, without interrupting it, unless

@@ -9,5 +9,5 @@ import java.lang.annotation.Target;
 /** Makes the {@link Codec} refuse an {@code int} or {@code long} component that is less than 1. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD})
 public @interface Positive {}

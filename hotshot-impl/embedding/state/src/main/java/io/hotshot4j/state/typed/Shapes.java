@@ -91,7 +91,9 @@ final class Shapes {
         throw unsupported(path, "@Since cannot add a component; add a record instead");
       }
       Shape shape = of(each.getGenericType(), path);
-      if (each.isAnnotationPresent(Positive.class)) {
+      // Kotlin annotates only the field.
+      if (each.isAnnotationPresent(Positive.class)
+          || type.getDeclaredField(each.getName()).isAnnotationPresent(Positive.class)) {
         if (!(shape instanceof Scalar.Whole whole)) {
           throw unsupported(path, "@Positive needs an int or a long");
         }

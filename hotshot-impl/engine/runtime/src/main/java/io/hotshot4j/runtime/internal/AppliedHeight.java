@@ -50,6 +50,7 @@ final class AppliedHeight implements ApplyCursor.Listener {
 
   @Override
   public void onStateAfter(Block block) {
+    node.parents().add(block.leaf());
     stalls.onApplied(block);
     change.onApplied(block);
   }

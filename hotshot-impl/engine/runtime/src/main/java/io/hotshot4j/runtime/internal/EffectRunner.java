@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -22,6 +23,7 @@ import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.loop.Forwarder;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.loop.Timers;
@@ -59,6 +61,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private final DispersalDelay dispersals;
 
   private View currentView;
+  private StepTimer.Span viewSpan = StepTimer.Span.NONE;
   private Timers.@Nullable Timer flush;
 
   /** The build in progress, if any. */
@@ -172,6 +175,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   @Override
   public void onStoreBlock(Effect.StoreBlock effect) {
+    node.parents().add(effect.block().leaf());
     decisions.store(effect);
     if (effect.block().header().transactionCount() == 0) {
       forwarder.onEmptyBlock(effect.block().view());
@@ -187,7 +191,8 @@ final class EffectRunner implements ReplicaLoop.Effects {
     abandonBuild();
     long now = node.nanoTime();
     PendingBuild work =
-        application.build(effect, attempts, built -> loop.execute(() -> onBuilt(effect, built)));
+        application.build(
+            effect, loop.highQc(), attempts, built -> loop.execute(() -> onBuilt(effect, built)));
     Timers.Timer deadline =
         loop.timers().set(now + effect.budgetNanos(), () -> onLate(effect, work));
     building = new Building(effect, work, now, deadline);
@@ -370,6 +375,8 @@ final class EffectRunner implements ReplicaLoop.Effects {
       forwarder.onViewsFailed(currentView, effect.view());
     }
     currentView = effect.view();
+    viewSpan.end();
+    viewSpan = node.steps().begin(Step.VIEW);
     attempts.onViewEntered(currentView, effect.byQc());
     dispersals.onViewEntered(currentView, effect.byQc());
     if (held != null && currentView.isAfter(held.view())) {
@@ -385,7 +392,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   @Override
   public void onTrace(Effect.Trace effect) {
-    node.reports().trace(effect.event());
+    node.reports().trace(effect.event(), node.epochs().current().membership().domain());
   }
 
   @Override

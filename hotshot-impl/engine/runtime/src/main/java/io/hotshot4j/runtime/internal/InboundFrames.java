@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.Networking;
-import io.hotshot4j.runtime.internal.context.PeerPositions;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.context.Submitters;
 import io.hotshot4j.runtime.internal.history.HistoryFill;
@@ -70,11 +69,11 @@ record InboundFrames(
       ForwardAdmission admission,
       Submitters submitters,
       BiConsumer<PeerId, Payload> pool,
-      PeerPositions positions)
+      BiConsumer<PeerId, Message> observer)
       implements RequestSink {
     @Override
     public void onMessage(PeerId from, Message message) {
-      positions.onMessage(from, message);
+      observer.accept(from, message);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.MessageChannel;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeStatus;
@@ -12,23 +13,30 @@ import io.hotshot4j.api.Receipt;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.SigningHold;
+import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.crypto.EquivocationProof;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.ReplicaStatus;
+import io.hotshot4j.runtime.internal.attest.DataSigner;
 import io.hotshot4j.runtime.internal.boundary.AbsenceGate;
+import io.hotshot4j.runtime.internal.channel.Channels;
 import io.hotshot4j.runtime.internal.context.Lifecycle;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.health.CallbackTracker;
 import io.hotshot4j.runtime.internal.health.Watchdog;
 import io.hotshot4j.runtime.internal.health.WatchedApplication;
@@ -47,14 +55,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A node as its host sees it. Any thread. */
 public final class NodeRuntime implements HotShotNode {
+  private static final int MAX_LAG_BLOCKS = 32;
+  private static final long LAG_POLL_NANOS = 50_000_000;
+
   private final NodeContext node;
   private final Lifecycle lifecycle;
   private final Receipts receipts = new Receipts();
+  private final Channels channels = new Channels();
+  private final DataSigner dataSigner;
   private final Watchdog watchdog;
   private final Parts.Base base;
   private final Parts.Applying applying;
@@ -70,15 +84,24 @@ public final class NodeRuntime implements HotShotNode {
       Optional<SigningHold> hold) {
     this.lifecycle = lifecycle;
     CallbackTracker callbacks = new CallbackTracker(scheduling, !given.custody().isDispersed());
-    var watched = given.withApplication(WatchedApplication.of(given.application(), callbacks));
-    node = NodeContext.open(watched, scheduling, lifecycle);
+    StepTimer steps = new StepTimer(given.self().toPeerId().toString(), scheduling::nanoTime);
+    var watched =
+        given
+            .withApplication(WatchedApplication.of(given.application(), callbacks, steps))
+            .withTransport(channels.wrap(given.transport()));
+    node = NodeContext.open(watched, scheduling, lifecycle, steps);
     node.onClose(callbacks::close); // After all loops, and before the storage.
     node.onClose(receipts::close);
+    node.onClose(channels::close);
+    node.net().members().follow(channels::setMembers);
+
     watchdog = new Watchdog(node, callbacks);
     // The pool calls these for every transaction, and their defaults cannot block.
     boolean filters =
         WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
     base = new Parts.Base(node, filters ? watched : given, receipts);
+    dataSigner = new DataSigner(node, base.attestations::whenIdle);
+    node.onClose(dataSigner::close);
     holdPoller = new SigningHoldPoller(node, base, hold);
     applying = new Parts.Applying(node, base, receipts);
     consensus = new Parts.Consensus(node, base, applying);
@@ -334,7 +357,7 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public EpochHistory epochs() {
-    return node.epochs().history();
+    return node.epochs().history(node.parents()::of);
   }
 
   @Override
@@ -349,12 +372,40 @@ public final class NodeRuntime implements HotShotNode {
       applying.stalls.onRequested(replica.decided().height());
     }
     if (lifecycle.isRunning() && requesting.compareAndSet(false, true)) {
-      base.loop.execute(
-          () -> {
-            requesting.set(false);
-            applying.change.requestBlocks(1);
-          });
+      base.loop.execute(this::requestOnceApplied);
     }
+  }
+
+  /** An application that asks for a block after each one that it applies would never catch up. */
+  private void requestOnceApplied() {
+    if (base.log.lastDecided().value() - applying.applied.get().value() > MAX_LAG_BLOCKS) {
+      base.loop.after(LAG_POLL_NANOS, this::requestOnceApplied);
+    } else {
+      requesting.set(false);
+      applying.change.requestBlocks(1);
+    }
+  }
+
+  @Override
+  public List<EquivocationProof> equivocations() {
+    return node.reports().equivocations();
+  }
+
+  @Override
+  public MessageChannel openChannel(
+      int number, int bytesPerSecond, BiConsumer<PublicKey, Bytes> receiver) {
+    return channels.open(node, number, bytesPerSecond, receiver);
+  }
+
+  @Override
+  public CompletionStage<Signature> sign(String purpose, Bytes data) {
+    return dataSigner.sign(
+        Objects.requireNonNull(purpose, "purpose"), Objects.requireNonNull(data, "data"));
+  }
+
+  @Override
+  public void addStepListener(StepListener listener) {
+    node.steps().add(listener);
   }
 
   @Override

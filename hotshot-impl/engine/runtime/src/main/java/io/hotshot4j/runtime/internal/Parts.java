@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.Screening;
@@ -99,7 +100,7 @@ final class Parts {
     Base(NodeContext node, NodeComponents forPool, Receipts receipts) {
       Application application = node.components().application();
       application.setProposerSchedule(node.epochs().history());
-      application.setEpochHistory(node.epochs().history());
+      application.setEpochHistory(node.epochs().history(node.parents()::of));
       Lane io = node.lane("io");
       applicationLane = node.lane("app");
       startup = new Startup(node, io, applicationLane);
@@ -112,10 +113,18 @@ final class Parts {
       repairRequests = new RepairRequests(loop, node.reports());
 
       EpochParts epoch = node.epochs().current();
+      if (log.lastDecided().equals(BlockHeight.GENESIS)
+          && !node.epochs().history().latest().supportsSettlement()) {
+        node.reports()
+            .warn(
+                "the genesis has a DA committee and a protocol version below 3, so the network cannot"
+                    + " prune, settle or follow L1. If it is new, give its genesis version 3");
+      }
       memory =
           new PayloadMemory(
               application, epoch.custody(), node.net().codec().limits().payloadBytes());
       pool = forPool.newPool(epoch, node::nanoTime);
+      pool.timeWith(() -> node.steps().begin(Step.TRANSACTION));
       pool.onEpoch(epoch.membership(), epoch.custody().storesPayloads());
       node.net().members().follow(pool::setMembers);
       recentDecisions = new RecentDecisionLoader(pool, ApplicationLane.effective(application));
@@ -329,7 +338,9 @@ final class Parts {
     long retained = snapshots.retainedFrom(applied);
     if (retained > 0) {
       Optional<BlockHeight> needed = node.components().application().oldestNeededBlock();
-      retained = Math.min(retained, needed.orElse(applied).value());
+      // A replay needs the parent of its first block, for the missed leaders.
+      retained =
+          Math.min(retained, needed.map(it -> Math.max(0, it.value() - 1)).orElse(applied.value()));
     }
     return retained;
   }
@@ -410,6 +421,13 @@ final class Parts {
     var admission =
         new ForwardAdmission(nonMembers, () -> base.loop.progress().view(), node::nanoTime);
     return new InboundFrames.Requests(
-        server, admission, node.net().submitters(), forwards(node, base), positions);
+        server,
+        admission,
+        node.net().submitters(),
+        forwards(node, base),
+        (from, message) -> {
+          positions.onMessage(from, message);
+          node.countVote(from, message);
+        });
   }
 }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Orders transactions by namespace and executes nothing. Its state is the tree over the blocks
@@ -136,13 +137,13 @@ public class SequencerApplication implements DispersedApplication {
 
   /** Block and payload at once, where both are there. */
   @Override
-  public CompletionStage<Void> onDecide(DecidedBlock block) {
+  public CompletionStage<@Nullable Void> onDecide(DecidedBlock block) {
     grow(block.block());
     return archive.add(block);
   }
 
   @Override
-  public CompletionStage<Void> onDecideHeader(Block block, CommitProof proof) {
+  public CompletionStage<@Nullable Void> onDecideHeader(Block block, CommitProof proof) {
     grow(block);
     return archive.addHeader(block, proof);
   }
@@ -154,7 +155,7 @@ public class SequencerApplication implements DispersedApplication {
   }
 
   @Override
-  public CompletionStage<Void> onPayload(BlockHeight height, Payload payload) {
+  public CompletionStage<@Nullable Void> onPayload(BlockHeight height, Payload payload) {
     return archive.addPayload(height.value(), payload);
   }
 

@@ -10,6 +10,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
@@ -62,7 +64,8 @@ public final class ChangesFuzz {
     if (data.length <= BlockHeader.MAX_APPLICATION_BYTES) {
       Block block = child(GENESIS.block(), Bytes.wrap(data));
       try {
-        Optional<MembersState.Complete> due = FIRST.validate(block, false).due();
+        Optional<MembersState.Complete> due =
+            FIRST.validate(block, false, Ed25519.verifier()).due();
         Laws.require(due.isEmpty() || due.equals(DUE.due()), "a change is due without approval");
       } catch (ChangeException e) {
         Laws.requireReason(e);
@@ -78,11 +81,24 @@ public final class ChangesFuzz {
   /** Real encodings, by name. */
   public static Map<String, byte[]> seeds() {
     return Map.of(
-        "change", CHANGE.encoded().toByteArray(),
-        "header-installment", CARRYING.header().application().toByteArray(),
-        "header-repeated", DUE.repeated().toByteArray(),
-        "header-ending", DUE.ending(NEXT).toByteArray(),
-        "snapshot", MembersSnapshot.of(EMPTY_TREE, DUE).toByteArray());
+        "change",
+        CHANGE.encoded().toByteArray(),
+        "change-other-scheme",
+        otherScheme().encoded().toByteArray(),
+        "header-installment",
+        CARRYING.header().application().toByteArray(),
+        "header-repeated",
+        DUE.repeated().toByteArray(),
+        "header-ending",
+        DUE.ending(NEXT).toByteArray(),
+        "snapshot",
+        MembersSnapshot.of(EMPTY_TREE, DUE).toByteArray());
+  }
+
+  private static Change otherScheme() {
+    Roster next = new Roster(List.of(Seat.of(new Member(PublicKey.parse("02".repeat(33)), 1))));
+    return new Change(GENESIS.domain(), Epoch.FIRST, next.committee(), 1, Instant.EPOCH, next)
+        .with(List.of(new Approval(0, new Signature(Bytes.wrap(new byte[96])))));
   }
 
   private static Seat seat(int seed, boolean hasAddress) {

@@ -1,6 +1,9 @@
 package io.hotshot4j.runtimesim.app;
 
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
@@ -9,6 +12,7 @@ import io.hotshot4j.state.machine.StateMachine;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -32,7 +36,7 @@ public final class ApplicationSimulation<A extends Application> {
   public static final String SEED_PROPERTY = "hotshot4j.simulation.seed";
 
   // Exactly one of these two is present.
-  final Optional<Supplier<A>> application;
+  final Optional<Function<CryptoSuite, A>> application;
   final Optional<Supplier<? extends StateMachine<?>>> machine;
 
   Optional<UnaryOperator<A>> restarted = Optional.empty();
@@ -40,6 +44,8 @@ public final class ApplicationSimulation<A extends Application> {
   IntFunction<Transaction> transactions = number -> Transaction.ofUtf8("transaction " + number);
   Optional<LongFunction<L1Message>> l1Messages = Optional.empty();
   Hash initialState = Hash.ZERO;
+  BiConsumer<A, HotShotNode> attach = (own, engine) -> {};
+  Optional<BiConsumer<A, Transaction>> ownPool = Optional.empty();
   int nodes = 4;
   int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   @Nullable Consumer<String> log;
@@ -66,7 +72,8 @@ public final class ApplicationSimulation<A extends Application> {
       String trace) {}
 
   private ApplicationSimulation(
-      Optional<Supplier<A>> application, Optional<Supplier<? extends StateMachine<?>>> machine) {
+      Optional<Function<CryptoSuite, A>> application,
+      Optional<Supplier<? extends StateMachine<?>>> machine) {
     this.machine = machine;
     this.application = application;
   }
@@ -78,8 +85,20 @@ public final class ApplicationSimulation<A extends Application> {
    *     node. An {@link AutoCloseable} application is closed when it is discarded
    */
   public static <A extends Application> ApplicationSimulation<A> of(Supplier<A> application) {
-    return new ApplicationSimulation<>(
-        Optional.of(Objects.requireNonNull(application, "application")), Optional.empty());
+    Objects.requireNonNull(application, "application");
+    return new ApplicationSimulation<>(Optional.of(crypto -> application.get()), Optional.empty());
+  }
+
+  /**
+   * Like {@link #of}, for an application that uses its engine, which is {@linkplain
+   * ManagedApplication#attach attached} at each start. The function gets the node's suite, whose
+   * scheme is a fast, simulated one.
+   */
+  public static <A extends ManagedApplication> ApplicationSimulation<A> ofManaged(
+      Function<CryptoSuite, A> application) {
+    var simulation = new ApplicationSimulation<A>(Optional.of(application), Optional.empty());
+    simulation.attach = ManagedApplication::attach;
+    return simulation;
   }
 
   /**
@@ -161,6 +180,13 @@ public final class ApplicationSimulation<A extends Application> {
   public ApplicationSimulation<A> restarted(UnaryOperator<A> reopen) {
     requireApplication("restarted");
     restarted = Optional.of(reopen);
+    return this;
+  }
+
+  /** Makes the clients submit to the application's own pool instead of the engine's. */
+  public ApplicationSimulation<A> ownPool(BiConsumer<A, Transaction> submit) {
+    requireApplication("ownPool");
+    ownPool = Optional.of(submit);
     return this;
   }
 

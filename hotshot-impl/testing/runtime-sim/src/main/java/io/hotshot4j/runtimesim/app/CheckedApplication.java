@@ -21,8 +21,10 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.app.History.Objection;
 import io.hotshot4j.runtimesim.app.History.Seen;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -144,7 +146,28 @@ class CheckedApplication extends ForwardingApplication {
     beforeBlock(context.parent().commitment(), context.view());
     BlockDraft draft = result("build", height, () -> application.build(context, stamp));
     history.drafts.put(context.view(), new Seen<>(member.index(), draft));
+    requireNoRepeats(context, draft);
     return CompletableFuture.completedStage(draft);
+  }
+
+  /** Only the clients' transactions count, because an application may repeat its own on purpose. */
+  private void requireNoRepeats(BuildContext context, BlockDraft draft) {
+    Set<Transaction> own = new HashSet<>(draft.payload().transactions());
+    own.retainAll(history.submitted);
+    context.pending().forEach(own::remove);
+    ProposedBlock ancestor = history.proposed.get(context.parent().commitment());
+    while (ancestor != null && ancestor.block().height().value() > member.height()) {
+      for (Transaction each : ancestor.payload().transactions()) {
+        if (own.contains(each)) {
+          member.broke(
+              Rule.OWN_POOL,
+              context.parent().height().value() + 1,
+              "build repeats %s of the undecided block %s\nselect transactions with BlockStamp.withoutUndecided"
+                  .formatted(each, ancestor.block().height()));
+        }
+      }
+      ancestor = history.proposed.get(ancestor.block().leaf().parent());
+    }
   }
 
   @Override
@@ -159,6 +182,7 @@ class CheckedApplication extends ForwardingApplication {
 
   private CompletionStage<Verdict> validate(
       ProposedBlock proposed, Function<ProposedBlock, CompletionStage<Verdict>> asked) {
+    history.proposed.put(proposed.block().commitment(), proposed);
     if (proposed.block().height().value() == repeated) {
       beforeBlock(proposed.block().leaf().parent(), proposed.block().view());
       return asked.apply(proposed); // Not on its parent's state, so A1 does not apply.

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtimesim.app;
 
 import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
@@ -28,6 +29,8 @@ final class History {
   final Map<View, Seen<BlockDraft>> drafts = new HashMap<>();
   final Map<Hash, Seen<Verdict>> verdicts = new HashMap<>();
   final Map<Transaction, Seen<Objection>> objections = new LinkedHashMap<>();
+  final Map<Hash, ProposedBlock> proposed = new HashMap<>();
+  final Set<Transaction> submitted = new HashSet<>();
   final Set<Transaction> decided = new HashSet<>();
   long height;
   long restarts;

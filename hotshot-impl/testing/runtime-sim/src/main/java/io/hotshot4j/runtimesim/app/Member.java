@@ -121,6 +121,7 @@ final class Member<A extends Application> {
       HotShotNode started =
           parts.start(run.genesis, crypto, checked, options, run.genesis.protocolVersion());
       node = started;
+      Optional.ofNullable(application).ifPresent(own -> run.settings.attach.accept(own, started));
       started
           .termination()
           .thenAccept(end -> onFailure(parts, "stopped", end.cause().orElse(null)));
@@ -142,7 +143,7 @@ final class Member<A extends Application> {
     A crashed = application;
     application =
         crashed == null
-            ? run.settings.application.orElseThrow().get()
+            ? run.settings.application.orElseThrow().apply(crypto)
             : run.settings.restarted.orElseThrow().apply(crashed);
     return application;
   }
@@ -207,6 +208,14 @@ final class Member<A extends Application> {
     node = null;
     if (parts != null) {
       parts.kill();
+    }
+  }
+
+  void submit(Transaction transaction) {
+    if (node != null && run.settings.ownPool.isPresent()) {
+      run.settings.ownPool.get().accept(Objects.requireNonNull(application), transaction);
+    } else if (node != null) {
+      node.submit(transaction);
     }
   }
 

@@ -7,6 +7,7 @@ enum Rule {
   A4("A4 (across restarts, each decided block takes effect exactly once)"),
   A5("A5 (restore produces the state that the block commits to)"),
   A6("A6 (rejections are permanent)"),
+  OWN_POOL("Own pool (build leaves out the transactions of undecided ancestors)"),
   SAME_STATE("Same state (the same blocks give every node the same state)"),
   DETERMINISM(
       "Determinism (a state machine uses only its arguments: no clock, randomness or mutable field)"),

@@ -144,7 +144,8 @@ final class Run<A extends Application> {
   }
 
   private void submit(Transaction transaction) {
-    dice.pick(members).node().ifPresent(node -> node.submit(transaction));
+    history.submitted.add(transaction);
+    dice.pick(members).submit(transaction);
     // What was refused is mostly tried again: if it is decided after all, A6 is broken.
     if (history.objections.containsKey(transaction) && dice.chance(0.2)) {
       open.remove(transaction);

@@ -17,8 +17,10 @@ import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.machine.WorkLimits;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -215,5 +217,35 @@ class StateMachineSimulationTest {
           throw new AssertionError("as asked");
         };
     assertReported(new Handling(failing), "AssertionError: as asked for L1 message 0");
+  }
+
+  @Test
+  void missedLeadersAreTheSameAfterRestartsAndSnapshots() {
+    Set<Integer> named = new HashSet<>();
+    StateMachine<Long> penalties =
+        new StateMachine<>() {
+          @Override
+          public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
+            return Outcome.done(0L);
+          }
+
+          @Override
+          public void beginBlock(Store state, BlockInfo block) {
+            block
+                .missedLeaders()
+                .forEach(
+                    leader -> {
+                      named.add(leader.index());
+                      state.add("missed/" + leader.index(), 1);
+                    });
+          }
+        };
+    var results =
+        ApplicationSimulation.ofStateMachine(penalties)
+            .seeds(1, Integer.getInteger("seeds", 3))
+            .run();
+
+    assertTrue(results.stream().anyMatch(result -> result.restores() > 0));
+    assertEquals(4, named.size());
   }
 }

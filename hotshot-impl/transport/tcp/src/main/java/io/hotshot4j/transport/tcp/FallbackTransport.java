@@ -102,7 +102,7 @@ public final class FallbackTransport implements ReportingTransport {
 
   /** Starts both transports. The stage is that of the first, since the second may be down. */
   @Override
-  public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
+  public CompletionStage<@Nullable Void> start(Set<Topic> topics, InboundHandler handler) {
     Directory directory = first instanceof MeshTransport mesh ? mesh.directory() : Directory.NONE;
     Router created = new Router(first, second, directory, handler, System::nanoTime);
     synchronized (this) {

@@ -133,7 +133,14 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
             machine, versions, signatures, this::regime, this::objectionTo, quarantine::isHeavy);
     Speculation.RunFactory<R> runs =
         (parent, slot, interrupts) ->
-            new BlockRun<>(machine, verifier, parent, slot, hasMembers, interrupts);
+            new BlockRun<>(
+                machine,
+                verifier,
+                parent,
+                slot,
+                () -> slot.missedLeaders(Objects.requireNonNull(epochs)),
+                hasMembers,
+                interrupts);
     this.speculation =
         new Speculation<>(
             runs, versions, signatures, admissions, quarantine, l1, switches, nanoTime);

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Executes one block. The caller has verified the signatures of its requests. */
@@ -52,6 +53,7 @@ public final class BlockRun<R> {
   private final StateMachine<R> machine;
   private final Verifier keys;
   private final Slot slot;
+  private final Supplier<List<Proposer>> missedLeaders;
   private final Trie parent;
   private final Overlay state;
   private final Regime regime;
@@ -75,8 +77,14 @@ public final class BlockRun<R> {
       Instant time,
       Proposer proposer,
       Committee committee,
+      Supplier<List<Proposer>> missed,
       Optional<PublicKey> sender)
       implements BlockInfo {
+    @Override
+    public List<Proposer> missedLeaders() {
+      return missed.get();
+    }
+
     @Override
     public PublicKey client() {
       return sender.orElseThrow(() -> new IllegalStateException("only a call has a client"));
@@ -101,6 +109,7 @@ public final class BlockRun<R> {
       Verifier keys,
       Trie parent,
       Slot slot,
+      Supplier<List<Proposer>> missedLeaders,
       boolean hasMembers,
       BooleanSupplier isAbandoned) {
     this.machine = machine;
@@ -112,6 +121,7 @@ public final class BlockRun<R> {
     this.nextRegime = regime;
     this.limits = regime.limits(machine);
     this.state = new Overlay(parent);
+    this.missedLeaders = () -> state.fromBase(missedLeaders);
     this.meter = new Meter(isAbandoned);
     this.store =
         new Writing(
@@ -288,7 +298,8 @@ public final class BlockRun<R> {
 
   private Info info(Optional<PublicKey> client) {
     Instant time = Instant.ofEpochMilli(slot.millis());
-    return new Info(slot.height(), time, slot.proposer(), slot.epoch().committee(), client);
+    return new Info(
+        slot.height(), time, slot.proposer(), slot.epoch().committee(), missedLeaders, client);
   }
 
   private CallResult<R> execute(Envelope request, Transaction call, Info info) {

@@ -200,7 +200,8 @@ final class Overlay {
     }
   }
 
-  private <T> T fromBase(Supplier<T> read) {
+  /** Reads from this node's storage. If that fails, the block does too. */
+  <T> T fromBase(Supplier<T> read) {
     try {
       return read.get();
     } catch (RuntimeException | Error e) {

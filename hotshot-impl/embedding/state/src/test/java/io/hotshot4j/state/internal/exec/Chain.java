@@ -83,7 +83,7 @@ final class Chain {
 
   BlockRun<Object> begin(BooleanSupplier isAbandoned) {
     Slot slot = new Slot(Hash.ZERO, height.next(), 1, Membership.of(genesis), new View(1));
-    return new BlockRun<>(machine, KEYS, state, slot, hasMembers, isAbandoned);
+    return new BlockRun<>(machine, KEYS, state, slot, List::of, hasMembers, isAbandoned);
   }
 
   Layer<Object> block(Envelope... requests) {

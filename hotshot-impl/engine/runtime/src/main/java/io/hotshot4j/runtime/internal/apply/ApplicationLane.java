@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
@@ -46,6 +47,7 @@ public final class ApplicationLane {
   // On the lane only.
   private final States states;
   private final StateReads reads;
+  private final UnappliedPayloads unapplied;
   private final FailureReporter failures;
   private BlockHeight applied = BlockHeight.GENESIS;
 
@@ -80,6 +82,7 @@ public final class ApplicationLane {
     this.pool = context.pool();
     this.states = states;
     this.reads = new StateReads(lane);
+    this.unapplied = new UnappliedPayloads(genesis);
     this.replica = replica;
     this.trouble = context.trouble();
     this.failures = new FailureReporter(trouble, scheduling::nanoTime);
@@ -107,13 +110,24 @@ public final class ApplicationLane {
    * first answer counts.
    */
   public PendingBuild build(
-      Effect.Build effect, PayloadAttempts attempts, Consumer<Arrival> answer) {
+      Effect.Build effect,
+      QuorumCertificate highQc,
+      PayloadAttempts attempts,
+      Consumer<Arrival> answer) {
     BlockBuilder.Job job = builder.job(effect, answer);
     lane.execute(
         () ->
             states.whenKnown(
-                effect.parent().commitment(), parent -> job.start(parent, attempts, recheck::ask)));
+                effect.parent().commitment(),
+                parent ->
+                    job.start(parent, undecided(parent.block()), highQc, attempts, recheck::ask)));
     return job;
+  }
+
+  private Optional<List<Payload>> undecided(Block parent) {
+    return dispersed && pool.unseen().isAwaiting()
+        ? Optional.empty()
+        : unapplied.between(states.appliedHeight(), parent);
   }
 
   /**
@@ -216,7 +230,11 @@ public final class ApplicationLane {
         return false;
       }
       Payload held = dispersed ? held(block, payload) : payload;
-      pool.onAccepted(block, held == null ? null : effective.apply(held));
+      Payload counted = held == null ? null : effective.apply(held);
+      pool.onAccepted(block, counted);
+      if (counted != null) {
+        unapplied.add(block, counted);
+      }
       replica.accept(new Input.Validated(block.commitment(), true));
       states.accepted(block, accepted.state()); // Last: it runs the calls that wait for the state.
       return true;
@@ -234,7 +252,9 @@ public final class ApplicationLane {
   public void onPayload(Block block, Payload payload) {
     lane.execute(
         () -> {
-          pool.onPayload(block, effective.apply(payload));
+          Payload counted = effective.apply(payload);
+          pool.onPayload(block, counted);
+          unapplied.add(block, counted);
           context.poolChanged().run();
         });
   }
@@ -344,6 +364,7 @@ public final class ApplicationLane {
   /** The application has applied blocks up to here. On the lane. */
   public void onApplied(BlockHeight height) {
     applied = height;
+    unapplied.onApplied(height);
     states.applied(height);
     context.receipts().onApplied(height);
     recheck.ask();

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
@@ -137,7 +138,12 @@ final class BlockBuilder {
      *
      * @param onDraft run on the lane once {@code build} has completed or failed
      */
-    void start(States.State parent, PayloadAttempts attempts, Runnable onDraft) {
+    void start(
+        States.State parent,
+        Optional<List<Payload>> undecided,
+        QuorumCertificate highQc,
+        PayloadAttempts attempts,
+        Runnable onDraft) {
       long began = scheduling.nanoTime();
       Optional<NextEpoch> end = epochs.endToPropose(membership.epoch(), parent.reference());
       int maxPayloadBytes = maker.maxPayloadBytes(end);
@@ -162,7 +168,7 @@ final class BlockBuilder {
               maxPayloadBytes,
               Duration.ofNanos(Math.max(0, effect.budgetNanos() - scheduling.nanoTime() + began)));
       BlockStamp stamp =
-          BlockStamp.of(empty.timestampMillis(), membership.leader(effect.view()), end);
+          new Stamp(effect, membership, empty.timestampMillis(), end, undecided, highQc);
       long called = scheduling.nanoTime();
       drafts.request(
           building,

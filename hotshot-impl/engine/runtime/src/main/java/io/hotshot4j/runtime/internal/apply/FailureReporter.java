@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the failures of one kind of call. A cause is repeated at most every 10 s, because an
- * outdated application fails for every block. On the application lane.
+ * outdated application fails for every block. On one thread.
  */
-final class FailureReporter {
+public final class FailureReporter {
   private static final long PAUSE_NANOS = 10_000_000_000L;
 
   private final Consumer<String> trouble;
@@ -17,7 +17,7 @@ final class FailureReporter {
   private @Nullable String reported;
   private long reportedNanos;
 
-  FailureReporter(Consumer<String> trouble, LongSupplier nanoTime) {
+  public FailureReporter(Consumer<String> trouble, LongSupplier nanoTime) {
     this.trouble = trouble;
     this.nanoTime = nanoTime;
   }
@@ -28,7 +28,7 @@ final class FailureReporter {
   }
 
   /** Reports a problem whose messages all count as one cause. */
-  void report(String message) {
+  public void report(String message) {
     report("", message);
   }
 

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.support.internal.text.Callbacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,7 @@ public final class Preparations {
     if (payload.transactions().isEmpty()) {
       return CompletableFuture.completedStage(true);
     }
-    List<Runnable> tasks = screening.prepare(payload);
+    List<Runnable> tasks = Callbacks.call("prepare", () -> screening.prepare(payload));
     if (!tasks.isEmpty() || !last.isDone()) {
       List<CompletableFuture<?>> all = new ArrayList<>(List.of(last));
       for (Runnable task : tasks) {

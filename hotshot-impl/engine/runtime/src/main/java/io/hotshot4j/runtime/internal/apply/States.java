@@ -51,6 +51,10 @@ public final class States {
     this.applied = applied;
   }
 
+  BlockHeight appliedHeight() {
+    return applied;
+  }
+
   View decidedView() {
     return decided.view();
   }

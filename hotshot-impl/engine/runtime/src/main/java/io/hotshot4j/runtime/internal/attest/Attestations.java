@@ -1,21 +1,35 @@
 package io.hotshot4j.runtime.internal.attest;
 
+import io.hotshot4j.api.StepListener.Step;
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.event.StepTimer;
+import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.support.internal.text.Problems;
+import java.util.concurrent.CompletionStage;
 
 /** Owns the {@link AttestLane} of the replica's epoch, and sends what it signs. On its thread. */
 public final class Attestations implements AttestLane.Outcome {
   private static final long SIGN_AGAIN_NANOS = 1_000_000_000L;
+  private static final long IDLE_POLL_NANOS = 2_000_000L;
 
   private final NodeContext node;
   private final ReplicaLoop loop;
@@ -31,13 +45,45 @@ public final class Attestations implements AttestLane.Outcome {
 
   private AttestLane newLane(Membership epoch) {
     NodeComponents own = node.components();
-    return new AttestLane(epoch, guard, own.storage(), own.crypto().signer(), loop, this);
+    ConsensusStorage storage =
+        new ForwardingStorage(own.storage()) {
+          @Override
+          public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+            return node.steps().begin(Step.SYNC).until(super.append(batch, durability));
+          }
+        };
+    return new AttestLane(
+        epoch, guard, storage, new TimedSigner(own.crypto().signer(), node.steps()), loop, this);
+  }
+
+  private record TimedSigner(Signer signer, StepTimer steps) implements Signer {
+    @Override
+    public PublicKey publicKey() {
+      return signer.publicKey();
+    }
+
+    @Override
+    public CompletionStage<Signature> sign(Statement statement) {
+      return steps.begin(Step.SIGN).until(Stages.called(() -> signer.sign(statement)));
+    }
   }
 
   /** Begins another epoch, and drops the unsent statements of the previous one. */
   public void begin(Membership epoch) {
     lane.close();
     lane = newLane(epoch);
+  }
+
+  /** Runs a task on the replica's thread, once no statement waits to be signed. Any thread. */
+  public void whenIdle(Runnable task) {
+    loop.execute(
+        () -> {
+          if (lane.size() == 0) {
+            task.run();
+          } else {
+            loop.after(IDLE_POLL_NANOS, () -> whenIdle(task));
+          }
+        });
   }
 
   public AttestLane lane() {
@@ -52,6 +98,9 @@ public final class Attestations implements AttestLane.Outcome {
   @Override
   public void attested(Recipients to, Message message) {
     node.net().outbound().send(to, message);
+    if (message instanceof Vote vote) {
+      node.steps().onVote(node.components().self(), vote.view());
+    }
     loop.step(new Input.Attested(message));
   }
 

@@ -109,27 +109,34 @@ public record NodeComponents(
 
   /** Returns a copy with this application. */
   public NodeComponents withApplication(Application other) {
-    return copy(other, options, pacing, recovery, history);
+    return copy(transport, other, options, pacing, recovery, history);
+  }
+
+  /** Returns a copy with this transport. */
+  public NodeComponents withTransport(Transport other) {
+    return copy(other, application, options, pacing, recovery, history);
   }
 
   /** Returns a copy with this pacing. A spacing of zero yields to one that the timing carries. */
   public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
     Duration chosen = spacing.isZero() ? SpacedTiming.spacing(options.timing()) : spacing;
     NodeOptions plain = options.withTiming(SpacedTiming.withoutSpacing(options.timing()));
-    return copy(application, plain, new Pacing(chosen, trailingBlock), recovery, history);
+    return copy(
+        transport, application, plain, new Pacing(chosen, trailingBlock), recovery, history);
   }
 
   /** Returns a copy with this joint recovery. */
   public NodeComponents withRecovery(Optional<RecoveryPlan> plan) {
-    return copy(application, options, pacing, plan, history);
+    return copy(transport, application, options, pacing, plan, history);
   }
 
   /** Returns a copy with this retention of the application. */
   public NodeComponents withHistory(Optional<BiPredicate<Block, Block>> kept) {
-    return copy(application, options, pacing, recovery, kept);
+    return copy(transport, application, options, pacing, recovery, kept);
   }
 
   private NodeComponents copy(
+      Transport frames,
       Application other,
       NodeOptions settings,
       Pacing pace,
@@ -138,7 +145,7 @@ public record NodeComponents(
     return new NodeComponents(
         genesis,
         crypto,
-        transport,
+        frames,
         storage,
         other,
         settings,

@@ -6,12 +6,16 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.event.EventStream;
+import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.record.ParentLeaves;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
@@ -32,11 +36,13 @@ public record NodeContext(
     EventStream events,
     Reports reports,
     EpochTable epochs,
-    Networking net) {
+    Networking net,
+    StepTimer steps,
+    ParentLeaves parents) {
 
   /** Takes over storage and transport: the lifecycle closes them even if this fails. */
   public static NodeContext open(
-      NodeComponents components, Scheduling scheduling, Lifecycle lifecycle) {
+      NodeComponents components, Scheduling scheduling, Lifecycle lifecycle, StepTimer steps) {
     EventStream events = new EventStream(scheduling);
     lifecycle.closers().add(events::close);
     lifecycle.closers().add(components.storage()::close);
@@ -56,7 +62,17 @@ public record NodeContext(
     Connection connection =
         new Connection(committee, components.self(), events, reports, scheduling::nanoTime);
     Networking net = Networking.of(components, epochs, connection, scheduling);
-    var node = new NodeContext(components, scheduling, lifecycle, events, reports, epochs, net);
+    var node =
+        new NodeContext(
+            components,
+            scheduling,
+            lifecycle,
+            events,
+            reports,
+            epochs,
+            net,
+            steps,
+            new ParentLeaves(components.storage(), components.genesis()));
     epochs.onEnd(node::onEnd);
     return node;
   }
@@ -139,6 +155,19 @@ public record NodeContext(
     if (net.nonMembers().appliesTo(peer) && !net.connection().isConnected()) {
       QuorumCertificate root = epochs.history().latest().rootCertificate();
       net.outbound().send(peer, new Certificates(root, Optional.empty()));
+    }
+  }
+
+  /** Counts a message if it is the vote of the member that has sent it. */
+  public void countVote(PeerId from, Message message) {
+    if (message instanceof Vote vote) {
+      Committee committee = epochs.current().membership().committee();
+      int signer = vote.signer();
+      if (signer >= 0
+          && signer < committee.size()
+          && committee.member(signer).key().toPeerId().equals(from)) {
+        steps.onVote(committee.member(signer).key(), vote.view());
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.context;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.crypto.EquivocationProof;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
@@ -10,6 +11,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.TraceEvent;
@@ -24,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -47,6 +50,9 @@ public final class Reports {
   /** The last view in which each member's equivocation was logged. One view can have thousands. */
   private final Map<Integer, View> warned = new ConcurrentHashMap<>();
 
+  /** The first for each member and epoch. */
+  private final List<EquivocationProof> proofs = new CopyOnWriteArrayList<>();
+
   Reports(String node, Committee committee, EventStream events, LongSupplier nanoClock) {
     this.node = node;
     this.committee = committee;
@@ -59,7 +65,8 @@ public final class Reports {
     return new WaitLog(nanoClock, this::info, this::warn);
   }
 
-  public void trace(TraceEvent event) {
+  /** Reports an event of the replica, on its thread. */
+  public void trace(TraceEvent event, SigningDomain domain) {
     if (event instanceof TraceEvent.ViewEntered entered) {
       LOG.get().debug("{} entered view {} ({})", node, entered.view(), entered.reason());
       String reason = entered.reason().name().toLowerCase(Locale.ROOT);
@@ -72,7 +79,7 @@ public final class Reports {
       LOG.get().debug("{} timed out in view {}", node, timedOut.view());
       events.publish(number -> new NodeEvent.ViewTimedOut(number, timedOut.view()));
     } else if (event instanceof TraceEvent.Equivocation equivocation) {
-      reportEquivocation(equivocation);
+      reportEquivocation(equivocation, domain);
     } else if (event instanceof TraceEvent.NotVoted notVoted) {
       LOG.get().debug("{} did not vote in view {}: {}", node, notVoted.view(), notVoted.why());
     } else if (event instanceof TraceEvent.ReportsAwaited awaited) {
@@ -132,10 +139,13 @@ public final class Reports {
     return count == 0 ? "none" : count > MISSING_NAMED ? named + " and others" : named;
   }
 
-  private void reportEquivocation(TraceEvent.Equivocation equivocation) {
+  private void reportEquivocation(TraceEvent.Equivocation equivocation, SigningDomain domain) {
     var culprit = committee.member(equivocation.member()).key();
     String what = equivocation.first() + " and " + equivocation.second();
     View view = equivocation.view();
+    if (!warned.containsKey(equivocation.member())) {
+      proofs.add(EquivocationProofs.of(culprit, equivocation, domain));
+    }
     if (view.isAfter(warned.getOrDefault(equivocation.member(), View.GENESIS))) {
       warned.put(equivocation.member(), view);
       LOG.get().warn("{} detected equivocation by member {}: {}", node, culprit, what);
@@ -230,6 +240,10 @@ public final class Reports {
     if (cause instanceof ForkException fork) {
       events.publish(number -> new NodeEvent.ForkSeen(number, fork.evidence()));
     }
+  }
+
+  public List<EquivocationProof> equivocations() {
+    return List.copyOf(proofs);
   }
 
   public long viewsTimedOut() {

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -73,6 +74,11 @@ public final class EpochTable implements KnownEpochs {
   /** Returns the history. */
   public EpochHistory history() {
     return epochs;
+  }
+
+  /** Returns the history for the application, which also knows the parents of blocks. */
+  public EpochHistory history(Function<Leaf, Optional<Leaf>> parents) {
+    return epochs.withParents(parents);
   }
 
   /** Calls the listener with each end that is added from now on. */

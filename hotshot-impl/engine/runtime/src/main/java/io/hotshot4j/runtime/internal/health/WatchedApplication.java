@@ -1,12 +1,16 @@
 package io.hotshot4j.runtime.internal.health;
 
+import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.support.internal.chain.AttachedChunks;
+import io.hotshot4j.support.internal.text.Callbacks;
+import io.hotshot4j.support.internal.thread.Futures;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -21,11 +25,12 @@ import org.jspecify.annotations.Nullable;
  * it must implement exactly the interfaces that the application does, and must miss no method. Any
  * thread.
  */
-public record WatchedApplication(Object target, CallbackTracker callbacks)
+public record WatchedApplication(Object target, CallbackTracker callbacks, StepTimer steps)
     implements InvocationHandler {
 
   /** Returns an application of the same kinds, which forwards all calls. */
-  public static Application of(Application application, CallbackTracker callbacks) {
+  public static Application of(
+      Application application, CallbackTracker callbacks, StepTimer steps) {
     Class<?>[] kinds =
         Stream.of(
                 Application.class,
@@ -34,7 +39,7 @@ public record WatchedApplication(Object target, CallbackTracker callbacks)
                 StreamingSnapshotApplication.class)
             .filter(kind -> kind.isInstance(application))
             .toArray(Class<?>[]::new);
-    return (Application) proxy(new WatchedApplication(application, callbacks), kinds);
+    return (Application) proxy(new WatchedApplication(application, callbacks, steps), kinds);
   }
 
   /** Returns whether an application may have its own implementation of any of these methods. */
@@ -56,6 +61,7 @@ public record WatchedApplication(Object target, CallbackTracker callbacks)
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
     CallbackTracker.Call call = callbacks.begin(name(method));
+    StepTimer.Span span = begin(method);
     Object result = null;
     try {
       if (arguments != null && arguments[arguments.length - 1] instanceof SnapshotChunks chunks) {
@@ -64,18 +70,47 @@ public record WatchedApplication(Object target, CallbackTracker callbacks)
       }
       result = method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
-      throw e.getCause();
+      throw Callbacks.blame(method.getName(), e.getTargetException());
     } finally {
-      callbacks.end(call, result instanceof CompletionStage<?> stage ? stage : null);
+      CompletionStage<?> stage = result instanceof CompletionStage<?> it ? it : null;
+      if (stage == null) {
+        span.end();
+      } else {
+        result = span.until(blaming(method, stage));
+      }
+      callbacks.end(call, stage);
     }
     Class<?> type = method.getReturnType();
+    if (result == null && type != void.class) {
+      throw new NullPointerException(
+          "the application's %s returned null instead of a %s"
+              .formatted(method.getName(), type == CompletionStage.class ? "stage" : "value"));
+    }
     if (type == SnapshotChunks.class && result instanceof SnapshotChunks chunks) {
-      var watched = (SnapshotChunks) proxy(new WatchedApplication(chunks, callbacks), type);
+      var watched = (SnapshotChunks) proxy(new WatchedApplication(chunks, callbacks, steps), type);
       return AttachedChunks.attach(AttachedChunks.of(chunks), watched);
     }
     return result != null && type == SnapshotVerifier.class
-        ? proxy(new WatchedApplication(result, callbacks), type)
+        ? proxy(new WatchedApplication(result, callbacks, steps), type)
         : result;
+  }
+
+  private StepTimer.Span begin(Method method) {
+    return switch (name(method)) {
+      case "build" -> steps.begin(Step.BUILD);
+      case "validate", "validateHeader" -> steps.begin(Step.VALIDATE);
+      case "onDecide", "onDecideHeader", "onPayload" -> steps.begin(Step.DECIDE);
+      default -> StepTimer.Span.NONE;
+    };
+  }
+
+  private static CompletionStage<?> blaming(Method method, CompletionStage<?> stage) {
+    return stage.whenComplete(
+        (value, failure) -> {
+          if (failure != null) {
+            Callbacks.blame(method.getName(), Futures.cause(failure));
+          }
+        });
   }
 
   /** Either kind of validation supersedes an incomplete one of the other. */

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.loop;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
@@ -188,6 +189,13 @@ public final class ReplicaLoop implements Executor {
 
   public ReplicaStatus status() {
     return status;
+  }
+
+  /**
+   * Returns the highest certificate, including one from the current step. On the replica thread.
+   */
+  public QuorumCertificate highQc() {
+    return replica.status().record().highQc();
   }
 
   /** On the replica thread. */

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.pool;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.Transit;
+import io.hotshot4j.runtime.internal.event.StepTimer;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction in the pool, and its progress towards a block. Guarded by the pool. */
@@ -72,6 +73,9 @@ final class Pending {
 
   /** Whether an empty block was made although it was offered, and it has been in none since. */
   boolean inVain;
+
+  /** The time since its submission to this node. */
+  StepTimer.Span span = StepTimer.Span.NONE;
 
   /** How often the application has left it out of a block that had room. */
   private int skips;

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.app.Screening;
+import io.hotshot4j.support.internal.text.Callbacks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,7 +32,8 @@ final class Priorities {
     Map<Sender, Integer> urgent = new HashMap<>();
     for (Pending each : all) {
       boolean isResting = each.takeRestingTurn();
-      long priority = isResting ? 0 : screening.priority(each.transaction);
+      long priority =
+          isResting ? 0 : Callbacks.call("priority", () -> screening.priority(each.transaction));
       if (priority == Long.MAX_VALUE
           && urgent.merge(new Sender(each.quota, each.sender), 1, Integer::sum) > MAX_URGENT) {
         priority = 0;

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,7 @@ public final class TransactionPool {
   private final Quota own;
   private final ForwardQuotas forwarding;
   private final ForwardQueue forwards;
+  private Supplier<StepTimer.Span> spans = () -> StepTimer.Span.NONE;
   private boolean seesPayloads;
   private int inBlocks;
   private int offeredInVain;
@@ -96,6 +99,11 @@ public final class TransactionPool {
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
     this.seesPayloads = seesPayloads;
     forwarding = new ForwardQuotas(limits, memberPeers);
+  }
+
+  /** Times submitted transactions until they are decided. */
+  public synchronized void timeWith(Supplier<StepTimer.Span> timer) {
+    spans = timer;
   }
 
   public PayloadWindow window() {
@@ -187,7 +195,9 @@ public final class TransactionPool {
       known.sender = sender;
       own.add(known);
     }
-    forwards.onOwned(known != null ? known : add(transaction, own, sender));
+    Pending owned = known != null ? known : add(transaction, own, sender);
+    owned.span = spans.get();
+    forwards.onOwned(owned);
     return SubmitResult.ACCEPTED;
   }
 
@@ -524,6 +534,7 @@ public final class TransactionPool {
     for (Pending known : UndecidedChain.pooled(decided.transactions(), over, pending)) {
       if (!known.removed) {
         remove(known);
+        known.span.end();
       }
     }
     over.forEach(this::release);

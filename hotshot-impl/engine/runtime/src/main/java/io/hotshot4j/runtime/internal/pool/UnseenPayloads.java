@@ -47,6 +47,11 @@ public final class UnseenPayloads {
     return retrieving;
   }
 
+  /** Returns whether the payload of a decided block is still expected. */
+  public synchronized boolean isAwaiting() {
+    return hold.isAwaiting();
+  }
+
   /** A block is decided, with or without its payload. */
   public synchronized void onDecided(BlockHeight height, boolean held) {
     hold.onDecided(height.value(), held);

@@ -362,6 +362,7 @@ public final class Startup {
   }
 
   private Restorer.Outcome restore(SnapshotRecord record) {
+    node.parents().add(record.block().leaf());
     node.announce("restoring the snapshot at height " + record.block().height());
     return node.scheduling().await(restorer.restore(record));
   }

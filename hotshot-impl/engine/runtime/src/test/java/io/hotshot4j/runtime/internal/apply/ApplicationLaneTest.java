@@ -278,6 +278,7 @@ class ApplicationLaneTest {
     lane.decidedAhead(parent);
     lane.build(
         new Effect.Build(new View(2), parent, 1_000_000),
+        Membership.of(genesis).rootCertificate(),
         new PayloadAttempts(Duration.ZERO, () -> 0),
         built::add);
     tasks.run();
@@ -294,6 +295,7 @@ class ApplicationLaneTest {
     PAYLOAD.transactions().forEach(pool::submit);
     lane.build(
             new Effect.Build(new View(1), genesis.block(), 1_000_000),
+            Membership.of(genesis).rootCertificate(),
             new PayloadAttempts(Duration.ZERO, () -> 0),
             built::add)
         .onLate();

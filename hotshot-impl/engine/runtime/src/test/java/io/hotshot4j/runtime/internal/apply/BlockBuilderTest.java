@@ -132,7 +132,11 @@ class BlockBuilderTest {
           return completedStage(new BlockDraft(Payload.of(context.pending()), state, Bytes.EMPTY));
         };
     start(job());
-    assertEquals(List.of(BlockStamp.of(START, new Proposer(1, SELF))), stamps);
+    assertEquals(
+        List.of(BlockStamp.of(START, new Proposer(1, SELF))),
+        stamps.stream()
+            .map(it -> BlockStamp.of(it.timestampMillis(), it.proposer(), it.end()))
+            .toList());
     assertAnswer(1, START, stateAt(START));
     assertEquals(List.of(0), counts(validated), "only the empty block is validated in advance");
   }
@@ -449,7 +453,12 @@ class BlockBuilderTest {
   }
 
   private void start(BlockBuilder.Job job) {
-    job.start(parent(), attempts, () -> {});
+    job.start(
+        parent(),
+        Optional.of(List.of()),
+        Membership.of(GENESIS).rootCertificate(),
+        attempts,
+        () -> {});
     lane.run();
   }
 

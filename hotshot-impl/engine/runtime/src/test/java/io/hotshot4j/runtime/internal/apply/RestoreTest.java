@@ -136,6 +136,7 @@ class RestoreTest {
   private void build(Block parent) {
     lane.build(
         new Effect.Build(parent.view().next(), parent, 1_000_000),
+        Membership.of(genesis).rootCertificate(),
         new PayloadAttempts(Duration.ZERO, () -> 0),
         built -> {});
   }

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.NoApplication;
+import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -29,6 +30,7 @@ public final class Contexts {
     var scheduling = new SystemScheduling("test");
     var lifecycle = new Lifecycle(scheduling);
     var unused = lifecycle.failure().whenComplete((never, cause) -> onFailure.accept(cause));
-    return NodeContext.open(components, scheduling, lifecycle);
+    return NodeContext.open(
+        components, scheduling, lifecycle, new StepTimer("test", scheduling::nanoTime));
   }
 }

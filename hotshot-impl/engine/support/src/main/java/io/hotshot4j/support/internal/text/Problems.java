@@ -1,5 +1,6 @@
 package io.hotshot4j.support.internal.text;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.support.internal.file.Mounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,6 +33,12 @@ public final class Problems {
     if (failure == null) {
       return "unknown cause";
     }
+    // The library's own failures say where they come from.
+    return withoutOrigin(failure)
+        + (failure instanceof HotShotException ? "" : Callbacks.origin(failure));
+  }
+
+  private static String withoutOrigin(Throwable failure) {
     String message = failure.getMessage();
     if (isWrapper(failure)) {
       return describe(failure.getCause());

@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the data on a control connection, so that votes and timeouts do not wait behind it. Data
- * frames are the engine's forwards, shares and answers, which can be small and yet fill a link.
- * Those beyond the budget belong on the bulk connection. Any thread.
+ * frames are the engine's forwards, shares and answers, and the application's messages, which can
+ * be small and yet fill a link. Those beyond the budget belong on the bulk connection. Any thread.
  */
 public final class DataBudget {
   /** A link of 10 Mbit/s carries this in 52 ms. */
@@ -42,7 +42,7 @@ public final class DataBudget {
 
   /** The same for a frame that starts with these two bytes. */
   public boolean admits(byte version, byte kind, int length) {
-    if (version != VERSION || !isData(kind)) {
+    if (version != (byte) SideChannels.APPLICATION && (version != VERSION || !isData(kind))) {
       return true;
     }
     // Refused frames count too, so that a steady stream stays on one connection, and in order.

@@ -18,6 +18,9 @@ import java.util.function.BiConsumer;
  * Routes marked frames on the engine's transport to their channels, and hides them from the engine.
  */
 public final class SideChannels extends ForwardingTransport {
+  /** The mark of the application's channels. */
+  public static final int APPLICATION = 0xEA;
+
   private record Channel(Topic topic, BiConsumer<PeerId, ByteBuffer> receiver) {}
 
   private final Map<Byte, Channel> channels = new ConcurrentHashMap<>();

@@ -60,4 +60,10 @@ class DataBudgetTest {
     assertTrue(budget.admits(forward(2).limit(4)));
     assertTrue(budget.admits(ByteBuffer.allocate(0)));
   }
+
+  @Test
+  void theApplicationsMessagesAreData() {
+    assertFalse(
+        budget.admits((byte) SideChannels.APPLICATION, (byte) 0, 2 * DataBudget.BURST_BYTES));
+  }
 }

@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -89,5 +91,22 @@ class ProviderUrlsTest {
     } finally {
       server.stop(0);
     }
+  }
+
+  @Test
+  void aRequestReachesAHostWhoseNameIsNoUriHost() {
+    assertEquals(
+        URI.create("http://127.0.0.1:81/a/b"),
+        Http.request(URI.create("http://127.1:81/a/"), "/b").build().uri());
+    assertEquals(
+        List.of(true, false, false, false),
+        Stream.of(
+                "http://l2_node:1/a",
+                "https://l2_node",
+                "http://u:p@l2_node",
+                "http://l2_node:70000")
+            .map(URI::create)
+            .map(Http::hasHost)
+            .toList());
   }
 }

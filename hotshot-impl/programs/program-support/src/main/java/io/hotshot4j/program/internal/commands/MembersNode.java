@@ -78,7 +78,7 @@ public final class MembersNode {
 
   /** Returns whether the node says that it is ready. */
   public boolean isReady() {
-    return fetch(HttpRequest.newBuilder(URI.create(base + "/readyz"))).status() == 200;
+    return fetch(Http.request(URI.create(base), "/readyz")).status() == 200;
   }
 
   /** Returns the status once the node is up to date, or after so long. It may have to ask first. */
@@ -138,7 +138,7 @@ public final class MembersNode {
   }
 
   private HttpRequest.Builder request(String route) {
-    return HttpRequest.newBuilder(URI.create(base + "/v0/" + route));
+    return Http.request(URI.create(base), "/v0/" + route);
   }
 
   private Http.Response fetch(HttpRequest.Builder request) {

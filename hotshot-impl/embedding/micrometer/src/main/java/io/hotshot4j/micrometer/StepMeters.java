@@ -1,0 +1,49 @@
+package io.hotshot4j.micrometer;
+
+import io.hotshot4j.api.StepListener;
+import io.hotshot4j.api.types.PublicKey;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** The histograms of a node's steps, and the votes of each member. Thread-safe. */
+final class StepMeters implements StepListener {
+  /** The bounds of the buckets double from 125 µs to 33 s. */
+  private static final int BUCKETS = 19;
+
+  private final Map<Step, Timer> timers = new EnumMap<>(Step.class);
+  private final EpochMeters members;
+
+  StepMeters(MeterRegistry registry, EpochMeters members) {
+    this.members = members;
+    Duration[] bounds =
+        IntStream.range(0, BUCKETS)
+            .mapToObj(i -> Duration.ofNanos(125_000L << i))
+            .toArray(Duration[]::new);
+    for (Step step : Step.values()) {
+      timers.put(
+          step,
+          Timer.builder("hotshot.step")
+              .description("Duration of the steps of consensus.")
+              .tag("step", step.name().toLowerCase(Locale.ROOT))
+              .serviceLevelObjectives(bounds)
+              .register(registry));
+    }
+  }
+
+  @Override
+  public void onStep(Step step, long nanos) {
+    Objects.requireNonNull(timers.get(step)).record(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public void onVote(PublicKey member) {
+    members.countVote(member);
+  }
+}

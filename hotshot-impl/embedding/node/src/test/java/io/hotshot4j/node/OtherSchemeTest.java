@@ -1,0 +1,115 @@
+package io.hotshot4j.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Secp256k1;
+import io.hotshot4j.crypto.Secp256k1Key;
+import io.hotshot4j.l1.L1Follower;
+import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeFile;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A network with secp256k1 keys, through the embedding layer. */
+@Timeout(120)
+class OtherSchemeTest {
+  private final Secp256k1Key key = Secp256k1Key.generate();
+  private final Genesis genesis = Genesis.of(Committee.ofEqualStake(List.of(key.publicKey())));
+  private final CompletableFuture<Block> secondEpoch = new CompletableFuture<>();
+
+  private Node.Builder node(NodeHome home) {
+    return Node.builder(home)
+        .genesis(genesis)
+        .crypto(Secp256k1.suite(key))
+        .options(
+            it ->
+                it.withStartMode(StartMode.FOUNDING)
+                    .withTiming(it.timing().withProposeTimes(Duration.ZERO, Duration.ofMillis(50))))
+        .transport(run -> MemoryNetwork.create().endpoint(run.id()))
+        .application(
+            run ->
+                new Application() {
+                  @Override
+                  public CompletionStage<Verdict> validate(ProposedBlock block) {
+                    return CompletableFuture.completedStage(Verdict.accept(block.parentState()));
+                  }
+
+                  @Override
+                  public CompletionStage<Void> onDecide(DecidedBlock block) {
+                    if (!block.block().leaf().epoch().equals(Epoch.FIRST)) {
+                      secondEpoch.complete(block.block());
+                    }
+                    return CompletableFuture.completedStage(null);
+                  }
+                });
+  }
+
+  private static ChainTools tools(NodeHome home) {
+    return ChainTools.of(home).crypto(Secp256k1.verifier(), Secp256k1.quorumScheme());
+  }
+
+  private static void assertNamesTheScheme(Executable action) {
+    String message = assertThrows(RuntimeException.class, action).toString();
+    assertTrue(message.contains("Ed25519") && !message.contains("damaged"), message);
+  }
+
+  @Test
+  void changesItsMembersAndRestoresABackup(@TempDir Path directory) throws Exception {
+    NodeHome home = NodeHome.of(directory.resolve("home"));
+    Members members = Members.create();
+    Path file = directory.resolve("change.json");
+    try (Node node = node(home).with(members).start()) {
+      node.engine().submitForReceipt(Transaction.ofUtf8("x")).toCompletableFuture().get();
+      ChangeFile.write(
+          file,
+          members
+              .propose(Duration.ofHours(1), next -> next.stake(new Member(key.publicKey(), 2)))
+              .approvedBy(Secp256k1.signer(key)));
+      assertNamesTheScheme(() -> ChangeFile.read(file));
+      members.submit(Change.decode(ChangeFile.read(file, Secp256k1.verifier()).encoded()));
+      secondEpoch.get();
+    }
+    key.write(home.keyFile(), Optional.empty());
+    Path backup = directory.resolve("backup");
+    NodeHome restored = NodeHome.of(directory.resolve("restored"));
+    assertNamesTheScheme(() -> ChainTools.of(home).backup(backup));
+    tools(home).backupWithKey(backup);
+    assertNamesTheScheme(() -> ChainTools.of(restored).restore(backup));
+
+    assertEquals(2, tools(restored).restore(backup).present().committee().totalStake());
+    assertEquals(tools(home).check(line -> {}).last(), tools(restored).check(line -> {}).last());
+  }
+
+  @Test
+  void cannotFollowL1(@TempDir Path directory) {
+    L1Follower follower =
+        L1Follower.builder("0x" + "1b".repeat(20), URI.create("http://127.0.0.1:1")).build();
+    assertNamesTheScheme(
+        node(NodeHome.of(directory)).with(NodeExtension.following(follower))::start);
+  }
+}

@@ -1,0 +1,93 @@
+package io.hotshot4j.runtime.internal.event;
+
+import io.hotshot4j.api.StepListener;
+import io.hotshot4j.api.StepListener.Step;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.support.internal.warmup.NodeLog;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import jdk.jfr.FlightRecorder;
+
+/** Times a node's steps while a listener or a flight recording wants them. Any thread. */
+public final class StepTimer {
+  private static final NodeLog LOG = new NodeLog(StepTimer.class);
+  private static final long SAMPLE_NANOS = 1_000_000;
+  private static final boolean HAS_JFR =
+      ModuleLayer.boot()
+          .findModule("jdk.jfr")
+          .filter(StepTimer.class.getModule()::canRead)
+          .isPresent();
+
+  private final String node;
+  private final LongSupplier nanoTime;
+  private final List<StepListener> listeners = new CopyOnWriteArrayList<>();
+  private volatile long sampledMillis = -1;
+
+  /** A step in progress. */
+  public interface Span {
+    /** A step that is not timed. */
+    Span NONE = () -> {};
+
+    void end();
+
+    /** Ends when the stage completes, before the actions that depend on the result. */
+    default <T> CompletionStage<T> until(CompletionStage<T> stage) {
+      return equals(NONE) ? stage : stage.whenComplete((value, failure) -> end());
+    }
+  }
+
+  public StepTimer(String node, LongSupplier nanoTime) {
+    this.node = node;
+    this.nanoTime = nanoTime;
+  }
+
+  public void add(StepListener listener) {
+    listeners.add(Objects.requireNonNull(listener, "listener"));
+  }
+
+  public Span begin(Step step) {
+    // Loading an event's class costs time, so it waits until the JVM has a recorder.
+    boolean isRecorded = HAS_JFR && FlightRecorder.isInitialized() && StepEvent.isWanted();
+    if (!isRecorded && listeners.isEmpty()) {
+      return Span.NONE;
+    }
+    long began = nanoTime.getAsLong();
+    if (step == Step.TRANSACTION) {
+      if (began / SAMPLE_NANOS == sampledMillis) {
+        return Span.NONE;
+      }
+      sampledMillis = began / SAMPLE_NANOS;
+    }
+    Span event = isRecorded ? StepEvent.start(node, step) : Span.NONE;
+    return () -> {
+      long nanos = nanoTime.getAsLong() - began;
+      event.end();
+      tell(listener -> listener.onStep(step, nanos));
+    };
+  }
+
+  public void onVote(PublicKey member, View view) {
+    if (HAS_JFR && FlightRecorder.isInitialized()) {
+      VoteEvent.record(node, member, view);
+    }
+    tell(listener -> listener.onVote(member));
+  }
+
+  private void tell(Consumer<StepListener> call) {
+    for (StepListener listener : listeners) {
+      try {
+        call.accept(listener);
+      } catch (Exception e) {
+        // Failure policy: a measurement must not stop the node.
+        if (listeners.remove(listener)) {
+          LOG.get().warn("A step listener has failed and is removed", e);
+        }
+      }
+    }
+  }
+}

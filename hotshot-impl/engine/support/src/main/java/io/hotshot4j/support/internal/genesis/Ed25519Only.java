@@ -1,0 +1,34 @@
+package io.hotshot4j.support.internal.genesis;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The check of the features whose formats or contracts hold only Ed25519 keys. */
+public final class Ed25519Only {
+  private static final int KEY_BYTES = 32;
+
+  private Ed25519Only() {}
+
+  /** Returns why a feature does not work in a network, if its keys are of another scheme. */
+  public static Optional<String> objection(String feature, Genesis genesis) {
+    return genesis.committee().members().stream()
+        .map(Member::key)
+        .filter(key -> key.encoded().length() != KEY_BYTES)
+        .findFirst()
+        .map(
+            key ->
+                "%s supports only Ed25519, but the member %s has another signature scheme"
+                    .formatted(feature, key));
+  }
+
+  /** Throws the objection, if there is one. */
+  public static void require(
+      String feature, Genesis genesis, Function<String, RuntimeException> failure) {
+    Optional<String> objection = objection(feature, genesis);
+    if (objection.isPresent()) {
+      throw failure.apply(objection.get());
+    }
+  }
+}

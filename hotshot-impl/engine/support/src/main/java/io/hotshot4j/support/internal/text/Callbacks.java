@@ -1,0 +1,49 @@
+package io.hotshot4j.support.internal.text;
+
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes on a failure which of the application's methods it came from, without changing its type.
+ */
+public final class Callbacks {
+  private Callbacks() {}
+
+  private static final class Origin extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    Origin(String method) {
+      super("from the application's " + method, null, false, false);
+    }
+  }
+
+  /** Notes the method, unless the failure has such a note, and returns the failure. */
+  public static <T extends Throwable> T blame(String method, T failure) {
+    if (origin(failure).isEmpty()) {
+      failure.addSuppressed(new Origin(method));
+    }
+    return failure;
+  }
+
+  /** Calls a method that must return a value. */
+  public static <T> T call(String method, Supplier<? extends @Nullable T> call) {
+    try {
+      return Objects.requireNonNull(
+          call.get(), () -> "the application's " + method + " returned null");
+    } catch (RuntimeException e) {
+      // Failure policy: the caller gets the same exception.
+      throw blame(method, e);
+    }
+  }
+
+  /** Returns the note for the end of a message, or an empty string. */
+  static String origin(Throwable failure) {
+    return Stream.of(failure.getSuppressed())
+        .filter(Origin.class::isInstance)
+        .map(note -> " (" + note.getMessage() + ")")
+        .findFirst()
+        .orElse("");
+  }
+}
