@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class EquivocationProofTest {
   private static final KeyPair MEMBER = Ed25519.insecureKeyPair(0);
-  private static final KeyPair STRANGER = Ed25519.insecureKeyPair(1);
+  private static final KeyPair OUTSIDER = Ed25519.insecureKeyPair(1);
   private static final Genesis GENESIS =
       Genesis.of(Committee.ofEqualStake(List.of(MEMBER.publicKey())));
 
@@ -66,7 +66,7 @@ class EquivocationProofTest {
     for (Claim other :
         List.of(
             vote,
-            signed(STRANGER, GENESIS, VOTE, 1, 5, "b"),
+            signed(OUTSIDER, GENESIS, VOTE, 1, 5, "b"),
             signed(MEMBER, GENESIS.withChainId(9), VOTE, 1, 5, "b"),
             signed(MEMBER, GENESIS, StatementType.COMMIT, 1, 5, "b"),
             signed(MEMBER, GENESIS, VOTE, 2, 5, "b"),
@@ -86,7 +86,7 @@ class EquivocationProofTest {
 
   @Test
   void foreignProofsAreRefused() {
-    assertFalse(isAccepted(proof(STRANGER, GENESIS, VOTE, 1).encoded()));
+    assertFalse(isAccepted(proof(OUTSIDER, GENESIS, VOTE, 1).encoded()));
     assertFalse(isAccepted(proof(MEMBER, GENESIS.withChainId(9), VOTE, 1).encoded()));
     assertFalse(isAccepted(proof(MEMBER, GENESIS, VOTE, 2).encoded()));
   }

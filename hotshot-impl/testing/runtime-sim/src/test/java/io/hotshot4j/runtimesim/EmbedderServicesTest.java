@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.MessageChannel;
+import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.app.Application;
@@ -401,5 +402,19 @@ class EmbedderServicesTest {
     assertTrue(checked > 2);
     assertEquals(256, other.latest().missedLeaders(new View(1), new View(258)).size());
     assertEquals(List.of(), other.latest().missedLeaders(new View(1), new View(259)));
+  }
+
+  @Test
+  void requestsForBlocksWaitForAnApplicationThatIsFarBehind() {
+    applyingMillis = 60_000;
+    for (int i = 0; i < 1_000; i++) {
+      nodes.forEach(HotShotNode::requestBlock);
+      run(10);
+    }
+    NodeStatus status = nodes.get(0).status();
+    long lag = status.decidedHeight().value() - status.appliedHeight().value();
+
+    // The first 32 blocks come at once, and then the idle network's five a second.
+    assertTrue(lag > 55 && lag < 90, lag + " blocks");
   }
 }
