@@ -79,7 +79,7 @@ class SettingsAndLifecycleTest {
     "http:///path, must start with http://",
     "http://localhost:85510, must have a port from 1 to 65535",
     "http://localhost:0, must have a port from 1 to 65535",
-    "http://geth_1:8551, has an invalid host or port"
+    "https://geth_1:8551, has an invalid host or port"
   })
   void aBadUrlIsRefused(URI url, String message) {
     assertRefused("Engine API URL " + message, () -> EngineClient.builder(url, SECRET));

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
@@ -56,6 +58,9 @@ class MonitoringTest {
     events.onNext(new NodeEvent.ViewEntered(1, new View(1), key, "qc"));
     events.onNext(new NodeEvent.ViewTimedOut(2, new View(1)));
     events.onNext(new NodeEvent.Equivocation(3, key, new View(1), "two votes"));
+    events.onNext(
+        new NodeEvent.EpochBegun(
+            4, Epoch.FIRST, new BlockHeight(1), SampleChain.GENESIS.committee(), 1));
     return gateway.meters();
   }
 

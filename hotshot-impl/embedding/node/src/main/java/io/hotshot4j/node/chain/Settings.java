@@ -39,7 +39,7 @@ final class Settings {
       if (!verifier.isValidKey(member.key())) {
         throw new NodeException(
             ("the network has another signature scheme, as its key %s shows. The programs support"
-                    + " only Ed25519; in Java, set the scheme with ChainTools.crypto")
+                    + " only Ed25519; in Java, give the chain tools the network's verifier")
                 .formatted(member.key()));
       }
     }

@@ -52,6 +52,7 @@ class MessagesTest {
           "NodeOptions.withRetrieval",
           "NodeOptions.withRetainedBlocks is AUTOMATIC",
           "beginAnew",
+          "new EthereumFields()",
           "canPrepend",
           "SnapshotApplication",
           "DispersedApplication",
