@@ -48,6 +48,9 @@ class ScrapeIntervalTest {
       hotshot_leader_failures_total   | 1x40      | 0+1x40
       hotshot_contradictions_total    | 0x40      | 1x40
       hotshot_frames_rejected_total   | 0x40      | 0x40
+      hotshot_votes_total             | 0+60x40   | 7x40
+      hotshot_step_seconds_bucket{le="0.1"}  | 0+50x40 | 7x40
+      hotshot_step_seconds_bucket{le="+Inf"} | 0+60x40 | 7x40
       hotshot_l1_active               | 1x40      | 1x40
       hotshot_l1_age_seconds          | 1150x40   | 900+60x40
       hotshot_l1_delivered            | 0+1x40    | 7x40
