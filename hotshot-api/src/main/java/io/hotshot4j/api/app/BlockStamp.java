@@ -56,7 +56,7 @@ public interface BlockStamp {
    * Returns the payloads of the ancestors that {@link Application#onDecide} has not finished
    * applying, oldest first. The result is empty if the node lacks one of them, because payloads are
    * dispersed or the application is far behind. With dispersal, it does not cover an applied block
-   * whose payload is not retrieved, is lost, or was missing at a restart.
+   * whose payload will not come, because retrieval is off or no peer supplies it.
    */
   default Optional<List<Payload>> undecided() {
     return Optional.of(List.of());

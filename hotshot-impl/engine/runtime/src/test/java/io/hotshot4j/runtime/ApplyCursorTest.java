@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -16,6 +17,7 @@ import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.ParentLeaves;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,6 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application that lags gets blocks from the log, whose disk does not give them back. */
 class ApplyCursorTest {
@@ -35,6 +39,7 @@ class ApplyCursorTest {
   private final Genesis genesis = Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));
   private final History history = new History(genesis, keys, 3, LENGTH, "true");
   private final MisreadingStorage storage = new MisreadingStorage();
+  private final ParentLeaves parents = new ParentLeaves(storage, genesis);
   private final Ledger ledger = new Ledger();
   private final List<Long> asked = new ArrayList<>();
   private final List<Throwable> failures = new ArrayList<>();
@@ -47,13 +52,17 @@ class ApplyCursorTest {
   }
 
   private ApplyCursor cursor() {
+    return cursor(BlockHeight.GENESIS);
+  }
+
+  private ApplyCursor cursor(BlockHeight applied) {
     Lane lane = new Inline();
     return new ApplyCursor(
         new WholeBlocks(
             ledger,
             new WholeSnapshots(
                 storage, ledger, NodeOptions.defaults(), 1024, lane, lane, () -> 5, text -> {}),
-            new States(history.block(LENGTH), BlockHeight.GENESIS),
+            new States(history.block(LENGTH), applied),
             lane,
             Optional.empty()),
         new BlockLog(storage, history.block(LENGTH)),
@@ -61,17 +70,19 @@ class ApplyCursorTest {
           asked.add(height.value());
           return given;
         },
+        parents,
         lane,
-        BlockHeight.GENESIS,
+        applied,
         false,
         failures::add);
   }
 
-  private FinalBlock first() throws DecodeException {
+  private FinalBlock block(int height) throws DecodeException {
+    Bytes payload = history.payload(height);
     return new FinalBlock(
-        history.block(1),
-        history.proof(1),
-        Optional.of(Payload.decode(history.payload(1), history.payload(1).length())));
+        history.block(height),
+        history.proof(height),
+        Optional.of(Payload.decode(payload, payload.length())));
   }
 
   @Test
@@ -81,7 +92,7 @@ class ApplyCursorTest {
     assertEquals(List.of(1L), asked);
     assertEquals(List.of(), ledger.heights);
     storage.broken = false;
-    given.complete(first());
+    given.complete(block(1));
     assertEquals(List.of(1L, 2L, 3L, 4L, 5L), ledger.heights);
     assertEquals(List.of(), failures);
   }
@@ -96,6 +107,27 @@ class ApplyCursorTest {
     cursor.goOn(new BlockHeight(3));
     given.completeExceptionally(new IOException("nobody has it"));
     assertEquals(List.of(4L, 5L), ledger.heights);
+    assertEquals(List.of(), failures);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aResumedApplicationWaitsForTheRepairOfItsLastBlock(boolean isSupplied)
+      throws DecodeException {
+
+    storage.broken = true;
+    cursor(new BlockHeight(1)).onDurable(List.of(block(2)));
+    assertEquals(List.of(1L), asked);
+    assertEquals(List.of(), ledger.heights);
+
+    if (isSupplied) {
+      given.complete(block(1));
+    } else {
+      given.completeExceptionally(new IOException("nobody has it"));
+    }
+
+    assertEquals(List.of(2L), ledger.heights);
+    assertEquals(isSupplied, parents.of(history.block(2).leaf()).isPresent());
     assertEquals(List.of(), failures);
   }
 

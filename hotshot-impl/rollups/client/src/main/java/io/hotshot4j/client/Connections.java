@@ -2,9 +2,11 @@ package io.hotshot4j.client;
 
 import io.hotshot4j.ethereum.internal.http.BoundedBody;
 import io.hotshot4j.ethereum.internal.http.ClientThreads;
+import io.hotshot4j.ethereum.internal.http.ContainerHosts;
 import io.hotshot4j.support.internal.thread.Futures;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -21,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP to all nodes, bounded in bytes and time, until it is closed. Any thread. */
@@ -83,7 +86,7 @@ final class Connections implements AutoCloseable {
       return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
     }
     CompletableFuture<HttpResponse<byte[]>> sent =
-        open.sendAsync(request, BoundedBody.atMost(maxBytes, NodeFault::of));
+        afterLookup(request, it -> open.sendAsync(it, BoundedBody.atMost(maxBytes, NodeFault::of)));
     underWay.add(sent);
     if (isClosed()) {
       sent.cancel(true);
@@ -103,6 +106,26 @@ final class Connections implements AutoCloseable {
                 failure -> {
                   throw fault(Futures.cause(failure), timeout);
                 }));
+  }
+
+  private <T> CompletableFuture<T> afterLookup(
+      HttpRequest request, Function<HttpRequest, CompletableFuture<T>> send) {
+    if (!ContainerHosts.needsLookup(request)) {
+      return send.apply(request);
+    }
+    var resolved = new CompletableFuture<HttpRequest>();
+    CompletableFuture<CompletableFuture<T>> sent = resolved.thenApply(send);
+    CompletableFuture<T> result = linked(resolved, sent.thenCompose(it -> it));
+    var unused = sent.thenCompose(it -> linked(it, result));
+    execute(
+        () -> {
+          try {
+            resolved.complete(ContainerHosts.resolve(request));
+          } catch (UnknownHostException e) {
+            resolved.completeExceptionally(new ConnectException(e.getMessage()));
+          }
+        });
+    return result;
   }
 
   /** Has what a result is made of cancelled together with it. */

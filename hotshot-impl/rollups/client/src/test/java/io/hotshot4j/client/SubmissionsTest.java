@@ -322,4 +322,14 @@ class SubmissionsTest {
         ArithmeticException.class,
         assertThrows(CompletionException.class, result::join).getCause());
   }
+
+  @Test
+  void reachesAHostWhoseNameIsNoUriHost() {
+    URI node = URI.create("http://127.1:" + first.uri().getPort());
+    try (HotShotClient client =
+        HotShotClient.of(
+            chain.genesis(), List.of(node), new ClientTimeouts(LONG, LONG, LONG, LONG, LONG))) {
+      assertAccepted(submitAtOnce(client, 1));
+    }
+  }
 }

@@ -44,7 +44,7 @@ final class EventStream {
   /** A stream that has made progress counts as a success, so the time limit begins anew. */
   private long attempt(URI node) throws IOException {
     long from = next;
-    URI url = Http.request(node, "/v0/events?from=" + from).build().uri();
+    URI url = Http.url(node, "/v0/events?from=" + from);
     try (var response = new StreamedGet(url, SILENCE)) {
       if (response.status() != Http.OK) {
         throw new NodeRotation.Refusal(

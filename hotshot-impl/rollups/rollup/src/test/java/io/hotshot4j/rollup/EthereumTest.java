@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Secp256k1;
+import io.hotshot4j.crypto.Secp256k1Key;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.FakeL1Provider;
@@ -16,6 +19,7 @@ import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.Ethereum;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.Settlement;
+import io.hotshot4j.settlement.StakedMembers;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
@@ -119,5 +123,30 @@ class EthereumTest {
     assertFails(IllegalStateException.class, "set a bridge", builder::build);
     assertFails(
         IllegalStateException.class, "needs a bridge", builder.stakeTable(OneMember.BOB)::build);
+  }
+
+  @Test
+  void anotherSignatureSchemeIsRefusedByName(@TempDir Path home) {
+    Secp256k1Key key = Secp256k1Key.generate();
+    Genesis genesis = Genesis.of(Committee.ofEqualStake(List.of(key.publicKey())));
+    L1Follower follower = L1Follower.builder(OneMember.BOB, UNUSED.get(0)).build();
+    Map.of(
+            "settlement",
+            Settlement.builder().build(),
+            "a stake table",
+            StakedMembers.builder(OneMember.BOB, UNUSED.get(0), Members.create(), follower).build())
+        .forEach(
+            (name, extension) ->
+                assertFails(
+                    RuntimeException.class,
+                    name + " supports only Ed25519",
+                    OneMember.node(home.resolve(name), genesis)
+                            .crypto(Secp256k1.suite(key))
+                            .with(extension)
+                        ::start));
+    assertFails(
+        IllegalArgumentException.class,
+        "only Ed25519",
+        () -> RollupClient.builder(genesis, UNUSED));
   }
 }

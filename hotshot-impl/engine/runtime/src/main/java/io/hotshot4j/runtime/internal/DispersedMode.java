@@ -78,17 +78,14 @@ record DispersedMode(
         new HeadersFirst(
             application,
             needs,
-            height -> {
-              pool.unseen().onRequested(height);
-              retrieval.want(height);
-            },
+            height -> request(retrieval, List.of(height), false),
             retrieves,
             pool.unseen()::isOnlySearched,
             retrieval::delivered,
             this::snapshot,
             applicationLane);
     if (retrieves && snapshots.keptHeight() == applied.value()) {
-      retrieval.want(applied); // A snapshot lacks the payload of its block.
+      request(retrieval, List.of(applied), false); // A snapshot lacks the payload of its block.
     }
     Inventory inventory = new Inventory(log, retrieval);
     return new AvailabilityMode(
@@ -179,9 +176,16 @@ record DispersedMode(
         () -> {
           List<BlockHeight> heights = application.missingPayloads(Retrieval.MAX_WAITING);
           // If all are pruned, asking again would return the same ones.
-          retrieval.want(
+          request(
+              retrieval,
               heights,
               heights.size() >= Retrieval.MAX_WAITING && log.keeps(Collections.max(heights)));
+          pool.unseen().onMissingRequested();
         });
+  }
+
+  private void request(Retrieval retrieval, List<BlockHeight> heights, boolean more) {
+    heights.forEach(pool.unseen()::onRequested);
+    retrieval.want(heights, more);
   }
 }

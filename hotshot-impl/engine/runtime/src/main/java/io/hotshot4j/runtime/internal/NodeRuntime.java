@@ -357,7 +357,7 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public EpochHistory epochs() {
-    return node.epochs().history(node.parents()::of);
+    return base.history;
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
@@ -85,6 +86,7 @@ final class Parts {
   static final class Base {
     final Lane applicationLane;
     final Startup startup;
+    final EpochHistory history;
     final SafetyGuard guard;
     final BlockLog log;
     final ReplicaLoop loop;
@@ -100,7 +102,8 @@ final class Parts {
     Base(NodeContext node, NodeComponents forPool, Receipts receipts) {
       Application application = node.components().application();
       application.setProposerSchedule(node.epochs().history());
-      application.setEpochHistory(node.epochs().history(node.parents()::of));
+      history = node.epochs().history(node.parents()::of);
+      application.setEpochHistory(history);
       Lane io = node.lane("io");
       applicationLane = node.lane("app");
       startup = new Startup(node, io, applicationLane);
@@ -227,7 +230,14 @@ final class Parts {
       boolean repairsPruned = base.startup.replacesLostSnapshot();
       cursor =
           new ApplyCursor(
-              execution, log, base.repairRequests, lane, height, repairsPruned, applied);
+              execution,
+              log,
+              base.repairRequests,
+              node.parents(),
+              lane,
+              height,
+              repairsPruned,
+              applied);
 
       positions = new PeerPositions(epoch.committee(), own.self());
       readiness = new ReadinessTracker(positions, applied::get, execution::doubt, node::nanoTime);

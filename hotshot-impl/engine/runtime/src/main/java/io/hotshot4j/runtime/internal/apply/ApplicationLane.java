@@ -49,7 +49,6 @@ public final class ApplicationLane {
   private final StateReads reads;
   private final UnappliedPayloads unapplied;
   private final FailureReporter failures;
-  private BlockHeight applied = BlockHeight.GENESIS;
 
   private record Vote(long failedViews, BooleanSupplier abandoned) implements VoteContext {
     @Override
@@ -343,7 +342,7 @@ public final class ApplicationLane {
     pool.unseen().onRetrieved(block.height(), counted.transactions().size());
     context.receipts().onApplied(block.height());
     context.poolChanged().run();
-    pool.neededPayloads(applied).forEach(execution::retrieve);
+    pool.neededPayloads(states.appliedHeight()).forEach(execution::retrieve);
   }
 
   private void settle(Block block, Payload counted) {
@@ -363,7 +362,7 @@ public final class ApplicationLane {
 
   /** The application has applied blocks up to here. On the lane. */
   public void onApplied(BlockHeight height) {
-    applied = height;
+
     unapplied.onApplied(height);
     states.applied(height);
     context.receipts().onApplied(height);

@@ -7,6 +7,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.record.ParentLeaves;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -45,6 +46,7 @@ public final class ApplyCursor {
   private final Execution execution;
   private final BlockLog log;
   private final BlockRepair repair;
+  private final ParentLeaves parents;
   private final Lane lane;
   private final Listener listener;
   private final boolean repairsPruned;
@@ -60,6 +62,7 @@ public final class ApplyCursor {
   private BlockHeight decided;
   private boolean pending;
   private boolean failed;
+  private boolean hasCheckedParent;
 
   /** The next block, if the log cannot read it. The application is idle until it arrives. */
   private @Nullable CompletableFuture<FinalBlock> repairing;
@@ -76,6 +79,7 @@ public final class ApplyCursor {
       Execution execution,
       BlockLog log,
       BlockRepair repair,
+      ParentLeaves parents,
       Lane lane,
       BlockHeight applied,
       boolean repairsPruned,
@@ -83,6 +87,7 @@ public final class ApplyCursor {
     this.execution = execution;
     this.log = log;
     this.repair = repair;
+    this.parents = parents;
     this.lane = lane;
     this.applied = applied;
     this.decided = applied;
@@ -184,11 +189,7 @@ public final class ApplyCursor {
             new IOException("it is pruned, and no usable snapshot is stored"));
       }
     } catch (UncheckedIOException e) {
-      CompletableFuture<FinalBlock> requested = repair.get(height, () -> stored(height), e);
-      repairing = requested;
-      pending = false;
-      advance(); // A pause does not wait for the repair: a snapshot may take its place.
-      Stages.then(requested, lane::execute, (found, failure) -> advance());
+      await(repair.get(height, () -> stored(height), e));
       return;
     }
     if (block.isPresent()) {
@@ -203,7 +204,43 @@ public final class ApplyCursor {
     }
   }
 
+  private void await(CompletableFuture<FinalBlock> next) {
+    repairing = next;
+    pending = false;
+    advance(); // A pause does not wait for the repair: a snapshot may take its place.
+    Stages.then(next, lane::execute, (found, failure) -> advance());
+  }
+
+  /**
+   * Starts to repair the parent of the first block if that is needed for its missed leaders. Not
+   * every application asks for those, so the block is applied even if the repair fails.
+   */
+  private boolean awaitsParent(FinalBlock block) {
+    boolean isFirst = !hasCheckedParent;
+    hasCheckedParent = true;
+    BlockHeight height = applied;
+    if (!isFirst
+        || height.equals(BlockHeight.GENESIS)
+        || parents.of(block.block().leaf()).isPresent()) {
+      return false;
+    }
+    try {
+      stored(height).ifPresent(parent -> parents.add(parent.block().leaf()));
+      return false;
+    } catch (UncheckedIOException e) {
+      await(
+          repair
+              .tryGet(height, () -> stored(height), e)
+              .thenAccept(parent -> parents.add(parent.block().leaf()))
+              .handle((done, failure) -> block));
+      return true;
+    }
+  }
+
   private void apply(FinalBlock block) {
+    if (awaitsParent(block)) {
+      return;
+    }
     afterwards(
         execution.apply(block, decided),
         done -> {

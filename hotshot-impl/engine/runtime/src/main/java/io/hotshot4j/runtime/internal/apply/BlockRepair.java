@@ -15,4 +15,10 @@ public interface BlockRepair {
    */
   CompletableFuture<FinalBlock> get(
       BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why);
+
+  /** Like {@link #get}, for a block that is not worth a snapshot if peers have pruned it. */
+  default CompletableFuture<FinalBlock> tryGet(
+      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
+    return get(height, again, why);
+  }
 }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,9 +135,18 @@ public final class AttestLane {
   }
 
   private void sign(Statement statement, Consumer<Signature> signed, Consumer<Throwable> unsigned) {
+    await(() -> signer.sign(statement), replicaThread, signed, unsigned);
+  }
+
+  /** Calls a signer, which may throw or return null, and passes on its outcome. */
+  static void await(
+      Supplier<CompletionStage<Signature>> signing,
+      Executor executor,
+      Consumer<Signature> signed,
+      Consumer<Throwable> unsigned) {
     Stages.then(
-        Stages.called(() -> signer.sign(statement)),
-        replicaThread,
+        Stages.called(signing),
+        executor,
         (signature, failure) -> {
           if (signature != null) {
             signed.accept(signature);

@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.lane.Stages;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -68,21 +67,16 @@ public final class DataSigner {
 
   private void callSigner(Lane on, Request request) {
     Signer signer = node.components().crypto().signer();
-    Stages.then(
-        Stages.called(() -> signer.sign(request.statement())),
+    AttestLane.await(
+        () -> signer.sign(request.statement()),
         on::execute,
-        (signature, failure) -> {
+        signature -> {
           next(on);
-          if (signature != null) {
-            request.result().complete(signature);
-          } else {
-            request
-                .result()
-                .completeExceptionally(
-                    failure == null
-                        ? new IllegalStateException("the signer returned null")
-                        : failure);
-          }
+          request.result().complete(signature);
+        },
+        failure -> {
+          next(on);
+          request.result().completeExceptionally(failure);
         });
   }
 

@@ -74,11 +74,7 @@ final class Channel implements MessageChannel {
   }
 
   void onMessage(PeerId from, Bytes message) {
-    boolean isAllowed =
-        members.containsKey(from)
-            || node.components().transport().maySubmit(from)
-                && node.net().submitters().removal(from).isEmpty();
-    if (isAllowed
+    if ((members.containsKey(from) || node.net().submitters().allowsObserver(from))
         && charge(members.getOrDefault(from, observers), message)
         && inbox.offer(from, message)) {
       loop.wake();

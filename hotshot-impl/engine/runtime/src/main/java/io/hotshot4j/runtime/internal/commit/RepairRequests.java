@@ -34,9 +34,20 @@ public final class RepairRequests implements BlockRepair {
   @Override
   public CompletableFuture<FinalBlock> get(
       BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
+    return request(height, again, why, true);
+  }
+
+  @Override
+  public CompletableFuture<FinalBlock> tryGet(
+      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
+    return request(height, again, why, false);
+  }
+
+  private CompletableFuture<FinalBlock> request(
+      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why, boolean essential) {
     report(height, why);
     CompletableFuture<FinalBlock> found = new CompletableFuture<>();
-    loop.post(new LoopEvent.BlockUnreadable(height, again, why, true, found));
+    loop.post(new LoopEvent.BlockUnreadable(height, again, why, essential, found));
     needed.complete(null);
     return found;
   }

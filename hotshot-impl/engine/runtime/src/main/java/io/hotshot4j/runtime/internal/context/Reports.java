@@ -47,7 +47,10 @@ public final class Reports {
   private final AtomicLong viewsTimedOut = new AtomicLong();
   private final AtomicLong decidedByCommitVotes = new AtomicLong();
 
-  /** The last view in which each member's equivocation was logged. One view can have thousands. */
+  /**
+   * The last view of this epoch in which each member has equivocated. It gets one log line for each
+   * view, and one proof.
+   */
   private final Map<Integer, View> warned = new ConcurrentHashMap<>();
 
   /** The first for each member and epoch. */

@@ -111,11 +111,16 @@ public final class Submitters {
     if (members.contains(from)) {
       return true;
     }
-    if (!transport.maySubmit(from)) {
+    if (!allowsObserver(from)) {
       return refuse(from, "is neither a member nor an observer that may submit");
     }
     logOnce(from);
     return true;
+  }
+
+  /** Returns whether a peer that is no member may send data of its own. */
+  public boolean allowsObserver(PeerId peer) {
+    return transport.maySubmit(peer) && removal(peer).isEmpty();
   }
 
   /** Returns why the members would not take transactions from this node, if it is an observer. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The decided blocks whose transactions the pool does not know, because their payloads are
@@ -26,8 +27,15 @@ public final class UnseenPayloads {
   /** By height, whether the payload has been requested. */
   private final TreeMap<Long, Boolean> heights = new TreeMap<>();
 
+  /**
+   * The payloads that are being retrieved for the application, also those from before a restart.
+   */
+  private final TreeSet<Long> requested = new TreeSet<>();
+
   private final PayloadSearch search;
   private final RetrievalHold hold = new RetrievalHold();
+  private boolean knowsMissing;
+  private long failures;
   private long lastApplied;
   private int blindTurns;
 
@@ -49,7 +57,12 @@ public final class UnseenPayloads {
 
   /** Returns whether the payload of a decided block is still expected. */
   public synchronized boolean isAwaiting() {
-    return hold.isAwaiting();
+    return hold.isAwaiting() || !requested.isEmpty() || retrieving && !knowsMissing;
+  }
+
+  /** The payloads that the application lacked at its start have been requested. */
+  public synchronized void onMissingRequested() {
+    knowsMissing = true;
   }
 
   /** A block is decided, with or without its payload. */
@@ -78,16 +91,24 @@ public final class UnseenPayloads {
   /** The payloads up to this height will never be retrieved. */
   public synchronized void forgetUpTo(BlockHeight height) {
     heights.headMap(height.value(), true).clear();
+    requested.headSet(height.value(), true).clear();
     hold.forgetUpTo(height.value());
   }
 
   /** A payload is being retrieved, and will be supplied, found unsupplied, or pruned. */
   public synchronized void onRequested(BlockHeight height) {
+    if (retrieving) {
+      requested.add(height.value());
+    }
     hold.onRequested(height.value());
   }
 
   /** Nobody has supplied a requested payload. */
   public synchronized void onUnsupplied(BlockHeight height) {
+    requested.remove(height.value());
+    if (++failures >= RetrievalHold.MAX_FAILURES) {
+      requested.clear(); // Thousands may be lost, and each takes long to fail.
+    }
     hold.onEnded(height.value(), false);
   }
 
@@ -98,6 +119,8 @@ public final class UnseenPayloads {
   /** The pool has been given the payload of a decided block. */
   public synchronized void onRetrieved(BlockHeight height, int transactions) {
     heights.remove(height.value());
+    requested.remove(height.value());
+    failures = 0;
     hold.onEnded(height.value(), true);
     search.onRetrieved(height, transactions);
   }

@@ -21,6 +21,7 @@ import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -414,5 +415,21 @@ class UnseenPayloadsTest {
       heights.addAll(needed(pool, applied));
     }
     return heights;
+  }
+
+  @Test
+  void payloadsFromBeforeARestartAreAwaitedUntilTheirRetrievalEnds() {
+    UnseenPayloads unseen = pool(false, true).unseen();
+    assertTrue(unseen.isAwaiting());
+    unseen.onMissingRequested();
+    List<Consumer<BlockHeight>> endings =
+        List.of(it -> unseen.onRetrieved(it, 1), unseen::onUnsupplied, unseen::forgetUpTo);
+    for (Consumer<BlockHeight> ending : endings) {
+      unseen.onRequested(FIRST.height());
+      assertTrue(unseen.isAwaiting());
+      ending.accept(FIRST.height());
+      assertFalse(unseen.isAwaiting());
+    }
+    assertFalse(pool(false, false).unseen().isAwaiting());
   }
 }

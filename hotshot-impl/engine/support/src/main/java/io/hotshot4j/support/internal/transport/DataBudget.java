@@ -42,12 +42,17 @@ public final class DataBudget {
 
   /** The same for a frame that starts with these two bytes. */
   public boolean admits(byte version, byte kind, int length) {
-    if (version != (byte) SideChannels.APPLICATION && (version != VERSION || !isData(kind))) {
+    if (!isData(version, kind)) {
       return true;
     }
     // Refused frames count too, so that a steady stream stays on one connection, and in order.
     bucket.takeWithLimitedDebt((long) length + OVERHEAD);
     return bucket.nanosUntilOpen() == 0;
+  }
+
+  /** Returns whether a frame that starts with these two bytes is data. */
+  public static boolean isData(byte version, byte kind) {
+    return version == (byte) SideChannels.APPLICATION || version == VERSION && isData(kind);
   }
 
   /** A leader's payload is no data in this sense: there is one per view, and votes need it. */

@@ -6,7 +6,6 @@ import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -28,7 +27,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -41,8 +39,6 @@ public final class Http implements AutoCloseable {
   /** The status of a successful request. */
   public static final int OK = 200;
 
-  private static final Pattern CONTAINER =
-      Pattern.compile("(?i)http://([\\w.-]+)((:\\d{1,5})?(/.*)?)");
   private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}&&\\S]");
 
   final int maxBytes;
@@ -82,7 +78,12 @@ public final class Http implements AutoCloseable {
 
   /** Starts a request for a path, which begins with a slash, below a base URL. */
   public static HttpRequest.Builder request(URI base, String path) {
-    return HttpRequest.newBuilder(URI.create(resolved(base).replaceFirst("/+$", "") + path));
+    return HttpRequest.newBuilder(ContainerHosts.defer(url(base, path)));
+  }
+
+  /** Returns the URL of a path, which begins with a slash, below a base URL. */
+  public static URI url(URI base, String path) {
+    return URI.create(base.toString().replaceFirst("/+$", "") + path);
   }
 
   /**
@@ -90,22 +91,7 @@ public final class Http implements AutoCloseable {
    * its name may contain underscores, as those of containers do.
    */
   public static boolean hasHost(URI url) {
-    return url.getHost() != null
-        || CONTAINER.matcher(url.toString()).matches() && ProviderUrls.isHttp(url);
-  }
-
-  /** The JDK's client refuses a name with an underscore, so it gets the current address instead. */
-  private static String resolved(URI url) {
-    Matcher parts = CONTAINER.matcher(url.toString());
-    if (url.getHost() != null || !parts.matches()) {
-      return url.toString();
-    }
-    try {
-      String address = InetAddress.getByName(parts.group(1)).getHostAddress();
-      return "http://" + (address.contains(":") ? "[" + address + "]" : address) + parts.group(2);
-    } catch (UnknownHostException e) {
-      return "http://unknown.invalid" + parts.group(2); // It fails as any unknown host does.
-    }
+    return url.getHost() != null || ContainerHosts.isNamedBy(url) && ProviderUrls.isHttp(url);
   }
 
   /** Returns the scheme, host and port of a URL, which are safe to print. */
@@ -156,7 +142,7 @@ public final class Http implements AutoCloseable {
         url,
         timeout,
         () -> {
-          HttpResponse<byte[]> response = client.send(request, body);
+          HttpResponse<byte[]> response = client.send(ContainerHosts.resolve(request), body);
           return new Response(
               response.statusCode(), response.body(), response.headers().firstValue("Retry-After"));
         });

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -94,10 +95,10 @@ class ProviderUrlsTest {
   }
 
   @Test
-  void aRequestReachesAHostWhoseNameIsNoUriHost() {
-    assertEquals(
-        URI.create("http://127.0.0.1:81/a/b"),
-        Http.request(URI.create("http://127.1:81/a/"), "/b").build().uri());
+  void aRequestReachesAHostWhoseNameIsNoUriHost() throws IOException {
+    HttpRequest request = Http.request(URI.create("http://127.1:81/a/"), "/b").build();
+    assertTrue(ContainerHosts.needsLookup(request));
+    assertEquals(URI.create("http://127.0.0.1:81/a/b"), ContainerHosts.resolve(request).uri());
     assertEquals(
         List.of(true, false, false, false),
         Stream.of(

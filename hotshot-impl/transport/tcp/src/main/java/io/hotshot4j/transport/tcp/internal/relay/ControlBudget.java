@@ -1,5 +1,7 @@
 package io.hotshot4j.transport.tcp.internal.relay;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.support.internal.transport.DataBudget;
 import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
 
 /**
@@ -13,7 +15,7 @@ final class ControlBudget {
   private static final int ORIGIN_BYTES_PER_TICK = 20 << 10;
   private static final int ORIGIN_BURST_BYTES = 96 << 10;
 
-  /** Only frames as short as a vote may use the last part of the origin's burst. */
+  /** Only consensus frames as short as a vote may use the last part of the origin's burst. */
   private static final int RESERVED_BYTES = 32 << 10;
 
   private static final int VOTE_BYTES = 1 << 10;
@@ -41,9 +43,12 @@ final class ControlBudget {
     return spent < RELAY_BURST_BYTES;
   }
 
-  /** Returns whether the origin may send a frame of this length in the control lane. */
-  boolean maySend(int length) {
-    return spent + length <= ORIGIN_BURST_BYTES - (length > VOTE_BYTES ? RESERVED_BYTES : 0);
+  /** Returns whether the origin may send a frame in the control lane. */
+  boolean maySend(Bytes frame) {
+    int length = frame.length();
+    boolean isData = length >= 2 && DataBudget.isData(frame.get(0), frame.get(1));
+    return spent + length
+        <= ORIGIN_BURST_BYTES - (isData || length > VOTE_BYTES ? RESERVED_BYTES : 0);
   }
 
   /** An origin sends its reports in any case, so the debt needs a limit. */

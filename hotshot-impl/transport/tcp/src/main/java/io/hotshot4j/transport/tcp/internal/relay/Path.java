@@ -70,7 +70,7 @@ public final class Path {
 
   /** Sends a frame of the engine with this SHA-256 hash. Any thread. */
   public void send(Bytes frame, Hash digest, Lane lane) {
-    boolean isControl = lane == Lane.CONTROL && queues.hasControlBudget(relay, frame.length());
+    boolean isControl = lane == Lane.CONTROL && queues.hasControlBudget(relay, frame);
     seal(isControl ? Kind.CONTROL : Kind.BULK, frame, digest);
   }
 

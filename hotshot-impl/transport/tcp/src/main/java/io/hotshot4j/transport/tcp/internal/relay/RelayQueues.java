@@ -149,9 +149,9 @@ public final class RelayQueues {
     this.longestFrame = longestFrame;
   }
 
-  /** Returns whether a relay would pass a control frame of this length on at once. Any thread. */
-  synchronized boolean hasControlBudget(PeerId relay, int length) {
-    return ownBudget(relay).maySend(length);
+  /** Returns whether a relay would pass a control frame on at once. Any thread. */
+  synchronized boolean hasControlBudget(PeerId relay, Bytes frame) {
+    return ownBudget(relay).maySend(frame);
   }
 
   private ControlBudget ownBudget(PeerId relay) {

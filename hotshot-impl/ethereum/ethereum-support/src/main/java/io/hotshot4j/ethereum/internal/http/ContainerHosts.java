@@ -1,0 +1,46 @@
+package io.hotshot4j.ethereum.internal.http;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URL;
+import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.util.regex.Pattern;
+
+/**
+ * The JDK's client refuses a host name with an underscore, as containers have them. A request
+ * therefore carries such a name in its user part, until the sending thread looks the address up.
+ */
+public final class ContainerHosts {
+  private static final String PLACEHOLDER = "container.invalid";
+  private static final Pattern URL = Pattern.compile("(?i)http://([\\w.-]+)((:\\d{1,5})?(/.*)?)");
+
+  private ContainerHosts() {}
+
+  static boolean isNamedBy(URI url) {
+    return url.getHost() == null && URL.matcher(url.toString()).matches();
+  }
+
+  /** Returns a URL that a request accepts. */
+  static URI defer(URI url) {
+    return isNamedBy(url)
+        ? URI.create(URL.matcher(url.toString()).replaceFirst("http://$1@" + PLACEHOLDER + "$2"))
+        : url;
+  }
+
+  /** Returns whether {@link #resolve} may block. */
+  public static boolean needsLookup(HttpRequest request) {
+    return PLACEHOLDER.equals(request.uri().getHost()) && request.uri().getUserInfo() != null;
+  }
+
+  /** Returns the request as it can be sent. */
+  public static HttpRequest resolve(HttpRequest request) throws UnknownHostException {
+    if (!needsLookup(request)) {
+      return request;
+    }
+    String address = InetAddress.getByName(request.uri().getUserInfo()).getHostAddress();
+    String host = address.contains(":") ? "[" + address + "]" : address;
+    URI url = URI.create(request.uri().toString().replaceFirst("[^/]+@" + PLACEHOLDER, host));
+    return HttpRequest.newBuilder(request, (name, value) -> true).uri(url).build();
+  }
+}
