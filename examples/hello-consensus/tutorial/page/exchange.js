@@ -1,131 +1,105 @@
 // hotshot.js is written by the program's commands `dev` and `bundle`.
-import { connect } from "./hotshot.js";
+import { connect, findWallets } from "./hotshot.js";
+import { $, button, element, ether, format, number, row, show, track } from "./view.js";
+
+/** @import { Client, Deposit, FoundWallet, Progress, Provider } from "./hotshot.js" */
+/** @import { Action, Step } from "./view.js" */
 
 const FEE = 1n;
+const MAX_PRICE = 2n ** 31n - 1n;
 const ROWS = 6; // of claims, and of each side of the book
-const STEPS = {
-  connecting: "Allow in the wallet",
-  signing: "Sign in the wallet",
-  mining: "Mined on L1",
-  delivering: "Delivered to the rollup",
-  submitting: "Final on the rollup",
-  confirming: "Confirmed on L1",
-};
 
-const $ = (id) => document.getElementById(id);
-const format = (number) => number.toLocaleString("en");
 const pause = () => new Promise((resolve) => setTimeout(resolve, 1500));
 
+/** @type {Client} */
 let rollup;
 let height = 0n; // of the user's last call, so that no read is older
+let chainId = 0;
 
-/** Strings become text nodes, so nothing from a user or a node is ever parsed as HTML. */
-function element(tag, children = [], properties = {}) {
-  const node = Object.assign(document.createElement(tag), properties);
-  node.append(...children);
-  return node;
+/** Tracks an action, and offers to resolve its doubt. @param {string} title @param {Step[]} steps @param {Action} action */
+function run(title, steps, action) {
+  return track(title, steps, action, ({ request, pending }) => ({
+    ...(request && { Retry: () => void run(title, ["submitting"], () => rollup.submit(request)) }),
+    ...(pending && { "Check again": () => resume(pending), Dismiss: () => rollup.forget(pending) }),
+  }));
 }
 
-const row = (cells, properties) =>
-  element(
-    "tr",
-    cells.map((cell) => element("td", [cell])),
-    properties,
-  );
+/** @param {Deposit | undefined} deposit */
+function requireCredit(deposit) {
+  if (deposit?.refunded) throw new Error("the exchange has refused the deposit; claim its refund");
+}
 
-/** Leaves equal rows alone, so that a button keeps its focus. */
-function show(id, rows) {
-  const old = $(id).children;
-  if (old.length !== rows.length || rows.some((each, i) => !each.isEqualNode(old[i]))) {
-    $(id).replaceChildren(...rows);
+/** Waits for the transactions of an earlier visit, or for one of them. @param {string} [only] */
+function resume(only) {
+  for (const { id, kind, gwei, transaction } of rollup
+    .pending()
+    .filter((it) => !only || it.id === only)) {
+    const title = `${kind === "claim" ? "Claim" : "Deposit"} ${ether(gwei)} ETH`;
+    run(title, kind === "claim" ? ["mining"] : ["mining", "delivering"], (progress) =>
+      rollup.resume(id, progress).then(requireCredit),
+    );
+    if (transaction) continue;
+    const onclick = () => (rollup.forget(id), location.reload());
+    $("activity").firstElementChild?.append(
+      element("button", ["I did not approve it"], { onclick }),
+    );
   }
 }
 
-const running = new Set();
-
-/** A button that is disabled while its action runs. */
-function button(label, id, action) {
-  async function onclick({ target }) {
-    running.add(id);
-    target.disabled = true;
-    await action();
-    running.delete(id);
-  }
-  return element("button", [label], { id, onclick, disabled: running.has(id) });
-}
-
-/** Runs an action, and shows its steps and its failure. */
-async function track(title, steps, action) {
-  const items = steps.map((step) => element("li", [STEPS[step]]));
-  const entry = element("li", [element("span", [title]), element("ol", items)]);
-  $("activity").prepend(entry);
-  let current = 0;
-  const mark = (state) =>
-    items
-      .slice(0, current + 1)
-      .forEach((item, i) => (item.className = i < current ? "done" : state));
-  try {
-    await action((step) => {
-      current = steps.indexOf(step);
-      mark("current");
-    });
-    mark("done");
-  } catch (error) {
-    mark("failed");
-    const doubt = error.inDoubt ? ". It may still take effect; do not sign it again." : "";
-    entry.append(element("p", [error.message + doubt], { role: "alert" }));
-    if (!error.request) return;
-    const onclick = () => {
-      entry.remove();
-      track(title, ["submitting"], (progress) => {
-        progress("submitting");
-        return rollup.submit(error.request);
-      });
-    };
-    entry.append(element("button", ["Retry"], { onclick }));
-  }
-}
-
+/** @param {string} name @param {object} fields @param {Progress} progress */
 async function call(name, fields, progress) {
-  const outcome = await rollup.call(name, { fee: FEE, ...fields }, progress);
+  const outcome = await rollup.call(name, { fee: FEE, ...fields }, progress).catch((error) => {
+    // The machine counts cash in gwei.
+    if (error.message.includes("too little cash: ")) {
+      error.message = `${error.message}`.replace(
+        /(?<=has |needs )\d+/g,
+        (gwei) => `${ether(BigInt(gwei))} ETH`,
+      );
+    }
+    throw error;
+  });
   height = outcome.height;
   return outcome;
 }
 
-function amount({ name, value }) {
-  if (!/^[1-9]\d*$/.test(value.trim())) throw new Error(`${name} must be a whole number above 0`);
-  return BigInt(value);
+$("deposit").onclick = () =>
+  run(`Deposit ${$("amount").value} ETH`, ["signing", "mining", "delivering"], async (progress) => {
+    const [gwei, { switchChain, deposit }] = [number("amount"), rollup];
+    await switchChain();
+    requireCredit(await deposit(gwei, progress));
+  });
+
+$("withdraw").onclick = () =>
+  run(
+    `Withdraw ${$("amount").value} ETH`,
+    ["signing", "submitting", "confirming"],
+    async (progress) => {
+      const { account } = rollup;
+      const { result } = await call("Withdraw", { to: account, gwei: number("amount") }, progress);
+      progress("confirming");
+      if (result === undefined)
+        throw new Error("it has run; its claim will be listed once L1 confirms it");
+      const path = `v0/claims?to=${account}&from=${result.match(/\d+/)}`;
+      while (!(await read(path).catch(() => null))?.claims.length) await pause();
+    },
+  );
+
+for (const side of ["Buy", "Sell"]) {
+  $(side.toLowerCase()).onclick = () =>
+    run(
+      `${side} ${$("quantity").value} gold at ${$("price").value} ETH`,
+      ["signing", "submitting"],
+      async (progress) => {
+        const [quantity, price] = [number("quantity", 0), number("price")];
+        if (price > MAX_PRICE) throw new Error(`the price must be at most ${ether(MAX_PRICE)} ETH`);
+        await call("Place", { side: side.toUpperCase(), quantity, price }, progress);
+      },
+    );
 }
 
-$("funds").onsubmit = (event) => {
-  event.preventDefault();
-  const { gwei } = event.target.elements;
-  const title = `${event.submitter.value} ${gwei.value} gwei`;
-  if (event.submitter.value === "Deposit") {
-    const steps = ["signing", "mining", "delivering"];
-    return track(title, steps, (progress) => rollup.deposit(amount(gwei), progress));
-  }
-  track(title, ["signing", "submitting", "confirming"], async (progress) => {
-    const { account } = rollup;
-    const { result } = await call("Withdraw", { to: account, gwei: amount(gwei) }, progress);
-    if (result === undefined) return; // The index is lost, but the claim will be listed.
-    progress("confirming");
-    const path = `v0/claims?to=${account}&from=${result.match(/\d+/)}`;
-    while (!(await read(path).catch(() => null))?.claims.length) await pause();
-  });
-};
-
-$("trade").onsubmit = (event) => {
-  event.preventDefault();
-  const { quantity, price } = event.target.elements;
-  const side = event.submitter.value.toUpperCase();
-  const title = `${event.submitter.value} ${quantity.value} gold at ${price.value}`;
-  track(title, ["signing", "submitting"], (progress) =>
-    call("Place", { side, quantity: amount(quantity), price: amount(price) }, progress),
-  );
-};
-
+/** @param {Client} client */
 async function showOrders({ rows, account }) {
+  /** @type {Record<string, Map<bigint, bigint>>} */
   const levels = { BUY: new Map(), SELL: new Map() };
   const own = [];
 
@@ -137,16 +111,19 @@ async function showOrders({ rows, account }) {
       levels[side].delete(side === "BUY" ? levels.BUY.keys().next().value : price);
     }
     if (value.owner !== account) continue;
-    const text = `${side.toLowerCase()} ${format(value.quantity)} at ${format(price)}`;
-    const cancel = (progress) => call("Cancel", { order: key }, progress);
-    const action = () => track(`Cancel ${text}`, ["signing", "submitting"], cancel);
+    const text = `${side.toLowerCase()} ${format(value.quantity)} at ${ether(price)}`;
+    const action = () =>
+      run(`Cancel ${text}`, ["signing", "submitting"], (progress) =>
+        call("Cancel", { order: key }, progress),
+      );
     own.push(row([text, button("Cancel", `order-${side}-${rank}`, action)]));
   }
-  const side = (name) => [...levels[name]].map(([price, gold]) => ({ name, price, gold }));
-  const best = [...side("BUY"), ...side("SELL")].reverse();
+  const best = ["BUY", "SELL"]
+    .flatMap((name) => [...levels[name]].map(([price, gold]) => ({ name, price, gold })))
+    .reverse();
   const most = Math.max(...best.map(({ gold }) => Number(gold)));
   const book = best.map(({ name, price, gold }) => {
-    const level = row([name.toLowerCase(), format(price), format(gold)], { className: name });
+    const level = row([name.toLowerCase(), ether(price), format(gold)], { className: name });
     level.style.setProperty("--depth", `${(100 * Number(gold)) / most}%`);
     return level;
   });
@@ -154,59 +131,99 @@ async function showOrders({ rows, account }) {
   show("orders", own);
 }
 
+/** @param {Client} client */
 async function showBalances({ get, account }) {
   if (!account) return;
-  for (const asset of ["cash", "gold"]) {
-    const proven = await get(asset, account, height);
-    $(asset).textContent = format(proven.value ?? 0n);
-    $("proven").textContent = `✓ Proof verified at block ${format(proven.height)}`;
-  }
+  const [cash, gold] = [await get("cash", account, height), await get("gold", account, height)];
+
+  $("cash").textContent = ether(cash.value ?? 0n);
+  $("gold").textContent = format(gold.value ?? 0n);
+  $("proven").textContent = `✓ Proof verified at block ${format(gold.height)}`;
 }
 
-async function showClaims({ claims, claim, account }) {
+/** @param {Client} client */
+async function showClaims({ claims, claim, switchChain, account }) {
   if (!account) return;
   const rows = [];
   for await (const each of claims()) {
-    const gwei = `${format(each.gwei)} gwei`;
-    const action = () => track(`Claim ${gwei}`, ["signing", "mining"], (step) => claim(each, step));
-    const text = `${gwei} ${each.refundOf === null ? "withdrawn" : "refunded"}`;
+    const amount = `${ether(each.gwei)} ETH`;
+    const action = () =>
+      run(`Claim ${amount}`, ["signing", "mining"], (progress) =>
+        switchChain().then(() => claim(each, progress)),
+      );
+    const text = `${amount} ${each.refundOf === null ? "withdrawn" : "refunded"}`;
     rows.push(row([text, button("Claim", `claim-${each.index}`, action)]));
     if (rows.length === ROWS) break;
   }
   show("claims", rows);
 }
 
+/** @param {string} path */
 async function read(path) {
   const response = await fetch(path);
   if (!response.ok) throw new Error(`the node has answered with status ${response.status}`);
   return response.json();
 }
 
-// The node serves this code, so the page trusts it anyway. If you host the page elsewhere, write
-// the genesis hash, the bridge and the chain id here, and list several nodes.
+/**
+ * The node serves this code, so the page trusts it anyway. If you host the page elsewhere, write
+ * the genesis hash, the bridge and the chain id here, and list several nodes.
+ * @param {Provider} [wallet]
+ */
 async function open(wallet) {
   const info = await read("v0/info");
-  const l1 = { bridge: info.bridge, chainId: info.l1_chain_id };
-  const nodes = [new URL(".", location).href];
+  chainId = Number(info.l1_chain_id);
+  const l1 = { bridge: info.bridge, chainId, url: info.l1_url };
+  const nodes = [new URL(".", location.href).href];
   return connect({ nodes, genesisHash: info.genesis_hash, l1, wallet });
 }
 
-$("connect").onclick = () =>
-  track("Connect wallet", ["connecting"], async (progress) => {
-    if (!window.ethereum) throw new Error("no wallet found; install one, such as MetaMask");
-    progress("connecting");
-    rollup = await open(window.ethereum);
-    window.ethereum.on("accountsChanged", ([account]) => {
-      if (account?.toLowerCase() !== rollup.account) location.reload();
-    });
-    $("account").textContent = rollup.account;
-    $("connect").hidden = true;
-    document.querySelectorAll("fieldset").forEach((fields) => (fields.disabled = false));
+/** Uses a wallet. Another account starts with a fresh page, which connects by itself. @param {FoundWallet} wallet */
+async function use({ id, provider }) {
+  rollup = await open(provider);
+  localStorage.setItem("wallet", id);
+  /** @param {string} chain */
+  const onChain = (chain) => ($("switch").hidden = Number(chain) === chainId);
+  provider.on?.("chainChanged", onChain);
+  provider.on?.("accountsChanged", ([account]) => {
+    if (account?.toLowerCase() !== rollup.account) location.reload();
+  });
+  $("account").textContent = `${rollup.account}`;
+  $("connect").hidden = true;
+  show("wallets", []);
+  document.querySelectorAll("fieldset").forEach((fields) => (fields.disabled = false));
+  resume();
+  onChain(await provider.request({ method: "eth_chainId" }));
+}
+
+/** @param {FoundWallet | undefined} wallet */
+const choose = (wallet) =>
+  track("Connect wallet", ["connecting"], async () => {
+    if (!wallet) throw new Error("no wallet found; install one, such as MetaMask");
+    await use(wallet);
   });
 
+$("connect").onclick = async () => {
+  const all = await findWallets();
+  if (all.length < 2) return choose(all[0]);
+  show(
+    "wallets",
+    all.map((it) => element("button", [it.name], { onclick: () => choose(it) })),
+  );
+};
+
+$("switch").onclick = () => track("Switch network", ["connecting"], rollup.switchChain);
+
+/** Connects without a prompt, if the last wallet still allows that. */
+async function reconnect() {
+  const last = (await findWallets()).find(({ id }) => id === localStorage.getItem("wallet"));
+  if (last && (await last.provider.request({ method: "eth_accounts" })).length) await use(last);
+}
+
+/** @type {Map<unknown, string>} */
 const problems = new Map();
 
-/** Runs a task, and shows its failure until it succeeds. */
+/** Runs a task, and shows its failure until it succeeds. @param {(client: Client) => Promise<unknown>} task */
 async function report(task) {
   await task(rollup).then(
     () => problems.delete(task),
@@ -217,8 +234,9 @@ async function report(task) {
 
 const start = async () => (rollup = await open());
 $("problem").textContent = "";
-for (await report(start); !rollup; await report(start)) await pause();
+for (await report(start); problems.has(start); await report(start)) await pause();
 $("connect").disabled = false;
+reconnect().catch(console.warn);
 // Each view has its own loop, so that a slow one does not delay the others.
 [showOrders, showBalances, showClaims].forEach(async (view) => {
   for (; ; await pause()) await report(view);

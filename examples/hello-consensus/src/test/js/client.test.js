@@ -5,32 +5,36 @@ import { test } from "node:test";
 import { concat, toFunctionSelector } from "viem";
 import { decodeClaim } from "./bridge.js";
 import { uint } from "./bytes.js";
+import { virtualTime } from "./clock.js";
 import { block, genesis, genesisHash, proof } from "./forge.js";
-import { connect } from "./hotshot.js";
+import { connect, privateKeyToAccount } from "./hotshot.js";
 import { Nodes } from "./nodes.js";
 
 const vectors = JSON.parse(readFileSync("wallet-vectors.json"));
 const DOWN = undefined;
 const REQUEST = "0x04";
+const OWNER = privateKeyToAccount(uint(1, 32));
 const INFO = { bridge: uint(2, 20), rules: 3 };
 
 /** Connects to nodes a and b, which give these responses in turn, and are then down. */
 async function script(t, responses, options) {
-  let now = 300_001;
+  const clock = virtualTime(t);
   const asked = [];
   const warnings = [];
   responses.unshift({
     genesis,
+    calls: { type: "record", fields: [{ name: "to", type: "account" }] },
     tables: { t: { key: { type: "string" }, value: { type: "integer", min: "0", max: "9" } } },
   });
   t.mock.method(console, "warn", (message) => warnings.push(message));
-  t.mock.method(Date, "now", () => now);
-  t.mock.method(globalThis, "setTimeout", (run, millis) => ((now += millis), setImmediate(run)));
-  t.mock.method(globalThis, "fetch", async (url, { body }) => {
-    asked.push(`${new URL(url).host[0]} ${body ?? new URL(url).search}`);
+
+  t.mock.method(globalThis, "fetch", async (url, { body, headers }) => {
+    asked.push(
+      `${new URL(url).host[0]} ${headers?.Authorization ?? body ?? decodeURIComponent(new URL(url).search)}`,
+    );
     const json = responses.shift();
     if (json === DOWN) throw new TypeError("fetch failed");
-    now += json.millis ?? 0;
+    clock.now += json.millis ?? 0;
     return Response.json(json, { status: json.status });
   });
   const nodes = ["http://a.invalid", "http://b.invalid"];
@@ -60,17 +64,30 @@ test("a node that drops or is slow is left and reported, unless all are slow", a
   assert.match(warnings[1], /^switching away from node http:..b.invalid: it took 14000 ms/);
 });
 
-test("one node cannot hide a delivery", async (t) => {
-  await script(t, [{ delivered: false }, DOWN, { delivered: false }, { delivered: true }]);
-  const nodes = new Nodes(["http://a.invalid", "http://b.invalid"], 0);
-  assert.equal(await nodes.any("info", (body) => body.delivered), false);
-  assert.equal(await nodes.any("info", (body) => body.delivered), true);
+test("one node can invent neither a credit nor a refund", async (t) => {
+  const [credit, refund] = ["credited", "refunded"].map((outcome) => ({ outcome }));
+  await script(t, [credit, refund, refund, DOWN, DOWN, credit, refund, refund]);
+  const nodes = new Nodes({ nodes: ["http://a.invalid", "http://b.invalid"] });
+  for (const expected of [undefined, undefined, "credited", "refunded"]) {
+    const read = ({ outcome }) => ({ status: outcome, isSuccess: outcome.startsWith("c") });
+    assert.equal((await nodes.poll("deposits", read))?.status, expected);
+  }
 });
 
-test("only a node's word ends the doubt", async (t) => {
+test("only the word of two nodes ends the doubt", async (t) => {
   const expired = { status: 410, code: "expired", in_doubt: true };
   const refused = { status: 422, code: "refused", in_doubt: false };
-  const { submit } = await script(t, [DOWN, refused, expired, { status: 413 }]);
+  const { submit } = await script(t, [
+    refused,
+    { height: "3" },
+    DOWN,
+    refused,
+    refused,
+    expired,
+    { status: 413 },
+    refused,
+  ]);
+  assert.equal((await submit(REQUEST)).height, 3n);
   await assert.rejects(submit(REQUEST), { code: "refused", inDoubt: false });
   await assert.rejects(submit(REQUEST), { code: "expired", inDoubt: true, request: REQUEST });
   await assert.rejects(submit(REQUEST), { code: "unavailable", inDoubt: true, request: REQUEST });
@@ -102,7 +119,13 @@ test("all pages of a table are of one height", async (t) => {
 });
 
 /** A wallet that records each transaction, and then fails with `code`. */
-function wallet({ chain = "0x1", bytecode = "0x60", code = 4001, ...changes } = {}) {
+function wallet({
+  chain = "0x1",
+  bytecode = "0x60",
+  code = 4001,
+  signer = OWNER,
+  ...changes
+} = {}) {
   const views = Object.entries({ "genesis()": BigInt(genesisHash), "isOpen()": 1, ...changes });
   const sent = [];
   async function request({ method, params }) {
@@ -110,9 +133,12 @@ function wallet({ chain = "0x1", bytecode = "0x60", code = 4001, ...changes } = 
       sent.push(params[0]);
       throw Object.assign(new Error("failed"), { code });
     }
-    const view = views.find(([name]) => params?.[0].data?.startsWith(toFunctionSelector(name)));
+    if (method === "eth_signTypedData_v4") return signer.signTypedData(JSON.parse(params[1]));
+    const view = views.find(([name]) => params?.[0]?.data?.startsWith(toFunctionSelector(name)));
     return {
-      eth_requestAccounts: [uint(1, 20)],
+      eth_requestAccounts: [OWNER.address],
+      eth_blockNumber: "0x1",
+      eth_getTransactionCount: "0x0",
       eth_chainId: chain,
       eth_getCode: bytecode,
       eth_estimateGas: "0x1",
@@ -126,7 +152,7 @@ test("deposits and claims have the calldata of the vectors", async (t) => {
   const options = wallet();
   const { deposit, claim } = await script(t, [INFO], options);
   const rejected = { code: "rejected", inDoubt: false };
-  await assert.rejects(deposit(2n, undefined, vectors.deposit.data), rejected);
+  await assert.rejects(deposit(2n, undefined, vectors.deposit.data, { raw: true }), rejected);
   await assert.rejects(claim(decodeClaim(vectors.claim.encoded)), rejected);
   assert.deepEqual(
     options.sent.map(({ data, value }) => [data, BigInt(value)]),
@@ -138,8 +164,15 @@ test("deposits and claims have the calldata of the vectors", async (t) => {
 });
 
 test("recipients at which a withdrawal would be lost are refused", async (t) => {
-  const addresses = [..."abcdef1"].map((digit) => `0x${digit.repeat(40)}`);
-  const [bridge, light, table, foreignTable, contract, account, unreadable] = addresses;
+  const {
+    bridge,
+    lightClient: light,
+    stakeTable: table,
+    accounts,
+  } = JSON.parse(readFileSync("account-vectors.json"));
+  const [foreignTable, contract, account, unreadable] = [..."def1"].map(
+    (digit) => `0x${digit.repeat(40)}`,
+  );
   const ofBridge = wallet({ "lightClient()": BigInt(light) }).wallet;
   async function request(call) {
     const { to = bridge, data } = call.params?.[0] ?? {};
@@ -151,11 +184,15 @@ test("recipients at which a withdrawal would be lost are refused", async (t) => 
     return uint(to === table ? BigInt(light) : 1, 32);
   }
   const options = { wallet: { request }, l1: { bridge, chainId: 1 } };
-  const { checkRecipient } = await script(t, [], options);
+  const { checkRecipient, checkAccount, call } = await script(t, [], options);
+  for (const { text, refusal } of accounts) {
+    if (refusal) await assert.rejects(call("", { to: text }), new RegExp(refusal), text);
+    else assert.equal(await checkAccount(text), text.toLowerCase());
+  }
   for (const [to, reason] of [
     [uint(0, 20), /zero address/],
     [uint(65_535, 20), /precompiled/],
-    [bridge.replaceAll("a", "A"), /is the bridge/],
+    [bridge.replaceAll("b", "B"), /is the bridge/],
     [light, /is the light client/],
     [table, /is the stake table/],
     [uint(1, 32), /40 hex digits/],
@@ -169,7 +206,7 @@ test("recipients at which a withdrawal would be lost are refused", async (t) => 
 });
 
 test("claims are listed by amount, without those of others or repeated ones", async (t) => {
-  const page = (index, to = 1) => ({
+  const page = (index, to = BigInt(OWNER.address)) => ({
     claims: [{ encoded: concat([uint(index, 8), uint(to, 20), uint(index, 8), uint(0, 20)]) }],
   });
   const { claims } = await script(
@@ -190,6 +227,7 @@ test("a deposit that the wallet may have sent is in doubt, and is not repeated",
 
 for (const [change, code] of [
   [{ chain: "0x2" }, "wrong_chain"],
+  [{ signer: { signTypedData: privateKeyToAccount(uint(2, 32)).signTypedData } }, "cannot_sign"],
   [{ bytecode: "0x" }, "wrong_bridge"],
   [{ "genesis()": 1 }, "wrong_bridge"],
   [{ "isOpen()": 0 }, "bridge_closed"],
@@ -209,4 +247,39 @@ test("no ether is sent unless a node follows the bridge and accepts the account"
     { ...INFO, bridge: uint(3, 20) },
   ];
   await assert.rejects((await script(t, infos, wallet())).deposit(1n), /rules version 3/);
+});
+
+test("no ether is sent for an account that cannot spend it", async (t) => {
+  const options = wallet();
+  const { deposit } = await script(t, [INFO, INFO, INFO], options);
+  for (const data of [uint(0, 20), uint(BigInt(OWNER.address), 32), `0x${"5a".repeat(20)}`]) {
+    await assert.rejects(deposit(1n, undefined, data), /would be lost/);
+  }
+  assert.deepEqual(options.sent, []);
+});
+
+test("a call that no node admits is not signed, and one node cannot block a call", async (t) => {
+  const no = {
+    status: 422,
+    code: "not_admitted",
+    message: "no: java.lang.ArithmeticException: too little",
+  };
+  const { call } = await script(t, [no, no, no, {}, { height: "3" }], wallet());
+  const fields = { to: OWNER.address };
+  await assert.rejects(call("", fields, assert.fail), {
+    inDoubt: false,
+    message: "no: too little",
+  });
+  assert.equal((await call("", fields)).height, 3n);
+});
+
+test("one of four nodes cannot invent a success, and a token goes only to its node", async (t) => {
+  const nodes = [..."abcd"].map((name) => `http://${name}.invalid`);
+  const responses = ["9x", "3x", "3y", "3y"].map(([height, result]) => ({ height, result }));
+  const { submit, asked } = await script(t, responses, {
+    nodes,
+    tokens: { [`${nodes[1]}/`]: "secret" },
+  });
+  assert.equal((await submit(REQUEST)).result, "y");
+  assert.deepEqual(asked, ["a 0x04", "b Bearer secret", "c 0x04", "d 0x04"]);
 });

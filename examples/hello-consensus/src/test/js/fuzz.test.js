@@ -8,6 +8,7 @@ import { decodeClaim } from "./bridge.js";
 import { hash, uint } from "./bytes.js";
 import * as forge from "./forge.js";
 import { RollupError, Verifier, connect } from "./hotshot.js";
+import { Journal } from "./journal.js";
 import { decode, encode } from "./typed.js";
 
 const vectors = JSON.parse(readFileSync("wallet-vectors.json"));
@@ -38,7 +39,7 @@ function garbled(json) {
       ? fc.record(Object.fromEntries(Object.entries(json).map(part)))
       : fc.constant(json);
   return fc.oneof(
-    { arbitrary, weight: 12 },
+    { arbitrary, weight: 60 },
     fc.jsonValue(),
     fc.constantFrom(undefined, { toString: 1 }),
   );
@@ -95,9 +96,16 @@ const schema = {
   fields: [
     { name: "text", type: "string" },
     { name: "list", type: "list", item: integer },
+    { name: "amount", type: "uint256", min: "0" },
+    { name: "until", type: "optional", item: { type: "instant" } },
   ],
 };
-const value = { text: "é", list: ["-9", "500"] };
+const value = {
+  text: "é",
+  list: ["-9", "500"],
+  amount: `${2n ** 255n}`,
+  until: new Date(0).toJSON(),
+};
 
 test("a typed value encodes to the same JSON", () => {
   fc.assert(
@@ -114,7 +122,30 @@ test("whatever a node responds, the caller gets a result or a reason", async (t)
   const { genesis, genesisHash, block, proof } = forge;
   const entry = { key: stringToHex("\0t/k"), value: stringToHex(JSON.stringify(value)) };
   const responses = garbled({
-    info: { genesis, tables: { t: { key: { type: "string" }, value: schema } } },
+    info: {
+      genesis,
+      tables: { t: { key: { type: "string" }, value: schema } },
+      calls: schema,
+      events: { e: schema },
+      queries: { q: { args: integer, answer: schema } },
+    },
+    queries: { height: "5", value },
+    calls: {
+      height: "5",
+      oldest: "1",
+      calls: [
+        {
+          id: "0x01",
+          account: "0x02",
+          data: entry.value,
+          height: "5",
+          timestamp: "1",
+          sequence: "1",
+          status: "done",
+          events: [{ type: "e", data: entry.value }],
+        },
+      ],
+    },
     proof: { proof: proof(block(entry)) },
     tables: { height: "5", rows: [{ key: "k", value }] },
     requests: { code: "refused", message: "no", in_doubt: false },
@@ -135,7 +166,31 @@ test("whatever a node responds, the caller gets a result or a reason", async (t)
       );
       await rollup?.get("t", "k").catch(requireReason);
       await rollup?.rows("t").next().catch(requireReason);
+      await rollup?.query("q", 1n).catch(requireReason);
+      await rollup?.history("0x02").catch(requireReason);
       await rollup?.submit("0x04").catch(requireReason);
+    }),
+  );
+});
+
+test("whatever the storage holds, the journal keeps a new entry", () => {
+  const sent = {
+    id: "a",
+    gwei: "1",
+    input: "0x",
+    block: 1,
+    leastNonce: 0,
+    hash: "0x01",
+    others: [],
+  };
+  fc.assert(
+    fc.property(garbled([sent, { ...sent, id: "b" }]), (json) => {
+      let text = JSON.stringify(json);
+      const journal = new Journal("", { getItem: () => text, setItem: (_, next) => (text = next) });
+      journal.remove("a");
+      journal.add(sent);
+      assert.deepEqual(journal.list().at(-1), sent);
+      assert.ok(journal.list().every(({ gwei }) => BigInt(gwei) >= 0n));
     }),
   );
 });

@@ -82,3 +82,12 @@ test("a proof that members have signed is refused if it breaks any rule", () => 
     assert.throws(() => verify(...proofs), reason, `expected ${reason}`);
   }
 });
+
+test("with a checkpoint, former members neither prove anything nor block the real chain", () => {
+  const verifier = new Verifier(genesis, genesisHash, `7:${ending.id}`);
+  for (const forged of [proof(first), proof(second, [end(block({ next }))])]) {
+    assert.throws(() => verifier.verify(forged, "0x61"), /do not reach the checkpoint/);
+  }
+  assert.equal(verifier.verify(proof(second, ends), "0x61").value, "0x01");
+  assert.throws(() => verifier.verify(proof(first), "0x61"), /lacks the end/);
+});

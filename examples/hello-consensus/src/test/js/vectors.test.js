@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { TypedDataUtils } from "@metamask/eth-sig-util";
+import { secp256k1 } from "@noble/curves/secp256k1";
+import { concat, parseSignature, toHex } from "viem";
 import { bytesToHex, hashTypedData, hexToBytes, hexToString } from "viem";
-import { Verifier, encodeRequest, privateKeyToAccount, typedData } from "./hotshot.js";
-import { decode, encode, storeKey } from "./typed.js";
+import { Verifier, encodeRequest, privateKeyToAccount, requestId, typedData } from "./hotshot.js";
+import { decode, encode, keyText, otherSpellings, storeKey } from "./typed.js";
 
 const vectors = JSON.parse(readFileSync("wallet-vectors.json"));
 const { genesis, genesisHash } = vectors;
@@ -14,8 +17,17 @@ test("a request has the bytes of the vector, whichever form v has", async () => 
   const message = { account: client, call, sequence: BigInt(sequence), expiry: BigInt(expiry) };
   const data = typedData(genesisHash, message);
   assert.equal(hashTypedData(data), signed);
+  assert.equal(
+    bytesToHex(TypedDataUtils.eip712Hash(JSON.parse(JSON.stringify(data)), "V4")),
+    signed,
+  );
+  for (const each of [vectors.ethereum, vectors.ed25519])
+    assert.equal(requestId(each.encoded), each.id);
   const signature = await privateKeyToAccount(secret).signTypedData(data);
   assert.equal(encodeRequest(message, signature), encoded);
+  const { r, s, yParity } = parseSignature(signature);
+  const high = concat([r, toHex(secp256k1.CURVE.n - BigInt(s)), toHex(28 - yParity)]);
+  assert.equal(encodeRequest(message, high), encoded);
   assert.equal(
     encodeRequest(message, signature.replace(/1b$/, "00").replace(/1c$/, "01")),
     encoded,
@@ -99,5 +111,18 @@ test("a node's schema cannot change which key is proved", () => {
   assert.equal(key({ type: "string" }, "5%/é"), "t/5%25%2fé");
   assert.throws(() => key(record({ side, rank: integer, price: integer }), order), /order/);
   assert.throws(() => key({ type: "string" }, 5n), /text/);
-  assert.throws(() => key({ type: "string" }, `0x${"aB".repeat(20)}`), /lowercase/);
+  const large = { type: "uint256", min: "0" };
+  assert.equal(key(large, 5n), key(integer, 5n));
+  assert.equal(key(large, 2n ** 63n), `t/~${"0".repeat(59)}9223372036854775808`);
+  assert.equal(key({ type: "instant" }, new Date(0)), "t/1970-01-01T00:00:00.000Z");
+  assert.equal(keyText(record({ side, price: integer }), { side: "BUY" }), "BUY/");
+
+  const address = `0x${"aB".repeat(20)}`;
+  assert.equal(key({ type: "account" }, address), `t/${address.toLowerCase()}`);
+  assert.equal(key({ type: "string" }, "0xCAFE"), "t/0xCAFE");
+  const others = (type) => otherSpellings("t", { type }, address).map((it) => hexToString(it));
+  assert.deepEqual(["account", "string"].map(others), [
+    [`t/${address}`],
+    [`t/${address.toLowerCase()}`],
+  ]);
 });

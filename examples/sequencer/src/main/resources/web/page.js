@@ -258,7 +258,7 @@ function table(titles, rows) {
 function payloadText(base64) {
   const bytes = Uint8Array.from(atob(base64), char => char.charCodeAt(0))
   const text = new TextDecoder().decode(bytes.slice(0, 4000))
-  const readable = !/[\u0000-\u0008\u000e-\u001f\ufffd]/.test(text)
+  const readable = !/(?!\s)\p{Cc}|\ufffd/u.test(text)
   const shown = readable ? text : [...bytes.slice(0, 2000)].map(byte => byte.toString(16).padStart(2, '0')).join('')
   return make('pre', shown + (bytes.length > (readable ? 4000 : 2000) ? ` … (${size(bytes.length)})` : ''))
 }

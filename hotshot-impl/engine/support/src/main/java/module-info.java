@@ -29,6 +29,7 @@ module io.hotshot4j.support {
       io.hotshot4j.runtimesim,
       io.hotshot4j.server,
       io.hotshot4j.settlement,
+      io.hotshot4j.state,
       io.hotshot4j.storage,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.genesis to
@@ -53,6 +54,7 @@ module io.hotshot4j.support {
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
       io.hotshot4j.settlement,
+      io.hotshot4j.state,
       io.hotshot4j.storage;
   exports io.hotshot4j.support.internal.lifecycle to
       io.hotshot4j.adaptor,

@@ -1,11 +1,13 @@
 // The bridge on L1, as in doc/spec/wallets.md#deposits-and-claims.
-import { isAddressEqual, pad, parseAbi, parseEventLogs, size, toFunctionSelector } from "viem";
+import { encodeEventTopics, encodeFunctionData, numberToHex, pad } from "viem";
+import { parseAbi, parseEventLogs, size, toFunctionSelector } from "viem";
 import * as actions from "viem/actions";
-import { Reader, check, hex } from "./bytes.js";
-import { RollupError, walletFailure } from "./errors.js";
+import { Reader, hex, listOf } from "./bytes.js";
+import { RollupError, causesOf, walletFailure } from "./errors.js";
 
-/** @import { Abi, Account, Chain, Client, Hex, Transport } from "viem" */
-/** @typedef {(step: string, transaction?: Hex) => void} Progress */
+/** @import { Abi, Chain, Hex, RpcTransactionReceipt } from "viem" */
+/** @import { Claim, L1Options } from "./index.js" */
+/** @import { Wallet } from "./wallet.js" */
 
 const ABI = parseAbi([
   "function deposit(bytes data) payable returns (uint64 index)",
@@ -31,36 +33,45 @@ export function decodeClaim(encoded) {
   return { index, to, gwei, refundOf: refunded < 0n ? null : refunded, withdrawal, count, path };
 }
 
+/** @param {Hex} data */
+export const depositCall = (data) =>
+  encodeFunctionData({ abi: ABI, functionName: "deposit", args: [data] });
+
+/** @param {Claim} claim */
+export const claimCall = ({ withdrawal, count, path }) =>
+  hex(encodeFunctionData({ abi: ABI, functionName: "claim", args: [withdrawal, count, path] }));
+
 export class Bridge {
-  /**
-   * @param {Client<Transport, undefined, Account>} client
-   * @param {{ bridge: Hex, chainId: number | string }} l1
-   * @param {Hex} genesisHash
-   */
-  constructor(client, l1, genesisHash) {
-    this.client = client;
-    this.address = l1.bridge;
+  #genesisHash;
+  #isVerified = false;
+
+  /** @param {Wallet} wallet @param {L1Options} l1 @param {Hex} genesisHash */
+  constructor(wallet, l1, genesisHash) {
+    this.wallet = wallet;
+    this.address = hex(l1.bridge);
     this.chainId = Number(l1.chainId);
-    this.genesisHash = genesisHash;
+    this.#genesisHash = genesisHash;
   }
 
-  /** Checks the wallet's chain, which its user can change at any time, and the bridge's network. */
-  async #verify() {
-    const id = await actions.getChainId(this.client).catch(walletFailure);
+  /** A wallet's user can change its chain at any time. */
+  async requireChain() {
+    const id = await this.wallet.chainId();
     if (id !== this.chainId) {
       const message = `the wallet is on chain ${id}; switch it to chain ${this.chainId}`;
       throw new RollupError("wrong_chain", message);
     }
-    const code = await actions.getCode(this.client, { address: this.address }).catch(walletFailure);
-    if (!code || (await this.#read("genesis")) !== this.genesisHash) {
+  }
+
+  async #verify() {
+    await this.requireChain();
+    this.#isVerified ||=
+      (await this.isContract(this.address)) && (await this.#read("genesis")) === this.#genesisHash;
+    if (!this.#isVerified) {
       throw new RollupError("wrong_bridge", `${this.address} is not a bridge of this rollup`);
     }
   }
 
-  /** @param {bigint} gwei @param {Hex} data @param {Progress} progress */
-  async deposit(gwei, data, progress) {
-    check(typeof gwei === "bigint" && gwei > 0n, "a deposit must be a positive bigint of gwei");
-    check(size(hex(data)) >= 1 && size(data) <= 4096, "a deposit's data must be 1 to 4,096 bytes");
+  async requireOpen() {
     await this.#verify();
     const names = ["isOpen", "overdue", "window", "lightClient"];
     const [isOpen, overdue, window, light] = await Promise.all(names.map((it) => this.#read(it)));
@@ -68,13 +79,6 @@ export class Bridge {
       const reason = isOpen ? "the rollup may have stopped" : "it has not opened yet";
       throw new RollupError("bridge_closed", `the bridge takes no deposits: ${reason}`);
     }
-    return this.#send("deposit", [data], gwei * 10n ** 9n, progress);
-  }
-
-  /** @param {ReturnType<typeof decodeClaim>} claim @param {Progress} progress */
-  async claim({ index, withdrawal, count, path }, progress) {
-    if (await this.isPaid(index)) return;
-    await this.#send("claim", [withdrawal, count, path], 0n, progress);
   }
 
   /** @param {bigint} index @returns {Promise<boolean>} */
@@ -83,11 +87,14 @@ export class Bridge {
     return this.#read("paid", [index]);
   }
 
-  /** Returns what an address is, if ether would be lost there. @param {Hex} to */
+  /** An account that has delegated by EIP-7702 has code, but also a key. @param {Hex} address */
+  isContract = async (address) =>
+    !/^0x($|ef0100)/i.test(await this.wallet.ask("eth_getCode", address, "latest"));
+
+  /** Returns which of the rollup's other contracts an address is, if any. @param {Hex} to */
   async objectionTo(to) {
-    if (BigInt(to) < 65_536n) return "the zero address, or reserved for precompiled contracts";
-    if (to === hex(this.address)) return "the bridge";
     await this.#verify();
+    if (!(await this.isContract(to))) return null;
     const light = hex(await this.#read("lightClient"));
     if (to === light) return "the light client";
     // No contract names the stake table, so the address itself is asked.
@@ -99,45 +106,84 @@ export class Bridge {
   /** Returns no bytes if the address lacks the getter. @param {Hex} to @param {string} getter */
   async #probe(to, getter) {
     try {
-      const { data } = await actions.call(this.client, { to, data: toFunctionSelector(getter) });
-      return hex(data ?? "0x");
+      return hex(
+        await this.wallet.ask("eth_call", { to, data: toFunctionSelector(getter) }, "latest"),
+      );
     } catch (error) {
-      for (let cause = /** @type {any} */ (error); cause; cause = cause.cause) {
-        if (/revert/i.test(`${cause.message} ${cause.data?.message ?? cause.data}`)) return "0x";
-      }
-      return walletFailure(error);
+      if (causesOf(error).some((it) => /revert/i.test(it.message ?? it))) return "0x";
+      throw error;
     }
   }
 
   /** @param {string} functionName @param {unknown[]} args @returns {Promise<any>} */
   #read(functionName, args = [], address = this.address) {
     const call = { address, abi: /** @type {Abi} */ (ABI), functionName, args };
-    return actions.readContract(this.client, call).catch(walletFailure);
+    return actions.readContract(this.wallet.client, call).catch(walletFailure);
   }
 
-  /** @param {string} functionName @param {unknown[]} args @param {bigint} value @param {Progress} progress */
-  async #send(functionName, args, value, progress) {
-    const { client, address } = this;
-    const call = { address, abi: /** @type {Abi} */ (ABI), functionName, args, value };
-    // Only a failure before the wallet has the transaction is certain.
-    await actions.estimateContractGas(client, call).catch(walletFailure);
-    progress("signing");
+  /** @param {Hex} data @param {bigint} gwei */
+  #transaction = (data, gwei) => ({
+    from: this.wallet.account,
+    to: this.address,
+    data,
+    value: numberToHex(gwei * 10n ** 9n),
+  });
+
+  /** Throws if a transaction would fail. @param {Hex} data @param {bigint} gwei */
+  estimate = (data, gwei) => this.wallet.ask("eth_estimateGas", this.#transaction(data, gwei));
+
+  /** @param {Hex} data @param {bigint} gwei @returns {Promise<Hex>} */
+  async send(data, gwei) {
+    await this.requireChain();
+    const { client } = this.wallet;
+    /** @param {unknown} error */
+    const inDoubt = (error) => walletFailure(error, true);
+    // viem gives a wallet no chain id, so a switch during the prompt could send the ether elsewhere.
+    const transaction = { ...this.#transaction(data, gwei), chainId: numberToHex(this.chainId) };
+    if (client.account.type === "json-rpc")
+      return this.wallet.ask("eth_sendTransaction", transaction).catch(inDoubt);
     const chain = /** @type {Chain} */ ({ id: this.chainId, name: "L1" });
-    const hash = await actions
-      .writeContract(client, { ...call, chain })
-      .catch((error) => walletFailure(error, true));
-    progress("mining", hash);
-    const receipt = await actions
-      .waitForTransactionReceipt(client, { hash, timeout: 0 })
-      .catch((cause) => {
-        const details = { inDoubt: true, transaction: hash, cause };
-        throw new RollupError("wallet", `cannot get the receipt of ${hash}`, details);
-      });
-    const transaction = receipt.transactionHash;
-    const logs = receipt.logs.filter((log) => isAddressEqual(log.address, address));
-    const [event] = parseEventLogs({ abi: ABI, logs });
-    if (!event)
-      throw new RollupError("reverted", `${hash} reverted or was cancelled`, { transaction });
-    return { index: event.args.index, transaction };
+    const signed = await actions
+      .prepareTransactionRequest(client, {
+        to: this.address,
+        data,
+        value: BigInt(transaction.value),
+        chain,
+      })
+      .then((request) => actions.signTransaction(client, { ...request, chain }))
+      .catch(walletFailure);
+    return this.wallet.ask("eth_sendRawTransaction", signed).catch(inDoubt);
+  }
+
+  /**
+   * Returns the transactions with the account's deposits in a range of blocks.
+   * @param {number} from @param {number} to
+   */
+  async deposits(from, to) {
+    const topics = encodeEventTopics({
+      abi: ABI,
+      eventName: "Sent",
+      args: { sender: this.wallet.account },
+    });
+    const [fromBlock, toBlock] = [numberToHex(from), numberToHex(to)];
+    const logs = await this.wallet.ask("eth_getLogs", {
+      address: this.address,
+      topics,
+      fromBlock,
+      toBlock,
+    });
+    return listOf(logs).map((log) => hex(log.transactionHash));
+  }
+
+  /** Returns the index of a receipt's deposit or withdrawal. @param {RpcTransactionReceipt} receipt @param {bigint} gwei */
+  indexIn(receipt, gwei) {
+    const logs = receipt.logs.filter((log) => hex(log.address) === this.address);
+    // A wallet's relayer may send the calls of several accounts in one transaction.
+    return parseEventLogs({ abi: ABI, logs })
+      .map((event) => event.args)
+      .find(
+        (it) =>
+          it.amountGwei === gwei && (!("sender" in it) || hex(it.sender) === this.wallet.account),
+      )?.index;
   }
 }

@@ -27,6 +27,12 @@ export function hex(text) {
   return `0x${text.slice(2).toLowerCase()}`;
 }
 
+/** Unlike Array.from, it believes no claimed length. @type {(json: unknown) => any[]} */
+export function listOf(json) {
+  check(Array.isArray(json), "expected an array");
+  return json;
+}
+
 /** Reads untrusted bytes. It allocates nothing for a count until the items have been read. */
 export class Reader {
   /** @param {Hex} bytes */

@@ -1,71 +1,136 @@
 // Sends the requests of doc/reference/rollup-api.md, and fails over between nodes.
 import { check } from "./bytes.js";
-import { RollupError } from "./errors.js";
+import { RollupError, withoutClasses } from "./errors.js";
+import { sleep } from "./time.js";
 
-/** @import { Hex } from "viem" */
+/** @import { Hex, Options } from "./index.js" */
+/** @typedef {{ index: number, code: string, message: string, retry: boolean, isReport?: boolean }} Failure */
 
 const ATTEMPT_MILLIS = 15_000;
+/** A node that is busy with queries must not hold a call back for longer. */
+const ADMISSION_MILLIS = 2000;
 /** Without this limit, a node could delay every call until just before the timeout. */
 const SLOW_MILLIS = 5000;
 /** On a slow network all nodes are slow, so one that was left is passed over for this long. */
 const AVOIDANCE_MILLIS = 60_000;
 const MAX_RESPONSE_BYTES = 32 << 20;
+const REFUSALS = ["not_admitted", "refused", "threw"];
 
-/** @param {number} millis */
-export const sleep = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
+/** @param {string} url */
+const baseOf = (url) => new URL(url).href.replace(/\/$/, "");
 
 export class Nodes {
+  /** @type {string[]} */
   #urls;
   #timeout;
+  #tokens;
+  #onSuccess;
+  #onFailure;
+  #comparesResults;
   #preferred = 0;
   /** @type {Map<number, number>} */
   #leftAt = new Map();
 
-  /** @param {string[]} urls @param {number} timeout in milliseconds */
-  constructor(urls, timeout) {
-    check(Array.isArray(urls) && urls.length > 0, "nodes must be an array of one or more URLs");
-    this.#urls = urls.map((url) => new URL(url).href.replace(/\/$/, ""));
+  /** @param {Options} options */
+  constructor({ nodes, timeout = 60_000, tokens = {}, agreeingNodes }) {
+    check(Array.isArray(nodes) && nodes.length > 0, "nodes must be an array of one or more URLs");
+    this.#urls = [...new Set(nodes.map(baseOf))];
     this.#timeout = timeout;
+    check(typeof tokens === "object", "tokens must be an object with a token for each URL");
+    this.#tokens = new Map(Object.entries(tokens).map(([url, token]) => [baseOf(url), token]));
+    for (const [url, token] of this.#tokens) {
+      check(
+        this.#urls.includes(url) && typeof token === "string" && /^[!-~]+$/.test(token),
+        "a token must be for one of the nodes, in printable ASCII without spaces",
+      );
+    }
+    const count = this.#urls.length;
+    this.#onSuccess = agreeingNodes ?? Math.ceil(count / 3);
+    check(this.#onSuccess >= 1 && this.#onSuccess <= count, `agreeingNodes must be 1 to ${count}`);
+    // A false refusal makes a user pay twice, so it never takes only one of several nodes.
+    this.#onFailure = agreeingNodes ?? Math.max(this.#onSuccess, Math.min(2, count));
+    this.#comparesResults = agreeingNodes !== undefined;
+  }
+
+  /** Returns the indices of all nodes: the preferred one first, and the one last left at the end. */
+  #round() {
+    const [first, ...rest] = this.#urls.map((_, i) => (this.#preferred + i) % this.#urls.length);
+    return [first, ...rest.sort((a, b) => (this.#leftAt.get(a) ?? 0) - (this.#leftAt.get(b) ?? 0))];
   }
 
   /**
-   * Returns the first response that `accept` does not throw for. It stops once the request has
-   * failed for good, every node has refused, or the time is over.
+   * Returns the first response that `accept` does not throw for, or for a request the first that
+   * enough nodes give. It stops once they agree on a failure, all refuse, or the time is over.
    * @template T
    * @param {string} path
    * @param {(body: any) => T} accept
-   * @param {Hex} [request] a signed request to post
+   * @param {{ request?: Hex, text?: string }} post a signed request, or text that has no effect
    */
-  async ask(path, accept, request) {
+  async ask(path, accept, { request, text } = {}) {
     const deadline = Date.now() + this.#timeout;
+    /** @type {Map<number, { outcome: string, body: any }>} */
+    const reports = new Map();
+    /** Returns the bodies with the same outcome. @param {number} index @param {string} outcome @param {unknown} body */
+    function report(index, outcome, body) {
+      reports.set(index, { outcome, body });
+      return [...reports.values()].filter((it) => it.outcome === outcome).map((it) => it.body);
+    }
     for (let pause = 250; ; pause = Math.min(2 * pause, 4000)) {
+      /** @type {Failure[]} */
       const failures = [];
-      for (let i = 0, first = this.#preferred; i < this.#urls.length; i++) {
-        const index = (first + i) % this.#urls.length;
-        const url = this.#urls[index];
+      for (const index of this.#round()) {
         const askedAt = Date.now();
-        const { status, body } = await send(`${url}/v0/${path}`, request);
-        if (status === 200) {
-          const taken = Date.now() - askedAt;
-          let result;
-          try {
-            result = accept(body);
-          } catch (error) {
-            failures.push({ code: "invalid_response", message: `${url}: ${error}`, retry: false });
-            continue;
-          }
-          failures.forEach(({ message }, k) => this.#leave(first + k, message));
-          this.#prefer(index, taken);
-          return result;
+        const { status, body } = await this.#send(index, path, request ?? text);
+        if (status !== 200) {
+          const failure = this.#failure(index, status, body);
+          const isReport = Boolean(request) && !failure.retry && body.in_doubt === false;
+          // A node that has restarted cannot tell a refusal from an exception.
+          const outcome = `failed ${failure.code.replace("threw", "refused")}`;
+          const agreeing = isReport ? report(index, outcome, failure) : [];
+          if (agreeing.length >= this.#onFailure)
+            throw new RollupError(agreeing[0].code, agreeing[0].message);
+          failures.push({ ...failure, isReport });
+          continue;
         }
-        const code = typeof body.code === "string" ? body.code : "unavailable";
-        const message =
-          typeof body.message === "string" ? body.message : `${url}: status ${status}`;
-        const retry = status >= 500 || status === 408 || status === 429;
-        if (request && !retry && body.in_doubt === false) throw new RollupError(code, message);
-        failures.push({ code, message, retry });
+        const taken = Date.now() - askedAt;
+        try {
+          const result = accept(body);
+          const hasAskedAll = pause > 250 || failures.length === this.#urls.length - 1;
+          const agreed = request
+            ? this.#agreed(report(index, `at ${body.height}`, body), hasAskedAll)
+            : body;
+          if (agreed) {
+            failures
+              .filter((it) => !it.isReport)
+              .forEach((it) => this.#leave(it.index, it.message));
+            this.#prefer(index, taken);
+            return agreed === body ? result : accept(agreed);
+          }
+          failures.push({
+            index,
+            code: "unavailable",
+            message: "too few nodes report that the call has run",
+            retry: true,
+            isReport: true,
+          });
+        } catch (error) {
+          failures.push({
+            index,
+            code: "invalid_response",
+            message: `${this.#urls[index]}: ${error}`,
+            retry: false,
+          });
+        }
       }
-      if (!failures.some((failure) => failure.retry) || Date.now() + pause > deadline) {
+      // Nodes that are down need not be awaited for a read that half of all have refused.
+      const isRefused =
+        !request &&
+        2 * failures.filter((it) => REFUSALS.includes(it.code)).length >= failures.length;
+      if (
+        isRefused ||
+        !failures.some((failure) => failure.retry) ||
+        Date.now() + pause > deadline
+      ) {
         const { code, message } = failures.find((failure) => !failure.retry) ?? failures[0];
         throw new RollupError(code, message, { inDoubt: Boolean(request), request });
       }
@@ -74,18 +139,85 @@ export class Nodes {
   }
 
   /**
-   * Asks all nodes at once, so that none can hide a fact. Never throws.
-   * @param {string} path
-   * @param {(body: any) => boolean} test
+   * Chooses among the reports of one success, or returns null if it needs more of them.
+   * @param {any[]} bodies @param {boolean} hasAskedAll
    */
-  any(path, test) {
-    const answers = this.#urls.map(async (url) => {
-      const { status, body } = await send(`${url}/v0/${path}`);
-      check(status === 200 && test(body), "not confirmed");
-      return true;
-    });
-    return Promise.any(answers).catch(() => false);
+  #agreed(bodies, hasAskedAll) {
+    const outputs = bodies.map(({ result, events }) => JSON.stringify([result, events]));
+    if (outputs.filter((it) => it === outputs.at(-1)).length >= this.#onSuccess)
+      return bodies.at(-1);
+    if (bodies.length < this.#onSuccess || !hasAskedAll) return null;
+    // Honest nodes can differ, for example in the text of a result.
+    return (
+      (!this.#comparesResults && bodies.find((it) => "result" in it)) || {
+        height: bodies[0].height,
+      }
+    );
   }
+
+  /**
+   * Tries a call at each node once, and throws if enough refuse to admit it and none would.
+   * @param {string} path @param {string} call
+   */
+  async requireAdmission(path, call) {
+    const refusals = [];
+    for (const index of this.#round()) {
+      const { status, body } = await this.#send(index, path, call, ADMISSION_MILLIS);
+      const failure = this.#failure(index, status, body);
+      if (failure.code === "not_admitted" || failure.code === "unauthorized")
+        refusals.push(failure);
+      else if (!failure.retry) return;
+    }
+    if (refusals.length >= this.#onFailure)
+      throw new RollupError(refusals[0].code, refusals[0].message);
+  }
+
+  /**
+   * Asks all nodes at once, so that none can hide a fact. Returns the outcome that enough of them
+   * report, with the lowest of their heights, or null.
+   * @template {{ status: string, isSuccess: boolean, height: bigint }} T
+   * @param {string} path
+   * @param {(body: any) => T} accept
+   */
+  poll(path, accept) {
+    /** @type {T[]} */
+    const reports = [];
+    const answers = this.#round().map(async (index) => {
+      const report = accept((await this.#send(index, path)).body);
+      reports.push(report);
+      const agreeing = reports.filter((it) => it.status === report.status);
+      check(report.status !== "pending" && agreeing.length >= this.#onFailure, "not confirmed");
+      return agreeing.reduce((lowest, it) => (it.height < lowest.height ? it : lowest));
+    });
+    // Fewer suffice for a success that no node contradicts.
+    return Promise.any(answers).catch(() =>
+      reports.length >= this.#onSuccess && reports.every((it) => it.isSuccess) ? reports[0] : null,
+    );
+  }
+
+  /** @param {number} index @param {string} path @param {string} [body] */
+  #send(index, path, body, millis = ATTEMPT_MILLIS) {
+    const url = this.#urls[index];
+    const token = body && this.#tokens.get(url);
+    const headers = token ? { Authorization: `Bearer ${token}` } : undefined;
+    return send(`${url}/v0/${path}`, {
+      method: body ? "POST" : "GET",
+      body,
+      headers,
+      signal: AbortSignal.timeout(millis),
+    });
+  }
+
+  /** @param {number} index @param {number} status @param {any} body @returns {Failure} */
+  #failure = (index, status, { code, message }) => ({
+    index,
+    code: typeof code === "string" ? code : "unavailable",
+    message:
+      typeof message === "string"
+        ? withoutClasses(message)
+        : `${this.#urls[index]}: status ${status}`,
+    retry: status >= 500 || status === 408 || status === 429,
+  });
 
   /**
    * Keeps a node that has answered, unless it was slow.
@@ -104,20 +236,17 @@ export class Nodes {
     }
   }
 
-  /** @param {number} position in a round @param {string} reason */
-  #leave(position, reason) {
-    const index = position % this.#urls.length;
+  /** @param {number} index @param {string} reason */
+  #leave(index, reason) {
     this.#leftAt.set(index, Date.now());
     console.warn(`switching away from node ${new URL(this.#urls[index]).origin}: ${reason}`);
   }
 }
 
-/** Reports a missing or unreadable response as status 503. @param {string} url @param {Hex} [body] */
-async function send(url, body) {
+/** Reports a missing or unreadable response as status 503. @param {string} url @param {RequestInit} request */
+async function send(url, request) {
   try {
-    const signal = AbortSignal.timeout(ATTEMPT_MILLIS);
-    const method = body ? "POST" : "GET";
-    const response = await fetch(url, { method, body, signal, redirect: "error" });
+    const response = await fetch(url, { ...request, redirect: "error" });
     let length = 0;
     const limit = new TransformStream({
       transform(chunk, output) {

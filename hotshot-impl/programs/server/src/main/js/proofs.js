@@ -16,11 +16,21 @@ const REGIME_KEY = "0x04";
 /** Remembers the ends of epochs that it has seen, so keep one for each network. */
 export class Verifier {
   #domain;
+  #checkpoint;
   /** @type {(Epoch & { root: { height: bigint, view: bigint, id?: Hex } })[]} */
   #epochs;
 
-  /** @param {Hex} genesis from any node @param {Hex} genesisHash from a trusted source */
-  constructor(genesis, genesisHash) {
+  /**
+   * @param {Hex} genesis from any node
+   * @param {Hex} genesisHash from a trusted source
+   * @param {string} [checkpoint] likewise
+   */
+  constructor(genesis, genesisHash, checkpoint) {
+    check(
+      checkpoint === undefined || /^[1-9]\d*:0x[0-9a-f]{64}$/i.test(checkpoint),
+      "a checkpoint must be the HEIGHT:HASH of an epoch's last block",
+    );
+    this.#checkpoint = checkpoint?.toLowerCase();
     check(hash("genesis", hex(genesis)) === hex(genesisHash), "the genesis has another hash");
     const r = new Reader(genesis);
     this.#domain = concat([r.take(8), genesisHash]);
@@ -42,12 +52,7 @@ export class Verifier {
   verify(proof, key) {
     const r = new Reader(proof);
     check(r.u8() === 1, "the proof has an unknown format");
-    let last;
-    for (const bytes of r.list(r.bytes)) {
-      const end = this.#acceptEnd(new Reader(bytes));
-      check(!last || end.epoch === last.epoch + 1n, "the ends are not consecutive");
-      last = end;
-    }
+    const last = this.#acceptEnds(r.list(r.bytes));
     check(!last || last.epoch + 1n === this.epoch, "the proof lacks a known end of an epoch");
 
     const { leaf, timestamp, state, next } = readBlock(r);
@@ -65,6 +70,25 @@ export class Verifier {
     check(!regime || hexToBytes(regime)[1] === 0, "the state is in the middle of a migration");
     r.end();
     return { value, height: leaf.height, timestamp };
+  }
+
+  /** Returns the last end. None is kept unless they lead to the checkpoint. @param {Hex[]} ends */
+  #acceptEnds(ends) {
+    const isTrusted = () =>
+      !this.#checkpoint ||
+      this.#epochs.some(({ root }) => `${root.height}:${root.id}` === this.#checkpoint);
+    let last;
+    try {
+      for (const bytes of ends) {
+        const end = this.#acceptEnd(new Reader(bytes));
+        check(!last || end.epoch === last.epoch + 1n, "the ends are not consecutive");
+        last = end;
+      }
+    } finally {
+      if (!isTrusted()) this.#epochs.length = 1;
+    }
+    check(isTrusted(), "the ends of epochs do not reach the checkpoint");
+    return last;
   }
 
   /** @param {Reader} r */

@@ -1,32 +1,66 @@
 // Ethereum requests, as in doc/spec/wallets.md#requests.
-import { concat, stringToHex } from "viem";
+import { secp256k1 } from "@noble/curves/secp256k1";
+import { concat, sha256, stringToHex } from "viem";
 import { Reader, hex, uint, withLength } from "./bytes.js";
 
-/** @import { Hex } from "viem" */
-/** @typedef {{ account: Hex, call: string, sequence: bigint, expiry: bigint }} Message */
+/** @import * as api from "./index.js" */
 
-/** Returns what the account signs with EIP-712. @param {Hex} genesisHash @param {Message} message */
-export const typedData = (genesisHash, message) =>
-  /** @type {const} */ ({
-    domain: { name: "HotShot", version: "1", salt: genesisHash },
-    types: {
-      Request: [
-        { name: "account", type: "address" },
-        { name: "call", type: "string" },
-        { name: "sequence", type: "uint64" },
-        { name: "expiry", type: "uint64" },
-      ],
-    },
-    primaryType: "Request",
-    message,
+const ORDER = secp256k1.CURVE.n;
+const SIGNATURE_DIGITS = 2 * (4 + 65);
+
+/** @param {Record<string, string>} types */
+const fields = (types) => Object.entries(types).map(([name, type]) => ({ name, type }));
+
+/**
+ * Gives an object further or other properties in its JSON.
+ * @template {object} T @param {T} object @param {object} inJson
+ */
+const withJson = (object, inJson) =>
+  Object.defineProperty(object, "toJSON", { value: () => ({ ...object, ...inJson }) });
+
+/** @type {typeof api.typedData} */
+export function typedData(genesisHash, message) {
+  const EIP712Domain = fields({ name: "string", version: "string", salt: "bytes32" });
+  const Request = fields({
+    account: "address",
+    call: "string",
+    sequence: "uint64",
+    expiry: "uint64",
   });
+  // MetaMask needs the domain's type, and ethers refuses it if it is enumerable.
+  const types = Object.defineProperty({ Request }, "EIP712Domain", {
+    value: EIP712Domain,
+    writable: true,
+    configurable: true,
+  });
+  return {
+    domain: { name: "HotShot", version: "1", salt: genesisHash },
+    types: withJson(types, { EIP712Domain }),
+    primaryType: "Request",
+    message: withJson(
+      { ...message },
+      { sequence: `${message.sequence}`, expiry: `${message.expiry}` },
+    ),
+  };
+}
 
-/** @type {(message: Message, signature: Hex) => Hex} */
+/** An Ed25519 signature is a byte shorter. @type {typeof api.requestId} */
+export const requestId = (request) =>
+  sha256(`0x${hex(request).slice(2, (request.startsWith("0x04") ? 0 : 2) - SIGNATURE_DIGITS)}`);
+
+/** @type {typeof api.encodeRequest} */
 export function encodeRequest({ account, call, sequence, expiry }, signature) {
   const r = new Reader(signature);
-  const [rs, v] = [r.take(64), r.u8()];
+  const [x, s, v] = [r.take(32), BigInt(r.take(32)), r.u8()];
   r.end();
+  // Nodes take only the lower s, and some signers give either.
+  const isHigh = 2n * s > ORDER;
+  const parity = (v < 2 ? v : v - 27) ^ Number(isHigh);
   const head = concat(["0x04", withLength(hex(account)), uint(sequence, 8), uint(expiry, 8)]);
   const calls = concat([uint(1, 4), withLength(stringToHex(call))]);
-  return concat([head, calls, withLength(concat([rs, uint(v < 2 ? v + 27 : v, 1)]))]);
+  return concat([
+    head,
+    calls,
+    withLength(concat([x, uint(isHigh ? ORDER - s : s, 32), uint(27 + parity, 1)])),
+  ]);
 }

@@ -14,6 +14,7 @@ import io.hotshot4j.state.typed.Positive;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Trades gold for cash, in gwei. An open order holds what it offers. */
 public record Exchange(Account bank, int machineVersion)
@@ -70,11 +71,14 @@ public record Exchange(Account bank, int machineVersion)
 
   @Override
   public Admission check(StateView state, Call call, Account caller) {
-    if (call instanceof Withdraw out) {
-      var objection = state.objectionToRecipient(out.to.bytes());
-      if (objection.isPresent()) {
-        return Admission.refuse(objection.get());
-      }
+    Optional<String> objection = Optional.empty();
+    if (call instanceof Send send) {
+      objection = state.objectionToAccount(send.to.bytes());
+    } else if (call instanceof Withdraw out) {
+      objection = state.objectionToRecipient(out.to.bytes());
+    }
+    if (objection.isPresent()) {
+      return Admission.refuse(objection.get());
     }
     boolean canPay = CASH.value(state, caller) >= call.fee();
     return canPay ? Admission.accept(call.fee()) : Admission.refuse("too little cash for the fee");

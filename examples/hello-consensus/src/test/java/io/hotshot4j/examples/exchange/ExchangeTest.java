@@ -100,6 +100,9 @@ class ExchangeTest {
   void aWithdrawalThatWouldBeLostIsRefusedWithoutAFee() {
     fund();
     fails(BANK, new Withdraw(1, account(BANK), 5), "20 bytes");
+    for (String lost : List.of("00".repeat(20), RECIPIENT + "00".repeat(12), "ff".repeat(32))) {
+      fails(BANK, new Send(1, Asset.CASH, Account.parse(lost), 5), "would be lost");
+    }
     for (int reserved : new int[] {0, 1, 0x11, 0x100}) {
       fails(BANK, new Withdraw(1, Account.parse("%040x".formatted(reserved)), 5), "would be lost");
     }

@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -62,6 +66,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +99,13 @@ class JavaClientTest {
       return state.add(block.client().toString(), -gwei) < 0
           ? Outcome.never("overdrawn")
           : Outcome.done(state.withdraw(Bytes.ofHex(words[1]), gwei));
+    }
+  }
+
+  private record WrongKey(PublicKey publicKey) implements Signer {
+    @Override
+    public CompletionStage<Signature> sign(Statement statement) {
+      return Ed25519.signer(Ed25519.insecureKeyPair(3)).sign(statement);
     }
   }
 
@@ -141,6 +153,16 @@ class JavaClientTest {
     long deposit = wallet.deposit(1_000);
     // end:connect
     own(wallet);
+    assertThrows(IllegalArgumentException.class, () -> wallet.deposit(0));
+    String safe = "0x" + "5a".repeat(20);
+    l1.call("anvil_setCode", safe, "0x6001");
+    for (String lost : List.of(bridge, safe, "00".repeat(20), address + "00".repeat(12))) {
+      assertThrows(
+          IllegalArgumentException.class, () -> wallet.deposit(1, Bytes.ofHex(lost)), lost);
+    }
+    RollupClient misconfigured =
+        own(builder.signer(new WrongKey(Ed25519.insecureKeyPair(2).publicKey())).build());
+    assertThrows(IllegalStateException.class, () -> misconfigured.deposit(1));
     assertFalse(wallet.isDelivered(deposit + 1));
     long second =
         own(builder.signer(Ed25519.signer(Ed25519.insecureKeyPair(1))).build()).deposit(50);
@@ -163,8 +185,9 @@ class JavaClientTest {
     var receipt = new CompletableFuture<BlockReceipt>();
     own(rollup.state().subscribe(done.height(), receipt::complete));
     assertEquals(wallet.client(), receipt.get(60, TimeUnit.SECONDS).calls().get(0).client());
+    RollupClient trusting = own(builder.agreeingNodes(1).build());
     assertFalse(
-        assertThrows(RequestException.class, () -> other.execute(other.sign(call))).isInDoubt());
+        assertThrows(RequestException.class, () -> trusting.execute(other.sign(call))).isInDoubt());
     other.execute(other.sign("1 " + "b0".repeat(20)));
     List<Long> amounts = new ArrayList<>();
     wallet.follow(

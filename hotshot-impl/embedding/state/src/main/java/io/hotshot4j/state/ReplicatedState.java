@@ -6,6 +6,7 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
@@ -14,12 +15,15 @@ import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.state.internal.trie.ChunkReader;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.CallPage;
 import io.hotshot4j.state.receipt.ReceiptHandler;
 import io.hotshot4j.state.receipt.ReceiptUnavailableException;
 import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.QueryResult;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.typed.Query;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +87,38 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * unavailable backend. If its time is up, it fails, but a running query is not interrupted.
    */
   <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query);
+
+  /**
+   * Like {@link #read}, for a query whose arguments an outsider has chosen. It has the work limit
+   * of a call, and fails with {@link RequestException.Reason#THREW} if it exceeds that or throws.
+   * Such queries, simulations and searches share a few threads, so that they delay only each other.
+   */
+  default <A> CompletableFuture<QueryResult<A>> query(Consistency consistency, Query<A> query) {
+    throw new UnsupportedOperationException("query");
+  }
+
+  /**
+   * Returns the outcome that a call would have as the first of the next block, and changes nothing.
+   * It runs the machine's {@code check} on the latest state, and then {@code beginBlock} and {@code
+   * execute}, on another thread than blocks do. The result's height is that of the state which was
+   * read. A call that would be postponed is refused.
+   */
+  default CompletableFuture<Applied<R>> simulate(
+      Consistency consistency, PublicKey client, Transaction transaction) {
+    throw new UnsupportedOperationException("simulate");
+  }
+
+  /**
+   * Searches the {@linkplain StateBuilder#retainedReceiptBytes retained receipts} for calls.
+   *
+   * @param subject a client's key or address, or a request's id
+   * @param cursor that of the previous page, or empty to begin with the newest call
+   * @param limit the most calls in the page, from 1 to 1,000
+   */
+  default CompletableFuture<QueryResult<CallPage>> findCalls(
+      Consistency consistency, Bytes subject, Optional<String> cursor, int limit) {
+    throw new UnsupportedOperationException("findCalls");
+  }
 
   /**
    * Consents, for this member, to the next version of the machine, without waiting for all members.

@@ -23,12 +23,14 @@ import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.typed.Codec;
+import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.Transport;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -67,6 +69,7 @@ public final class StateBuilder<R> {
   private long cacheBytes = MIN_CACHE_BYTES;
   private Retention history = Retention.NONE;
   private long receiptBytes;
+  private List<Table<?, ?>> tables = List.of();
   private StartMode startMode = StartMode.JOINING;
 
   StateBuilder(StateMachine<R> machine, StateBackend backend) {
@@ -154,7 +157,8 @@ public final class StateBuilder<R> {
               run,
               machine,
               backend,
-              new StateRuns.Settings(cacheBytes, lifetime, history, receiptBytes, startMode));
+              new StateRuns.Settings(
+                  cacheBytes, lifetime, history, receiptBytes, startMode, tables));
           return factory.apply(run);
         });
     return this;
@@ -177,6 +181,15 @@ public final class StateBuilder<R> {
   /** Applies the engine's other settings, such as {@link NodeBuilder#checkpoint}. */
   public StateBuilder<R> engine(Consumer<NodeBuilder> settings) {
     node.engine(settings);
+    return this;
+  }
+
+  /**
+   * Names the machine's tables. A node with a home remembers their types and those of a {@link
+   * TypedMachine}'s calls, and refuses to start after a change that could make it diverge.
+   */
+  public StateBuilder<R> tables(List<? extends Table<?, ?>> all) {
+    tables = List.copyOf(all);
     return this;
   }
 

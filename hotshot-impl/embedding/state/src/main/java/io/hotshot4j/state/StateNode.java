@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
@@ -16,14 +17,19 @@ import io.hotshot4j.state.internal.backend.Outage;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.front.Frontend;
+import io.hotshot4j.state.internal.front.Questions;
 import io.hotshot4j.state.internal.front.Reads;
+import io.hotshot4j.state.internal.receipt.CallSearch;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.CallPage;
 import io.hotshot4j.state.receipt.ReceiptHandler;
 import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.QueryResult;
 import io.hotshot4j.state.request.Request;
+import io.hotshot4j.state.typed.Query;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Passes calls to the latest run of a node. */
@@ -87,14 +94,44 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
 
   @Override
   public <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query) {
-    Objects.requireNonNull(query, "query");
-    Reads reads = frontend().reads();
+    return read(frontend().reads(), consistency, Objects.requireNonNull(query, "query"));
+  }
+
+  private static <T> CompletableFuture<T> read(
+      Reads reads, Consistency consistency, Function<StateView, T> query) {
     if (consistency.needsBarrier) {
       return reads.linearizable(query);
     }
     return consistency.isExact
         ? reads.at(consistency.height, query)
         : reads.atLeast(consistency.height, query);
+  }
+
+  @Override
+  public <A> CompletableFuture<QueryResult<A>> query(Consistency consistency, Query<A> query) {
+    return ask(consistency, (questions, state) -> questions.answer(state, query));
+  }
+
+  @Override
+  public CompletableFuture<Applied<R>> simulate(
+      Consistency consistency, PublicKey client, Transaction transaction) {
+    return ask(consistency, (questions, state) -> questions.simulate(state, client, transaction));
+  }
+
+  @Override
+  public CompletableFuture<QueryResult<CallPage>> findCalls(
+      Consistency consistency, Bytes subject, Optional<String> cursor, int limit) {
+    if (limit < 1 || limit > CallSearch.MAX_CALLS) {
+      throw new IllegalArgumentException(
+          "the limit must be 1 to " + CallSearch.MAX_CALLS + ", not " + limit);
+    }
+    return ask(consistency, (questions, state) -> questions.calls(state, subject, cursor, limit));
+  }
+
+  private <T> CompletableFuture<T> ask(
+      Consistency consistency, BiFunction<Questions<R>, StateView, T> question) {
+    Questions<R> questions = frontend().questions();
+    return read(questions.reads(), consistency, state -> question.apply(questions, state));
   }
 
   @Override

@@ -45,8 +45,10 @@ import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.support.internal.chain.HomeNames;
 import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
 import io.hotshot4j.support.internal.warmup.NodeLog;
@@ -77,7 +79,8 @@ final class StateRuns<R> implements NodeExtension {
       Duration lifetime,
       Retention history,
       long receiptBytes,
-      StartMode startMode) {}
+      StartMode startMode,
+      List<Table<?, ?>> tables) {}
 
   /** The parts of a run that has started. They refuse calls once it has ended. */
   record Started<R>(StateApplication<R> application, Frontend<R> frontend) {}
@@ -200,6 +203,10 @@ final class StateRuns<R> implements NodeExtension {
     endSigning = run.find(EndSigning.class);
     if (endSigning.isEmpty() && application.outdated().isPresent()) {
       throw application.outdated().get();
+    }
+    if (application.outdated().isEmpty()) {
+      run.file(HomeNames.MACHINE_SCHEMA)
+          .ifPresent(file -> new SchemaFile(machine, settings.tables()).update(file, run.hasRun()));
     }
     application.keepReceipts(settings.receiptBytes(), subscriptions::wake);
     application.decided().retain(settings.history());

@@ -1,17 +1,20 @@
 package io.hotshot4j.server;
 
 import io.hotshot4j.program.internal.cli.LogLevel;
+import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.server.internal.program.Commands;
 import io.hotshot4j.server.internal.program.Definition;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.typed.Events;
+import io.hotshot4j.state.typed.Query;
 import io.hotshot4j.state.typed.Table;
+import io.hotshot4j.state.typed.TypedMachine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Makes a state machine a program that sets up and runs a rollup, and serves its users over HTTP.
@@ -30,8 +33,8 @@ public final class RollupProgram {
   private final Definition definition;
 
   private RollupProgram(
-      String name, StateMachine<?> machine, List<Table<?, ?>> tables, Optional<Path> page) {
-    definition = new Definition(name, machine, tables, page);
+      String name, StateMachine<?> machine, MachineTypes types, Optional<Path> page) {
+    definition = new Definition(name, machine, types, page);
   }
 
   /**
@@ -40,8 +43,12 @@ public final class RollupProgram {
    * @param machine must be thread-safe, because the four members of {@code dev} share it
    */
   public static RollupProgram of(StateMachine<?> machine) {
+    MachineTypes types =
+        machine instanceof TypedMachine<?, ?> typed
+            ? MachineTypes.NONE.withCalls(typed.callType())
+            : MachineTypes.NONE;
     return new RollupProgram(
-        "rollup", Objects.requireNonNull(machine, "machine"), List.of(), Optional.empty());
+        "rollup", Objects.requireNonNull(machine, "machine"), types, Optional.empty());
   }
 
   /**
@@ -54,27 +61,51 @@ public final class RollupProgram {
       throw new IllegalArgumentException(
           "a program's name must have 1 to 32 letters, digits, hyphens or underscores");
     }
-    return new RollupProgram(name, definition.machine(), definition.tables(), definition.page());
+    return new RollupProgram(name, definition.machine(), definition.types(), definition.page());
   }
 
   /**
-   * Returns a copy whose API also lists these tables. Single keys of any table can always be read.
+   * Returns a copy whose API also lists these tables, and whose nodes notice a change of their
+   * types. Single keys of any table can always be read.
    *
    * @throws IllegalArgumentException if two tables have the same name
    */
   public RollupProgram expose(Table<?, ?>... tables) {
-    List<Table<?, ?>> all =
-        Stream.concat(definition.tables().stream(), List.of(tables).stream()).toList();
-    if (all.stream().map(Table::name).distinct().count() < all.size()) {
-      throw new IllegalArgumentException("each table needs its own name, or they share their keys");
-    }
-    return new RollupProgram(definition.name(), definition.machine(), all, definition.page());
+    return with(definition.types().plusTables(List.of(tables)));
   }
 
-  /** Returns a copy whose nodes serve the files in a directory as a web page, if it exists. */
+  /**
+   * Returns a copy that also answers a query, under the simple name of its record.
+   *
+   * @throws UnsupportedOperationException if the record or its answer cannot be encoded
+   */
+  public RollupProgram query(Class<? extends Query<?>> type) {
+    return with(definition.types().plusQuery(type));
+  }
+
+  /**
+   * Returns a copy that tells clients the type of the machine's results, so that they decode them.
+   */
+  public RollupProgram result(Class<?> type) {
+    return with(definition.types().withResult(type));
+  }
+
+  /** Returns a copy that also tells clients the type of an event that {@link Events#emit} emits. */
+  public RollupProgram event(Class<? extends Record> type) {
+    return with(definition.types().plusEvent(type));
+  }
+
+  private RollupProgram with(MachineTypes types) {
+    return new RollupProgram(definition.name(), definition.machine(), types, definition.page());
+  }
+
+  /**
+   * Returns a copy whose nodes serve the files in a directory as a web page. If that does not
+   * exist, they look for it in the program's jar.
+   */
   public RollupProgram page(Path directory) {
     return new RollupProgram(
-        definition.name(), definition.machine(), definition.tables(), Optional.of(directory));
+        definition.name(), definition.machine(), definition.types(), Optional.of(directory));
   }
 
   /**

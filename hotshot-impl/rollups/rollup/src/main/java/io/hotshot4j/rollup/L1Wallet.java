@@ -256,17 +256,23 @@ public final class L1Wallet implements AutoCloseable {
     return bridge.address();
   }
 
-  Optional<String> objectionToRecipient(EthereumAddress to) throws IOException {
+  /** Returns the rule for recipients, with the contracts that this address could be. */
+  Recipients recipients(EthereumAddress to) throws IOException {
     Bytes lightClient = bridge.terms().bridge().lightClient();
     Optional<Bytes> table =
         isStakeTable(to, lightClient) ? Optional.of(to.bytes()) : Optional.empty();
-    return new Recipients(() -> Optional.of(lightClient), table)
-        .objectionTo(to.bytes(), Optional.of(bridge.address().bytes()));
+    return new Recipients(() -> Optional.of(lightClient), table);
+  }
+
+  /** Returns whether an address has code, other than a delegation by its key under EIP-7702. */
+  boolean isContract(EthereumAddress address) throws IOException {
+    Bytes code = l1.call("eth_getCode", address.toString(), "latest").bytes();
+    return !code.isEmpty() && !code.toHex().startsWith("ef0100");
   }
 
   /** No contract names the stake table, so the address itself is asked. */
   private boolean isStakeTable(EthereumAddress address, Bytes lightClient) throws IOException {
-    if (l1.call("eth_getCode", address.toString(), "latest").bytes().isEmpty()) {
+    if (!isContract(address)) {
       return false;
     }
     Contract contract = new Contract(l1, address);

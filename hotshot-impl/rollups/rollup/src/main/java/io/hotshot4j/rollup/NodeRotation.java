@@ -1,5 +1,6 @@
 package io.hotshot4j.rollup;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.state.request.RequestException;
@@ -13,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,10 @@ final class NodeRotation implements AutoCloseable {
 
   final List<URI> urls;
   final Scheduler time;
+
+  /** The bearer token for each node that requires one. */
+  final Map<URI, String> tokens = new ConcurrentHashMap<>();
+
   private final Duration perAttempt;
   private final Duration total;
   private final Http http = new Http("rollup-client", MAX_RESPONSE_BYTES);
@@ -75,7 +82,14 @@ final class NodeRotation implements AutoCloseable {
             case "expired" -> Reason.EXPIRED;
             case "not_admitted" -> Reason.NOT_ADMITTED;
             case "not_retained", "pruned", "no_receipts" -> Reason.NOT_RETAINED;
-            case "invalid", "invalid_parameter", "malformed_request", "too_large" -> Reason.INVALID;
+            case "invalid",
+                "invalid_parameter",
+                "malformed_request",
+                "too_large",
+                "unknown_table",
+                "unknown_query",
+                "no_simulations" ->
+                Reason.INVALID;
             default -> Reason.UNAVAILABLE;
           };
       isFinal =
@@ -113,15 +127,15 @@ final class NodeRotation implements AutoCloseable {
       List<String> problems = new ArrayList<>();
       List<Reason> lasting = new ArrayList<>();
       Map<URI, String> faults = new LinkedHashMap<>();
-      for (int from = preferred, i = from; i < from + urls.size(); i++) {
+      for (int i : round()) {
         requireActive();
-        URI node = urls.get(i % urls.size());
+        URI node = urls.get(i);
         try {
           long askedAt = time.nanoTime();
           T result = attempt.at(node);
           Duration taken = Duration.ofNanos(time.nanoTime() - askedAt);
           faults.forEach(this::leave);
-          preferred = i % urls.size();
+          preferred = i;
           if (taken.compareTo(slow) > 0) {
             leaveSlow(i, taken);
           }
@@ -137,7 +151,8 @@ final class NodeRotation implements AutoCloseable {
         }
       }
       requireActive();
-      boolean isRefused = 2 * lasting.size() >= urls.size();
+      // Nodes that lag may refuse what another has already applied.
+      boolean isRefused = faults.size() == urls.size() && 2 * lasting.size() >= urls.size();
       if (isRefused || Duration.ofNanos(time.nanoTime() - began).compareTo(total) >= 0) {
         throw new RequestException(
             isRefused ? lasting.get(0) : Reason.UNAVAILABLE,
@@ -146,6 +161,20 @@ final class NodeRotation implements AutoCloseable {
       }
       time.sleep(Duration.ofMillis(pauses.nextWithJitter(time.random())));
     }
+  }
+
+  /**
+   * Returns the indices of all nodes: the preferred one first, and the one last left at the end.
+   */
+  private List<Integer> round() {
+    int first = preferred;
+    Map<URI, Long> left = Map.copyOf(leftAt);
+    return IntStream.range(first, first + urls.size())
+        .mapToObj(i -> i % urls.size())
+        .sorted(
+            Comparator.comparingLong(
+                i -> i == first ? Long.MIN_VALUE : left.getOrDefault(urls.get(i), Long.MIN_VALUE)))
+        .toList();
   }
 
   private void leaveSlow(int index, Duration taken) {
@@ -195,7 +224,15 @@ final class NodeRotation implements AutoCloseable {
     return send(Http.request(node, path));
   }
 
-  Json send(HttpRequest.Builder request) throws IOException {
+  Json post(URI node, String path, Bytes body) throws IOException {
+    HttpRequest.Builder request =
+        Http.request(node, path).header("Content-Type", "application/octet-stream");
+    Optional.ofNullable(tokens.get(node))
+        .ifPresent(token -> request.header("Authorization", "Bearer " + token));
+    return send(request.POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray())));
+  }
+
+  private Json send(HttpRequest.Builder request) throws IOException {
     Http.Response response = http.send(request, perAttempt);
     Json json = parse(response.status(), response.body());
     if (response.status() != Http.OK) {

@@ -7,6 +7,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.http.Http;
@@ -14,6 +16,7 @@ import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.l1.Claim;
+import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.FinalityVerifier;
@@ -21,6 +24,8 @@ import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.typed.Account;
+import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -29,8 +34,10 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,11 +51,12 @@ import java.util.function.BiPredicate;
  */
 public final class RollupClient implements AutoCloseable {
   private static final Duration LIFETIME = Duration.ofMinutes(10);
+  private static final int SIGNATURE_BYTES = 64;
 
   private final Genesis genesis;
   private final Optional<Signer> signer;
   private final Optional<Bytes> secret;
-  private final int agreeingNodes;
+  private final Agreement agreement;
   private final Duration maxProofAge;
   private final FinalityVerifier verifier;
   private final Optional<L1Wallet> wallet;
@@ -59,7 +67,7 @@ public final class RollupClient implements AutoCloseable {
   private final AtomicLong provenHeight = new AtomicLong();
 
   /** The retry of a deposit that may be pending must not fail as if nothing had been sent. */
-  private volatile boolean isDepositOpen;
+  private volatile Optional<Bytes> openDeposit = Optional.empty();
 
   /**
    * A key's value in the state after a final block.
@@ -72,7 +80,7 @@ public final class RollupClient implements AutoCloseable {
     genesis = from.genesis;
     signer = from.signer;
     secret = from.secret;
-    agreeingNodes = from.agreeingNodes;
+    agreement = from.agreement;
     maxProofAge = from.maxProofAge;
     verifier =
         from.checkpoint
@@ -84,6 +92,7 @@ public final class RollupClient implements AutoCloseable {
                 L1Wallet.connect(
                     from.providers, it.toString(), required(from.secret, "account").toHex()));
     nodes = new NodeRotation(from.nodes, from.perAttempt, from.total, from.time);
+    nodes.tokens.putAll(from.tokens);
   }
 
   /**
@@ -134,7 +143,30 @@ public final class RollupClient implements AutoCloseable {
    *     expires. Do not sign the call again: both could run
    */
   public Applied<String> execute(Request request) throws InterruptedException {
-    return new Submission(nodes, request, agreeingNodes).run();
+    return new Submission(nodes, request, agreement).run();
+  }
+
+  /**
+   * Returns the result of a call, for a program that declares its type.
+   *
+   * @throws IllegalArgumentException if it has another type
+   */
+  public static <R> R result(Applied<String> done, Class<R> type) {
+    Codec<R> codec = Codec.of(type);
+    boolean isUnquoted =
+        !type.isRecord() && !type.isInterface() && type != Boolean.class && type != boolean.class;
+    return codec.decode(
+        Bytes.ofUtf8(
+            Answers.canonical(isUnquoted ? done.result() : Json.parseStrictly(done.result()))));
+  }
+
+  /**
+   * Returns a reader of tables, queries and past calls.
+   *
+   * @param atLeast the height of your last call, to read its writes, or {@link BlockHeight#GENESIS}
+   */
+  public RollupReader reader(BlockHeight atLeast) {
+    return new RollupReader(this, nodes, agreement, atLeast);
   }
 
   /**
@@ -218,7 +250,7 @@ public final class RollupClient implements AutoCloseable {
           }
           following.add(node);
           denying.remove(node);
-          if (following.size() < agreeingNodes || following.size() <= denying.size()) {
+          if (following.size() < agreement.onSuccess() || following.size() <= denying.size()) {
             throw new NodeRotation.Unconfirmed(
                 "too few other nodes follow the bridge " + l1.bridge());
           }
@@ -239,11 +271,63 @@ public final class RollupClient implements AutoCloseable {
    */
   public String checkRecipient(String address) throws IOException {
     EthereumAddress to = EthereumAddress.parse("the recipient", address);
-    Optional<String> objection = required(wallet, "bridge").objectionToRecipient(to);
+    L1Wallet l1 = required(wallet, "bridge");
+    refuse(l1.recipients(to).objectionTo(to.bytes(), Optional.of(l1.bridge().bytes())));
+    return "0x" + to.bytes().toHex();
+  }
+
+  /**
+   * Parses an account that a call would credit, as {@link Account#checked} does. With {@link
+   * Builder#bridge}, it also refuses the rollup's contracts.
+   *
+   * @throws IllegalArgumentException with the reason
+   * @throws IOException if the providers fail
+   */
+  public Account checkAccount(String text) throws IOException {
+    Account account = Account.checked(text);
+    Bytes bytes = account.bytes();
+    if (wallet.isPresent() && bytes.length() == EthereumAddress.LENGTH) {
+      Optional<Bytes> bridge = Optional.of(wallet.get().bridge().bytes());
+      refuse(
+          wallet
+              .get()
+              .recipients(new EthereumAddress(bytes))
+              .objectionToAccount(bytes, bridge, Ed25519.verifier()));
+    }
+    return account;
+  }
+
+  private static void refuse(Optional<String> objection) {
     if (objection.isPresent()) {
       throw new IllegalArgumentException(objection.get());
     }
-    return "0x" + to.bytes().toHex();
+  }
+
+  private void checkBeneficiary(Bytes data) throws IOException {
+    if (data.equals(client().encoded())) {
+      signer.ifPresent(this::requireSigns);
+    } else if (data.length() == EthereumAddress.LENGTH || Recipients.isPadded(data)) {
+      checkAccount("0x" + data.toHex());
+      if (required(wallet, "bridge").isContract(new EthereumAddress(data))) {
+        throw new IllegalArgumentException(
+            "funds for this account would be lost: it is a contract, which cannot sign calls");
+      }
+    }
+  }
+
+  /**
+   * Signs a request that has expired, and so can never run. Its encoding ends with the signature.
+   */
+  private void requireSigns(Signer key) {
+    Request test = Request.sign(genesis, key, 0, Instant.EPOCH, Transaction.ofUtf8("test"));
+    var signature =
+        new Signature(
+            test.encoded().slice(test.encoded().length() - SIGNATURE_BYTES, SIGNATURE_BYTES));
+    if (!Ed25519.verifier()
+        .verify(key.publicKey(), Statement.request(genesis.domain(), test.id()), signature)) {
+      throw new IllegalStateException(
+          "the signer does not sign for its Ed25519 key, so it could not spend a deposit");
+    }
   }
 
   /** Deposits with {@link #client} as the data. */
@@ -253,15 +337,19 @@ public final class RollupClient implements AutoCloseable {
 
   /**
    * Calls {@link #verifyBridge}, and then {@link L1Wallet#deposit}, whose rules for retries apply.
-   * Returns the index of the message.
+   * Returns the index of the message, for {@link RollupReader#deposit}.
+   *
+   * @throws IllegalArgumentException if the data is an address that could not spend the deposit.
+   *     {@link L1Wallet} sends any data
    */
   public long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
-    if (!isDepositOpen) {
+    if (!openDeposit.equals(Optional.of(data))) {
       verifyBridge();
+      checkBeneficiary(data);
     }
-    isDepositOpen = true;
+    openDeposit = Optional.of(data);
     long index = required(wallet, "bridge").deposit(gwei, data);
-    isDepositOpen = false;
+    openDeposit = Optional.empty();
     return index;
   }
 
@@ -313,7 +401,8 @@ public final class RollupClient implements AutoCloseable {
     private Optional<EthereumAddress> bridge = Optional.empty();
     private List<URI> providers = List.of();
     private Optional<Checkpoint> checkpoint = Optional.empty();
-    private int agreeingNodes = 1;
+    private final Map<URI, String> tokens = new HashMap<>();
+    private Agreement agreement;
     private Duration maxProofAge = Duration.ofMinutes(2);
     private Duration perAttempt = Duration.ofSeconds(15);
     private Duration total = Duration.ofMinutes(1);
@@ -328,6 +417,7 @@ public final class RollupClient implements AutoCloseable {
       Ed25519Only.require("a rollup", genesis, IllegalArgumentException::new);
       this.genesis = genesis;
       this.nodes = nodes.stream().distinct().toList();
+      this.agreement = Agreement.among(this.nodes.size());
     }
 
     /**
@@ -356,6 +446,16 @@ public final class RollupClient implements AutoCloseable {
       return this;
     }
 
+    /** Sets the bearer token with which one of the nodes takes requests. No other node gets it. */
+    public Builder token(URI node, String token) {
+      if (!nodes.contains(node) || !token.matches("[!-~]+")) {
+        throw new IllegalArgumentException(
+            "a token must be for one of the client's nodes, in printable ASCII without spaces");
+      }
+      tokens.put(node, token);
+      return this;
+    }
+
     /** Accepts no proof from the committees before a checkpoint. */
     public Builder checkpoint(Checkpoint trusted) {
       checkpoint = Optional.of(trusted);
@@ -363,16 +463,20 @@ public final class RollupClient implements AutoCloseable {
     }
 
     /**
-     * Sets how many nodes must report the same outcome of a request; 1 by default. Choose one more
-     * than may lie, because a false refusal makes you sign the call again. If their results differ,
-     * the outcome has none.
+     * Sets how many nodes must report the same outcome of a request. Choose one more than may lie,
+     * because a false refusal makes you sign the call again. If too few report the same result, the
+     * outcome has none.
+     *
+     * <p>By default, a third of the nodes must agree on a success and its height. If too few of
+     * them report the same result, the first gives it. A failure also needs at least two, unless
+     * there is only one.
      */
     public Builder agreeingNodes(int count) {
       if (count < 1 || count > nodes.size()) {
         throw new IllegalArgumentException(
             "1 to " + nodes.size() + " nodes can agree, not " + count);
       }
-      agreeingNodes = count;
+      agreement = Agreement.of(count);
       return this;
     }
 

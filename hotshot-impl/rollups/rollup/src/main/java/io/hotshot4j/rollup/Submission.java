@@ -2,7 +2,6 @@ package io.hotshot4j.rollup;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
@@ -11,18 +10,21 @@ import io.hotshot4j.state.request.RequestException.Reason;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Sends one request until enough nodes report the same outcome. */
 final class Submission {
   private final NodeRotation nodes;
   private final Request request;
-  private final int needed;
-  private final Map<URI, Report> reports = new HashMap<>();
+  private final Agreement agreement;
+  private final Map<URI, Report> reports = new LinkedHashMap<>();
+
+  private final Set<URI> asked = new HashSet<>();
 
   private record Output(String result, List<Event> events) {}
 
@@ -55,10 +57,10 @@ final class Submission {
     }
   }
 
-  Submission(NodeRotation nodes, Request request, int needed) {
+  Submission(NodeRotation nodes, Request request, Agreement agreement) {
     this.nodes = nodes;
     this.request = request;
-    this.needed = needed;
+    this.agreement = agreement;
   }
 
   Applied<String> run() throws InterruptedException {
@@ -71,37 +73,55 @@ final class Submission {
   }
 
   private Report attempt(URI node) throws IOException {
+    asked.add(node);
     Report report = ask(node);
     reports.put(node, report);
     List<Report> agreeing = reports.values().stream().filter(report::agreesWith).toList();
+    int needed = report.failure().isPresent() ? agreement.onFailure() : agreement.onSuccess();
     if (agreeing.size() < needed) {
       throw new NodeRotation.Unconfirmed(
           "only %d of the %d nodes that must agree report its outcome"
-              .formatted(agreeing.size(), needed));
+                  .formatted(agreeing.size(), needed)
+              + report.failure().map(it -> ": " + it.getMessage()).orElse(""));
     }
-    boolean isSameOutput = agreeing.stream().allMatch(it -> it.output().equals(report.output()));
-    return isSameOutput ? report : new Report(report.height(), Optional.empty(), report.failure());
+    List<Report> same =
+        agreeing.stream().filter(it -> it.output().equals(report.output())).toList();
+    if (same.size() >= needed) {
+      return same.get(0);
+    }
+    if (asked.size() < nodes.urls.size()) {
+      throw new NodeRotation.Unconfirmed("the nodes report different results");
+    }
+    // Honest nodes can differ, for example in the text of a result.
+    return agreeing.stream()
+        .filter(it -> it.hasResult() && !agreement.coversResults())
+        .findFirst()
+        .orElse(new Report(report.height(), Optional.empty(), Optional.empty()));
   }
 
   private Report ask(URI node) throws IOException {
     try {
-      Json done =
-          nodes.send(
-              Http.request(node, "/v0/requests")
-                  .header("Content-Type", "application/octet-stream")
-                  .POST(HttpRequest.BodyPublishers.ofByteArray(request.encoded().toByteArray())));
-      var height = new BlockHeight(NodeRotation.number(done.field("height").text()));
-      Optional<Output> output =
-          done.has("result")
-              ? Optional.of(new Output(text(done.field("result")), EventStream.events(done)))
-              : Optional.empty();
-      return new Report(height, output, Optional.empty());
+      return success(nodes.post(node, "/v0/requests", request.encoded()));
     } catch (NodeRotation.Refusal e) {
       if (!e.isFinal) {
         throw e;
       }
       return new Report(BlockHeight.GENESIS, Optional.empty(), Optional.of(e));
     }
+  }
+
+  /** Reads the outcome of a simulation. */
+  static Applied<String> applied(Json done) throws IOException {
+    return success(done);
+  }
+
+  private static Report success(Json done) throws IOException {
+    var height = new BlockHeight(NodeRotation.number(done.field("height").text()));
+    Optional<Output> output =
+        done.has("result")
+            ? Optional.of(new Output(text(done.field("result")), EventStream.events(done)))
+            : Optional.empty();
+    return new Report(height, output, Optional.empty());
   }
 
   private static String text(Json result) throws IOException {

@@ -262,7 +262,9 @@ class RollupClientTest {
       answer(lie, DIES, DIES, lie, done(7, "'5'"));
       assertEquals("5", client.execute(request).result());
     }
-    answer(done(7, "'5'"), done(7, "'x'"));
+    answer(done(7, "'x'"), done(7, "'5'"));
+    assertEquals("5", client.execute(request).result());
+    answer(done(7, "'5'"), done(7, "'x'"), done(7, "'y'"));
     assertFalse(client.execute(request).hasResult());
     answer(done(0, "'x'"), error("refused", false), DIES);
     requireFails(Reason.UNAVAILABLE, true, "", () -> client.execute(request));
@@ -382,5 +384,27 @@ class RollupClientTest {
             (part, call) ->
                 assertTrue(
                     assertThrows(RuntimeException.class, call).toString().contains(part), part));
+  }
+
+  @Test
+  void byDefaultOneNodesRefusalDecidesNothing() throws Exception {
+    RollupClient client = client(it -> it);
+    Request request = client.sign("call");
+    answer(error("refused", false), done(7, "'5'"));
+    assertEquals("5", client.execute(request).result());
+
+    answer(error("refused", false), DIES);
+    requireFails(Reason.UNAVAILABLE, true, "", () -> client.execute(request));
+    assertEquals(new Agreement(2, 2, false), Agreement.among(4));
+  }
+
+  @Test
+  void aDeadNodeIsNotAskedAgainForAgreement() throws Exception {
+    RollupClient client = client(it -> it.agreeingNodes(2));
+    answer(DIES, done(7, "1"));
+    for (int i = 0; i < 3; i++) {
+      client.execute(client.sign("call"));
+    }
+    assertEquals("abccbbc", asked());
   }
 }

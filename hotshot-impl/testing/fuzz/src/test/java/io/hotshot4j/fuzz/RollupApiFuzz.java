@@ -10,14 +10,16 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.program.internal.http.ApiError;
-import io.hotshot4j.server.internal.api.Query;
 import io.hotshot4j.server.internal.api.RequestBodies;
+import io.hotshot4j.server.internal.api.UrlQuery;
 import io.hotshot4j.state.request.Request;
+import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Table;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The bodies and queries of a rollup's HTTP API, which the first byte selects. An accepted body
@@ -27,6 +29,8 @@ public final class RollupApiFuzz {
   private static final Table<Key, Long> TABLE = Table.of("orders", Key.class, Long.class);
 
   record Key(String name, long price) {}
+
+  record Arguments(Optional<Bytes> data, List<Key> keys) {}
 
   private RollupApiFuzz() {}
 
@@ -47,7 +51,10 @@ public final class RollupApiFuzz {
                     .contains(RequestBodies.hex(input).encoded().toHex()),
                 "other digits");
         case 2 -> require(batch(RequestBodies.batch(input)).equals(input), "another batch");
-        default -> query(new Query(input.utf8(), "consistency", "limit", "from", "key"));
+        default ->
+            query(
+                new UrlQuery(
+                    input.utf8(), "consistency", "limit", "from", "key", "prefix", "args"));
       }
     } catch (ApiError e) {
       require(
@@ -55,12 +62,14 @@ public final class RollupApiFuzz {
     }
   }
 
-  private static void query(Query query) {
+  private static void query(UrlQuery query) {
     query.consistency();
     long limit = query.number("limit", 1, 1_000, 1);
     require(limit >= 1 && limit <= 1_000, "a number out of range");
     require(query.bytes("from", 0, 4).length() <= 4, "too many bytes");
     require(query.key(TABLE).utf8().startsWith("orders/"), "a key of another table");
+    require(query.prefix(TABLE).utf8().startsWith("orders/"), "a prefix of another table");
+    query.arguments(Codec.of(Arguments.class));
   }
 
   private static Bytes batch(List<Request> requests) {
@@ -89,7 +98,8 @@ public final class RollupApiFuzz {
         seed(
             3,
             Bytes.ofUtf8(
-                "consistency=at:1&limit=10&from=0x6162&key=%7B\"name\":\"a\",\"price\":\"5\"}")));
+                "consistency=at:1&limit=10&from=0x6162&key=%7B\"name\":\"a\",\"price\":\"5\"}"
+                    + "&prefix=a/&args={\"keys\":[{\"price\":5,\"name\":\"a\"}],\"data\":\"0xAB\"}")));
   }
 
   private static byte[] seed(int selector, Bytes input) {

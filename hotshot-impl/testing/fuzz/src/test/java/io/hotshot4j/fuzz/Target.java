@@ -8,6 +8,7 @@ import io.hotshot4j.examples.sequencer.cli.OptionsFuzz;
 import io.hotshot4j.examples.sequencer.http.HttpFuzz;
 import io.hotshot4j.examples.sequencer.node.GenesisFileFuzz;
 import io.hotshot4j.node.members.ChangesFuzz;
+import io.hotshot4j.rollup.AnswersFuzz;
 import io.hotshot4j.rollup.EventStreamFuzz;
 import io.hotshot4j.storage.internal.EndsFileFuzz;
 import io.hotshot4j.storage.internal.SnapshotFileFuzz;
@@ -55,6 +56,7 @@ enum Target {
   DOCUMENTS(DocumentsFuzz.class, DocumentsFuzz::fuzzerTestOneInput, DocumentsFuzz::seeds),
   STATE(StateFuzz.class, StateFuzz::fuzzerTestOneInput, StateFuzz::seeds),
   EVENT_STREAM(EventStreamFuzz.class, EventStreamFuzz::fuzzerTestOneInput, EventStreamFuzz::seeds),
+  ROLLUP_ANSWERS(AnswersFuzz.class, AnswersFuzz::fuzzerTestOneInput, AnswersFuzz::seeds),
   STATE_PROOFS(StateProofsFuzz.class, StateProofsFuzz::fuzzerTestOneInput, StateProofsFuzz::seeds),
   TYPED(TypedFuzz.class, TypedFuzz::fuzzerTestOneInput, TypedFuzz::seeds),
   EXECUTION_BLOCKS(

@@ -6,6 +6,8 @@ import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.state.typed.Positive;
+import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,10 +28,18 @@ public final class TypedFuzz {
   private sealed interface Call {}
 
   private record Key(
-      Side side, @Positive int price, long rank, String text, Account owner, Bytes data, boolean on)
+      Side side,
+      @Positive int price,
+      long rank,
+      String text,
+      Account owner,
+      Bytes data,
+      boolean on,
+      BigInteger amount,
+      Instant time)
       implements Call {}
 
-  private record Rows(List<List<String>> rows) implements Call {}
+  private record Rows(List<List<String>> rows, List<Optional<Long>> gaps) implements Call {}
 
   private TypedFuzz() {}
 
@@ -69,13 +79,20 @@ public final class TypedFuzz {
             "%/\"é" + Character.toString(0x1f600),
             Account.parse("ab".repeat(20)),
             ONE,
-            true);
+            true,
+            BigInteger.TWO.pow(255),
+            Instant.EPOCH);
     return new TreeMap<>(
         Map.of(
             "call",
             CALLS.encode(key).toByteArray(),
             "lists",
-            CALLS.encode(new Rows(List.of(List.of(), List.of("", "a")))).toByteArray(),
+            CALLS
+                .encode(
+                    new Rows(
+                        List.of(List.of(), List.of("", "a")),
+                        List.of(Optional.empty(), Optional.of(1L))))
+                .toByteArray(),
             "key",
             TABLE.storeKey(key).toByteArray()));
   }

@@ -17,7 +17,8 @@ class JavaScriptTest {
   void itsTypesAreConsistent() throws Exception {
     String options = "--allowJs --checkJs --noEmit --strict --skipLibCheck --target es2024";
     WebScripts.install("types")
-        .run((BIN + "tsc hotshot.js --module nodenext " + options).split(" "));
+        .run(
+            (BIN + "tsc declarations.ts page/exchange.js --module nodenext " + options).split(" "));
   }
 
   @Test
@@ -28,7 +29,16 @@ class JavaScriptTest {
             "--check",
             "--print-width=100",
             "--end-of-line=auto",
-            "*.js",
-            "../../../tutorial/page/{index,exchange}.*");
+            "*.{js,ts}",
+            "page");
+  }
+
+  @Test
+  void allJavaScriptInTheRepositoryPassesEslint() throws Exception {
+    String script =
+        "here=$PWD; cd ../../../../.. && \"$here/"
+            + BIN
+            + "eslint\" --config \"$here/eslint.config.js\" examples hotshot-impl";
+    WebScripts.install("lint").run("sh", "-c", script);
   }
 }

@@ -10,35 +10,39 @@ import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.server.internal.web.WebModule;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A directory with the JavaScript client and the scripts that test it, below their npm packages.
  */
 record WebScripts(Path directory) {
   private static final List<String> SOURCES =
-      List.of(
-          "../../hotshot-impl/programs/server/src/main/resources/io/hotshot4j/server/internal/web",
-          "src/test/js");
+      List.of("../../hotshot-impl/programs/server/src/main/js", "src/test/js");
 
   static WebScripts install(String name) throws IOException, InterruptedException {
     assumeTrue(Program.isInstalled("npm"), "npm is not on the PATH; install Node.js 20 or later");
     Path directory = Tools.packages(Path.of("target/web"), WebModule.class, true).resolve(name);
     Files.createDirectories(directory);
     for (String source : SOURCES) {
-      try (Stream<Path> files = Files.list(Path.of(source))) {
-        for (Path file : files.toList()) {
-          Files.copy(file, directory.resolve(file.getFileName()), REPLACE_EXISTING);
-        }
+      copy(source, "*", directory);
+    }
+    copy("../../doc/spec", "*-vectors.json", directory);
+    Path page = Files.createDirectories(directory.resolve("page"));
+    copy("tutorial/page", "{index,exchange,view}.*", page);
+    Files.copy(directory.resolve("index.d.ts"), page.resolve("hotshot.d.ts"), REPLACE_EXISTING);
+    return new WebScripts(directory);
+  }
+
+  private static void copy(String source, String glob, Path target) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of(source), glob)) {
+      for (Path file : files) {
+        Files.copy(file, target.resolve(file.getFileName()), REPLACE_EXISTING);
       }
     }
-    Path vectors = Path.of("../../doc/spec/wallet-vectors.json");
-    Files.copy(vectors, directory.resolve(vectors.getFileName()), REPLACE_EXISTING);
-    return new WebScripts(directory);
   }
 
   /** Uses the exchange's page, which {@code dev} serves from this first port on. */

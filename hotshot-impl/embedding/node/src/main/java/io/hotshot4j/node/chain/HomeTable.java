@@ -62,6 +62,7 @@ final class HomeTable {
     REBUILT(
         "query/",
         "machine-state.db*",
+        HomeNames.MACHINE_SCHEMA,
         "latest-tree",
         "peers",
         "timing.json",

@@ -120,4 +120,12 @@ public interface StateView {
   default Optional<String> objectionToRecipient(Bytes to) {
     return Optional.empty();
   }
+
+  /**
+   * Like {@link #objectionToRecipient}, for an account in the state that a call would credit. It
+   * also objects to an address that is padded to 32 bytes, and to an invalid Ed25519 key.
+   */
+  default Optional<String> objectionToAccount(Bytes account) {
+    return Optional.empty();
+  }
 }

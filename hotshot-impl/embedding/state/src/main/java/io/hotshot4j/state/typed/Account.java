@@ -3,7 +3,10 @@ package io.hotshot4j.state.typed;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.internal.Recipients;
+import java.util.Optional;
 
 /**
  * A user of a state machine.
@@ -30,6 +33,26 @@ public record Account(Bytes bytes) {
   /** Parses 40 or 64 hex digits, in either case and with an optional {@code 0x}. */
   public static Account parse(String hex) {
     return new Account(Bytes.ofHex(hex));
+  }
+
+  /**
+   * Parses an account that a person has entered. Unlike {@link #parse}, it checks the EIP-55
+   * checksum of an address in mixed case, and refuses plain mistakes, such as zero or a padded
+   * address. Later releases may refuse more, so a machine must not call it during execution.
+   *
+   * @throws IllegalArgumentException with the reason
+   */
+  public static Account checked(String text) {
+    Bytes bytes =
+        text.matches("0[xX]\\p{XDigit}{64}")
+            ? Bytes.ofHex(text)
+            : EthereumAddress.parse(text).bytes();
+    Optional<String> objection =
+        Recipients.WITHOUT_L1.objectionToAccount(bytes, Optional.empty(), Ed25519.verifier());
+    if (objection.isPresent()) {
+      throw new IllegalArgumentException(objection.get());
+    }
+    return new Account(bytes);
   }
 
   /**

@@ -1,15 +1,19 @@
 package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.List;
 
 /**
  * Converts between values and JSON in printable ASCII. Each value has exactly one encoding, and all
  * other input is refused. Thread-safe.
  *
- * <p>It supports {@code long}, {@code int}, {@code boolean}, {@code String}, {@link Bytes}, {@link
- * Account}, enums, records, sealed interfaces of records, and lists as components. No value is
- * null, and no type contains itself. A record's constructor may throw to refuse a value.
+ * <p>It supports {@code long}, {@code int}, {@code BigInteger} from 0 to 2^256 - 1, {@code
+ * boolean}, {@code String}, {@code Instant} in whole milliseconds, {@link Bytes}, {@link Account},
+ * enums, records and sealed interfaces of records. Components may also be a {@code List} or an
+ * {@code Optional}. No value is null, and no type contains itself. A record's constructor may throw
+ * to refuse a value.
  *
  * <p>The encoding depends on simple names and on the order of a record's components, but not on the
  * order of records or enum constants.
@@ -27,7 +31,10 @@ public final class Codec<T> {
 
   final Shape shape;
 
-  private Codec(Shape shape) {
+  private final Type type;
+
+  private Codec(Shape shape, Type type) {
+    this.type = type;
     this.shape = shape;
   }
 
@@ -37,7 +44,25 @@ public final class Codec<T> {
    * @throws UnsupportedOperationException if the type cannot be encoded
    */
   public static <T> Codec<T> of(Class<T> type) {
-    return new Codec<>(SHAPES.get(type));
+    return new Codec<>(SHAPES.get(type), type);
+  }
+
+  /**
+   * Returns the codec of a query's answer.
+   *
+   * @throws UnsupportedOperationException unless the class itself declares that it implements
+   *     {@link Query}, with a type that can be encoded
+   */
+  public static <A> Codec<A> ofAnswer(Class<? extends Query<? extends A>> query) {
+    for (Type each : query.getGenericInterfaces()) {
+      if (each instanceof ParameterizedType declared && declared.getRawType().equals(Query.class)) {
+        Type answer = declared.getActualTypeArguments()[0];
+        return new Codec<>(Shapes.of(answer, List.of()), answer);
+      }
+    }
+    throw new UnsupportedOperationException(
+        query.getName()
+            + " must be a record that names its answer, as in 'implements Query<Long>'");
   }
 
   /**
@@ -82,5 +107,11 @@ public final class Codec<T> {
   /** Returns a description of the type for clients, in JSON. */
   public String schema() {
     return shape.schema();
+  }
+
+  /** Returns the name of the type. */
+  @Override
+  public String toString() {
+    return type instanceof Class<?> named ? named.getSimpleName() : type.getTypeName();
   }
 }

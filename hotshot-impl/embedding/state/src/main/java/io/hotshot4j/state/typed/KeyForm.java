@@ -19,7 +19,7 @@ final class KeyForm {
       throw new UnsupportedOperationException(
           "a key of "
               + table
-              + " must be a number, boolean, String, Bytes, Account or enum, or a record of those");
+              + " must be a number, boolean, String, Instant, Bytes, Account or enum, or a record of those");
     }
     this.table = table;
     this.shape = shape;

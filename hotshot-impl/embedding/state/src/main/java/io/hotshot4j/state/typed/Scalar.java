@@ -2,7 +2,14 @@ package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.typed.Shape.Cases;
+import java.math.BigInteger;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -73,6 +80,105 @@ interface Scalar extends Shape {
 
     private String allowed() {
       return "a plain decimal number from " + min + " to " + max;
+    }
+  }
+
+  /** An unsigned integer of 256 bits. */
+  record Unsigned(int min) implements Scalar {
+    private static final int DIGITS = 78;
+
+    @Override
+    public Object read(Cursor in) {
+      return in.quoted(
+          text -> exactly(text, Unsigned::parse, it -> checked(it).toString()), this::allowed);
+    }
+
+    @Override
+    public void write(Object value, StringBuilder out) {
+      out.append('"').append(checked(value)).append('"');
+    }
+
+    /** A small number has the key of a long, so that a client needs no schema to build it. */
+    @Override
+    public String toKey(Object value) {
+      BigInteger number = checked(value);
+      String digits = number.toString();
+      return number.bitLength() < Long.SIZE
+          ? new Whole(0, Long.MAX_VALUE).toKey(number.longValue())
+          : "~" + "0".repeat(DIGITS - digits.length()) + digits;
+    }
+
+    @Override
+    public Object fromKey(String part) {
+      return parse(part.startsWith("~") ? part.substring(1) : part);
+    }
+
+    @Override
+    public String schema() {
+      return "{\"type\":\"uint256\",\"min\":\"" + min + "\"}";
+    }
+
+    /** Parsing takes quadratic time, so the length is checked first. */
+    private static BigInteger parse(String digits) {
+      if (digits.length() > DIGITS) {
+        throw new IllegalArgumentException("expected at most " + DIGITS + " digits");
+      }
+      return new BigInteger(digits);
+    }
+
+    private BigInteger checked(Object value) {
+      BigInteger number = (BigInteger) value;
+      if (number.signum() < min || number.bitLength() > 256) {
+        throw new IllegalArgumentException("expected " + allowed());
+      }
+      return number;
+    }
+
+    private String allowed() {
+      return "a plain decimal number from " + min + " to 2^256 - 1";
+    }
+  }
+
+  /** An instant, as JavaScript's Date prints it. Its fixed length makes it sort by time. */
+  record Time() implements Scalar {
+    private static final int LENGTH = 24;
+    private static final String ALLOWED =
+        "a time in whole milliseconds from the year 0 to 9999, such as 2030-01-31T12:00:00.000Z";
+    private static final DateTimeFormatter FORM =
+        new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
+    @Override
+    public Object read(Cursor in) {
+      return in.quoted(text -> exactly(text, this::fromKey, this::toKey), () -> ALLOWED);
+    }
+
+    @Override
+    public void write(Object value, StringBuilder out) {
+      out.append('"').append(toKey(value)).append('"');
+    }
+
+    @Override
+    public String toKey(Object value) {
+      Instant time = (Instant) value;
+      String text = FORM.format(time);
+      if (text.length() != LENGTH || !time.truncatedTo(ChronoUnit.MILLIS).equals(time)) {
+        throw new IllegalArgumentException("expected " + ALLOWED + ", not " + time);
+      }
+      return text;
+    }
+
+    @Override
+    public Object fromKey(String part) {
+      try {
+        return Instant.parse(part);
+      } catch (DateTimeException e) {
+        throw new IllegalArgumentException("expected " + ALLOWED, e);
+      }
+    }
+
+    @Override
+    public String schema() {
+      return "{\"type\":\"instant\"}";
     }
   }
 

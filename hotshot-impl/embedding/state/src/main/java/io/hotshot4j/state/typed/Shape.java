@@ -60,6 +60,24 @@ interface Shape {
     }
   }
 
+  /** An optional value. */
+  record Maybe(Shape item) implements Shape {
+    @Override
+    public Object read(Cursor in) {
+      return in.take("null") ? Optional.empty() : Optional.of(item.read(in));
+    }
+
+    @Override
+    public void write(Object value, StringBuilder out) {
+      ((Optional<?>) value).ifPresentOrElse(it -> item.write(it, out), () -> out.append("null"));
+    }
+
+    @Override
+    public String schema() {
+      return "{\"type\":\"optional\",\"item\":" + item.schema() + "}";
+    }
+  }
+
   /** A component of a record, with the text that precedes its value. */
   record Component(String label, Method accessor, Shape shape) {
     Object of(Object owner) {

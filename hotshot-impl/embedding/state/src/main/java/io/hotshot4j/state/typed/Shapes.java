@@ -9,9 +9,12 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -21,16 +24,18 @@ final class Shapes {
   private static final Shape LONG = new Scalar.Whole(Long.MIN_VALUE, Long.MAX_VALUE);
   private static final Shape INT = new Scalar.Whole(Integer.MIN_VALUE, Integer.MAX_VALUE);
   private static final Map<Type, Shape> SCALARS =
-      Map.of(
-          long.class, LONG,
-          Long.class, LONG,
-          int.class, INT,
-          Integer.class, INT,
-          boolean.class, new Scalar.Flag(),
-          Boolean.class, new Scalar.Flag(),
-          String.class, new Scalar.Text(),
-          Bytes.class, new Scalar.Hex(false),
-          Account.class, new Scalar.Hex(true));
+      Map.ofEntries(
+          Map.entry(long.class, LONG),
+          Map.entry(Long.class, LONG),
+          Map.entry(int.class, INT),
+          Map.entry(Integer.class, INT),
+          Map.entry(BigInteger.class, new Scalar.Unsigned(0)),
+          Map.entry(boolean.class, new Scalar.Flag()),
+          Map.entry(Boolean.class, new Scalar.Flag()),
+          Map.entry(String.class, new Scalar.Text()),
+          Map.entry(Instant.class, new Scalar.Time()),
+          Map.entry(Bytes.class, new Scalar.Hex(false)),
+          Map.entry(Account.class, new Scalar.Hex(true)));
 
   private Shapes() {}
 
@@ -47,6 +52,14 @@ final class Shapes {
     if (type instanceof ParameterizedType list && list.getRawType().equals(List.class)) {
       return new Shape.Items(of(list.getActualTypeArguments()[0], path));
     }
+    if (type instanceof ParameterizedType optional
+        && optional.getRawType().equals(Optional.class)) {
+      Shape item = of(optional.getActualTypeArguments()[0], path);
+      if (item instanceof Shape.Maybe) {
+        throw unsupported(path, "an Optional cannot hold another directly");
+      }
+      return new Shape.Maybe(item);
+    }
     try {
       if (type instanceof Class<?> named && named.isEnum()) {
         return constants(named, path);
@@ -60,7 +73,8 @@ final class Shapes {
     }
     throw unsupported(
         path,
-        "expected long, int, boolean, String, Bytes, Account, List, an enum, a record or a sealed interface");
+        "expected long, int, BigInteger, boolean, String, Instant, Bytes, Account, List, Optional,"
+            + " an enum, a record or a sealed interface");
   }
 
   private static Shape constants(Class<?> type, List<Type> path) throws NoSuchFieldException {
@@ -94,10 +108,13 @@ final class Shapes {
       // Kotlin annotates only the field.
       if (each.isAnnotationPresent(Positive.class)
           || type.getDeclaredField(each.getName()).isAnnotationPresent(Positive.class)) {
-        if (!(shape instanceof Scalar.Whole whole)) {
-          throw unsupported(path, "@Positive needs an int or a long");
+        if (shape instanceof Scalar.Whole whole) {
+          shape = new Scalar.Whole(1, whole.max());
+        } else if (shape instanceof Scalar.Unsigned) {
+          shape = new Scalar.Unsigned(1);
+        } else {
+          throw unsupported(path, "@Positive needs an int, a long or a BigInteger");
         }
-        shape = new Scalar.Whole(1, whole.max());
       }
       String label = (components.isEmpty() ? "\"" : ",\"") + name(each.getName(), path) + "\":";
       components.add(new Component(label, opened(each.getAccessor(), path), shape));

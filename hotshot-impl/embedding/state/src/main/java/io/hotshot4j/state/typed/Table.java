@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  * A sorted map in the state, under the keys that start with its name and a slash. It holds no data
  * itself, so it can be a constant. Each operation costs the same work as that of the {@link Store}.
  *
- * <p>A key is a number, boolean, string, {@link Bytes}, {@link Account} or enum, or a record of
- * those. Records sort by their first component first, numbers by value, and enums by name.
+ * <p>A key is a number, boolean, string, instant, {@link Bytes}, {@link Account} or enum, or a
+ * record of those. Records sort by their first component first, numbers by value, and enums by
+ * name.
  *
  * @param <K> the type of keys
  * @param <V> the type of values
@@ -63,6 +64,11 @@ public sealed class Table<K, V> permits Counters {
   /** Returns an entry's key in the store, which a proof needs. It is UTF-8 text. */
   public Bytes storeKey(K key) {
     return form.encode(Shape.present(key));
+  }
+
+  /** Returns what the store's keys start with if their first components have these values. */
+  public Bytes storePrefix(Object... leading) {
+    return form.prefix(leading);
   }
 
   /** Returns the value of a key. */

@@ -6,11 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CodecTest {
@@ -237,5 +242,63 @@ class CodecTest {
 
   private static String json(String singleQuoted) {
     return singleQuoted.replace('\'', '"');
+  }
+
+  private record Grant(@Positive BigInteger amount, Optional<Instant> until) {}
+
+  @Test
+  void largeNumbersTimesAndOptionalsHaveOneEncoding() {
+    Codec<Grant> codec = Codec.of(Grant.class);
+    BigInteger limit = BigInteger.TWO.pow(256);
+    String form = json("{'amount':'%s','until':%s}");
+    String time = json("'1970-01-01T00:00:00.000Z'");
+    assertEquals(
+        new Grant(limit.subtract(BigInteger.ONE), Optional.empty()),
+        codec.decode(Bytes.ofUtf8(form.formatted(limit.subtract(BigInteger.ONE), "null"))));
+    assertEquals(
+        new Grant(BigInteger.ONE, Optional.of(Instant.EPOCH)),
+        codec.decode(Bytes.ofUtf8(form.formatted(1, time))));
+
+    Stream.concat(
+            Stream.of(limit, 0, -1, "+1", "01", "1e3", "", "9".repeat(1 << 20))
+                .map(it -> form.formatted(it, time)),
+            Stream.of(
+                    "",
+                    time.replace(".000", ""),
+                    time.replace("Z", "001Z"),
+                    time.replace("Z", "+00:00"),
+                    time.replace("T00", "T24"),
+                    time.replace("00:00:00", "23:59:60"),
+                    time.replace("1970", "+11970"),
+                    time.replace("1970", "-1970"),
+                    time.replace("01-01", "02-30"))
+                .map(it -> form.formatted(1, it)))
+        .forEach(
+            text ->
+                assertThrows(
+                    IllegalArgumentException.class, () -> codec.decode(Bytes.ofUtf8(text))));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> Codec.of(Instant.class).encode(Instant.EPOCH.plusNanos(1)));
+  }
+
+  @Test
+  void largeKeysSortByValue() {
+    Counters<BigInteger> table = Counters.of("t", BigInteger.class);
+    List<BigInteger> numbers =
+        Stream.of(0, 4, 63, 64, 100, 256)
+            .map(bits -> BigInteger.TWO.pow(bits).subtract(BigInteger.ONE))
+            .toList();
+
+    assertEquals(
+        numbers,
+        numbers.stream()
+            .map(table::storeKey)
+            .sorted()
+            .map(key -> table.entry(Map.entry(key, table.values().encode(1L))).getKey())
+            .toList());
+    assertEquals(
+        "t/~" + "0".repeat(59) + "9223372036854775808",
+        table.storeKey(BigInteger.TWO.pow(63)).utf8());
   }
 }

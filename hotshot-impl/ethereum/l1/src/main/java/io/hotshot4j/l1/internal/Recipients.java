@@ -1,6 +1,8 @@
 package io.hotshot4j.l1.internal;
 
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,23 +21,51 @@ public record Recipients(Supplier<Optional<Bytes>> lightClient, Optional<Bytes> 
   /** Ethereum adds its precompiled contracts among the first 65,536 addresses. */
   private static final Bytes RESERVED = Bytes.wrap(new byte[EthereumAddress.LENGTH - 2]);
 
+  /** The zeros with which the ABI pads an address to 32 bytes. */
+  private static final Bytes PADDING = Bytes.wrap(new byte[12]);
+
   /** Returns why nothing should be withdrawn to an address through a bridge, if that is so. */
   public Optional<String> objectionTo(Bytes to, Optional<Bytes> bridge) {
-    Optional<Bytes> address = Optional.of(to);
-    String what;
-    if (to.length() != EthereumAddress.LENGTH) {
-      what = "not an address of 20 bytes";
-    } else if (to.slice(0, RESERVED.length()).equals(RESERVED)) {
-      what = "the zero address, or reserved for precompiled contracts";
-    } else if (address.equals(bridge)) {
-      what = "the bridge";
-    } else if (address.equals(lightClient.get())) {
-      what = "the light client";
-    } else if (address.equals(stakeTable)) {
-      what = "the stake table";
+    return describe(to, bridge)
+        .map(what -> "a withdrawal to 0x%s would be lost: it is %s".formatted(to.toHex(), what));
+  }
+
+  /** Returns why nobody could spend what is credited to an address or a key, if that is plain. */
+  public Optional<String> objectionToAccount(Bytes account, Optional<Bytes> bridge, Verifier keys) {
+    Optional<String> what;
+    if (account.length() == EthereumAddress.LENGTH) {
+      what = describe(account, bridge);
+    } else if (isPadded(account)) {
+      what = Optional.of("a padded address; remove the 24 zeros");
     } else {
-      return Optional.empty();
+      what =
+          Optional.of("neither an address nor a valid key")
+              .filter(any -> !keys.isValidKey(new PublicKey(account)));
     }
-    return Optional.of("a withdrawal to 0x%s would be lost: it is %s".formatted(to.toHex(), what));
+    // The account is not quoted, because it may be a private key in the wrong place.
+    return what.map("funds for this account would be lost: it is "::concat);
+  }
+
+  /** Returns whether these are 32 bytes that hold an address at either end, and not a number. */
+  public static boolean isPadded(Bytes word) {
+    return word.length() == 32
+        && (word.slice(0, 12).equals(PADDING) && word.slice(12, Long.BYTES).toLong() != 0
+            || word.slice(20, 12).equals(PADDING));
+  }
+
+  private Optional<String> describe(Bytes to, Optional<Bytes> bridge) {
+    Optional<Bytes> address = Optional.of(to);
+    if (to.length() != EthereumAddress.LENGTH) {
+      return Optional.of("not an address of 20 bytes");
+    } else if (to.slice(0, RESERVED.length()).equals(RESERVED)) {
+      return Optional.of("the zero address, or reserved for precompiled contracts");
+    } else if (to.utf8().matches("0x\\p{XDigit}+")) {
+      return Optional.of("the text of half an address, encoded as bytes");
+    } else if (address.equals(bridge)) {
+      return Optional.of("the bridge");
+    } else if (address.equals(lightClient.get())) {
+      return Optional.of("the light client");
+    }
+    return Optional.of("the stake table").filter(any -> address.equals(stakeTable));
   }
 }

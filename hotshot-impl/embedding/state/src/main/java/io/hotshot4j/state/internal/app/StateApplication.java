@@ -29,12 +29,15 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.exec.BlockRun;
+import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.exec.Committees;
 import io.hotshot4j.state.internal.exec.Executed;
 import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
+import io.hotshot4j.state.internal.exec.Reading;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.receipt.ReceiptLog;
@@ -44,6 +47,8 @@ import io.hotshot4j.state.internal.trie.ChunkReader;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.typed.Query;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,6 +96,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final L1Entries l1;
   private final Switches switches = new Switches();
   private final StateMachine<R> machine;
+  private final Verifier verifier;
   private final Versions versions;
   private final ReceiptLog receipts;
   private final Signatures signatures;
@@ -124,7 +130,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       long cacheBytes,
       LongSupplier nanoTime) {
     this.versions = new Versions(backend, genesis, crypto.signer().publicKey(), cacheBytes);
-    Verifier verifier = crypto.verifier();
+    this.verifier = crypto.verifier();
     this.signatures = new Signatures(genesis, verifier);
     this.l1 = new L1Entries(nanoTime);
     this.quarantine = new Quarantine(l1, nanoTime);
@@ -180,6 +186,18 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Starts to report to a node. Any thread. */
   public void attach(Host<R> running) {
     host = running;
+  }
+
+  /** Answers a query on a view of the decided state. Any thread. */
+  public <A> A answer(StateView state, Query<A> query) {
+    return ((Reading) state).answer(machine, query);
+  }
+
+  /** Executes a call on a view of the decided state, and discards its writes. Any thread. */
+  public CallResult<R> simulate(StateView state, Slot slot, PublicKey client, Transaction call) {
+    return new BlockRun<>(
+            machine, verifier, ((Reading) state).trie(), slot, List::of, hasMembers, () -> false)
+        .simulate(client, call);
   }
 
   public DecidedState<R> decided() {

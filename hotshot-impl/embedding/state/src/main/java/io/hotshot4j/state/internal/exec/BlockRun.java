@@ -283,6 +283,28 @@ public final class BlockRun<R> {
     return Optional.empty();
   }
 
+  /** Executes a call as the first of this block, which is then discarded. It logs nothing. */
+  public CallResult<R> simulate(PublicKey client, Transaction call) {
+    WorkLimits own = machine.workLimits(regime.machineVersion());
+    try {
+      run("beginBlock", info(Optional.empty()), own.perBlock(), this::beginBlock);
+      return run(
+          "the call",
+          info(Optional.of(client)),
+          own.perCall(),
+          block -> machine.execute(store, call, block));
+    } catch (JvmFailure e) {
+      return CallResult.threw(e);
+    } finally {
+      state.close();
+    }
+  }
+
+  private Outcome<Boolean> beginBlock(BlockInfo block) throws Exception {
+    machine.beginBlock(store, block);
+    return Outcome.done(true);
+  }
+
   private Optional<String> objection(Envelope request) {
     if (request.isExpiredAt(slot.millis())) {
       return Optional.of("has expired");
@@ -332,15 +354,7 @@ public final class BlockRun<R> {
   /** Runs the first hook or a step of the migration, once, and returns its events. */
   public List<Event> begin() {
     if (beginEvents == null) {
-      beginEvents =
-          regime.isMigrating()
-              ? migrate()
-              : hook(
-                  "beginBlock",
-                  block -> {
-                    machine.beginBlock(store, block);
-                    return Outcome.done(true);
-                  });
+      beginEvents = regime.isMigrating() ? migrate() : hook("beginBlock", this::beginBlock);
       bytesBeforeCalls = state.bytesWritten();
     }
     return beginEvents;

@@ -23,6 +23,7 @@ final class Meter {
   private final BooleanSupplier isAbandoned;
   private long limit = Long.MAX_VALUE;
   private long used;
+  private long readable = Long.MAX_VALUE;
   private long unasked;
   private @Nullable Stop stop;
   private boolean hasAbandoned;
@@ -55,7 +56,16 @@ final class Meter {
     return used;
   }
 
+  /** Limits the bytes that a query reads, and so the memory that its answer can take. */
+  void limitReads(long bytes) {
+    readable = bytes;
+  }
+
   void read(long bytes) {
+    readable -= bytes;
+    if (readable < 0) {
+      stop = new Stop("it has read too many bytes; ask for less");
+    }
     charge(READ + bytes / READ_BYTES_PER_UNIT);
   }
 

@@ -47,6 +47,10 @@ final class Overlay {
     this.paths = new Paths(base);
   }
 
+  Trie base() {
+    return base;
+  }
+
   Optional<Bytes> get(Bytes key) {
     requireOpen();
     Optional<Bytes> written = writes.get(key);

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.l1.internal.Recipients;
@@ -11,6 +12,8 @@ import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.typed.Query;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The application's key space, read-only. */
 public class Reading implements StateView {
+  private static final int MAX_QUERY_BYTES = 8 << 20;
+
   final Overlay overlay;
   final Meter meter;
   final BridgeAccount account;
@@ -83,6 +88,29 @@ public class Reading implements StateView {
         });
   }
 
+  /** Answers a query with the work limit of a call. A failure of the backend is thrown as it is. */
+  public <A> A answer(StateMachine<?> machine, Query<A> query) {
+    meter.begin(machine.workLimits(machineVersion()).perCall());
+    meter.limitReads(MAX_QUERY_BYTES);
+    try {
+      A answer = query.answer(this);
+      meter.requireNotStopped();
+      return Objects.requireNonNull(answer, "the answer is null; use Optional for a missing value");
+    } catch (Throwable e) {
+      // Failure policy: an outsider chooses the arguments, and learns why they have failed.
+      overlay.requireHealthy();
+      var failure =
+          new RequestException(RequestException.Reason.THREW, false, "the query has failed: " + e);
+      failure.initCause(e);
+      throw failure;
+    }
+  }
+
+  /** Returns the state that this view reads. */
+  public Trie trie() {
+    return overlay.base();
+  }
+
   private void dependOnAll() {
     if (reads != null) {
       reads.addAll();
@@ -133,6 +161,12 @@ public class Reading implements StateView {
   public Optional<String> objectionToRecipient(Bytes to) {
     // A change of the position must not repeat the check: its inbox stays the same.
     return recipients.objectionTo(to, L1Table.position(overlay).map(L1Position::inbox));
+  }
+
+  @Override
+  public Optional<String> objectionToAccount(Bytes account) {
+    return recipients.objectionToAccount(
+        account, L1Table.position(overlay).map(L1Position::inbox), Ed25519.verifier());
   }
 
   @Override

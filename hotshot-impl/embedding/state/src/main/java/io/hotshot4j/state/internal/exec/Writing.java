@@ -135,6 +135,11 @@ final class Writing extends Reading implements Store {
   }
 
   @Override
+  public Optional<String> objectionToAccount(Bytes account) {
+    return Optional.empty();
+  }
+
+  @Override
   public long withdraw(Bytes to, long gwei) {
     overlay.requireOpen();
     meter.charge(Meter.WITHDRAWAL);

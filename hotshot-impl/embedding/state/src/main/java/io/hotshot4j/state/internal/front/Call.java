@@ -65,20 +65,28 @@ record Call<R>(Transaction transaction, Answer<Applied<R>> answer) {
   }
 
   private void complete(BlockHeight height, CallResult<R> result) {
-    switch (result.status()) {
-      case DONE -> answer.complete(new Success<>(height, result.result(), result.events()));
-      case REFUSED ->
-          fail(RequestException.Reason.REFUSED, "refused the transaction", height, result);
-      case THREW -> fail(RequestException.Reason.THREW, "threw an exception", height, result);
-      case LATER -> {}
+    if (result.status() == CallResult.Status.DONE) {
+      answer.complete(success(height, result));
+    } else {
+      answer.completeExceptionally(failure(height, result));
     }
   }
 
-  private void fail(
-      RequestException.Reason reason, String what, BlockHeight height, CallResult<R> result) {
+  static <R> Applied<R> success(BlockHeight height, CallResult<R> result) {
+    return new Success<>(height, result.result(), result.events());
+  }
+
+  /** Returns the exception for a call that was refused, or has thrown. */
+  static RequestException failure(BlockHeight height, CallResult<?> result) {
+    boolean threw = result.status() == CallResult.Status.THREW;
+    String what = threw ? "threw an exception" : "refused the transaction";
     String why = Objects.requireNonNullElse(result.reason(), "this node lacks the details");
-    String message = "the state machine " + what + " at height " + height + ": " + why;
-    answer.completeExceptionally(
-        new RequestException(reason, false, message).initCause(result.thrown()));
+    var failure =
+        new RequestException(
+            threw ? RequestException.Reason.THREW : RequestException.Reason.REFUSED,
+            false,
+            "the state machine " + what + " at height " + height + ": " + why);
+    failure.initCause(result.thrown());
+    return failure;
   }
 }

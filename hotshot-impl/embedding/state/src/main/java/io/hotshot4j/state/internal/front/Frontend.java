@@ -48,6 +48,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
 
   private final RequestTracker<R> tracker;
   private final Reads reads;
+  private final Questions<R> questions;
   private final Declarations declarations;
 
   // Guarded by this.
@@ -63,7 +64,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     this.scheduler = node.scheduler();
     this.tracker = new RequestTracker<>(node);
     this.declarations = new Declarations(node, tracker);
-    this.reads = new Reads(node, new Capacity(), this);
+    this.reads = new Reads(node, node.scheduler()::query, this);
+    this.questions = new Questions<>(node, new Reads(node, node.scheduler()::question, this));
   }
 
   /** Starts to serve callers, until the engine stops. */
@@ -120,6 +122,10 @@ public final class Frontend<R> implements StateApplication.Host<R> {
         signed.transaction(),
         true,
         call -> enqueue(requests, new RequestTracker.Signed<>(call, request)));
+  }
+
+  public Questions<R> questions() {
+    return questions;
   }
 
   public Reads reads() {
@@ -239,6 +245,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     scheduler.schedule(tracker.isOverloaded() ? OVERLOAD_TICK_MILLIS : TICK_MILLIS, this::tick);
     tracker.tick();
     reads.tick();
+    questions.reads().tick();
     declarations.renew();
   }
 
@@ -257,6 +264,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
             tracker.fail(signed, new RequestException(Reason.UNAVAILABLE, true, why));
             tracker.onStopped(why);
             reads.onStopped(why);
+            questions.reads().onStopped(why);
           });
     }
   }
@@ -298,6 +306,7 @@ public final class Frontend<R> implements StateApplication.Host<R> {
         () -> {
           report.run();
           reads.onProgress();
+          questions.reads().onProgress();
           declarations.renew();
         });
   }

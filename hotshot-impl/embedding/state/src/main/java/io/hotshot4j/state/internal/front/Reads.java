@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,7 +29,8 @@ import java.util.function.Supplier;
 public final class Reads {
   private final HeightWaits waits;
   private final FrontendContext<?> node;
-  private final Capacity capacity;
+  private final Capacity capacity = new Capacity();
+  private final Executor threads;
   private final Congestion congestion;
   private final QueueDelay queries;
   private final Frontend<?> frontend;
@@ -50,9 +52,9 @@ public final class Reads {
     }
   }
 
-  Reads(FrontendContext<?> node, Capacity capacity, Frontend<?> frontend) {
+  Reads(FrontendContext<?> node, Executor threads, Frontend<?> frontend) {
     this.node = node;
-    this.capacity = capacity;
+    this.threads = threads;
     this.congestion = new Congestion(node.scheduler()::nanoTime, node.lifetime());
     this.queries = new QueueDelay(node.scheduler()::nanoTime, congestion);
     this.frontend = frontend;
@@ -241,13 +243,12 @@ public final class Reads {
                   phase = Phase.QUERYING;
                   mark = congestion.mark(dueNanos);
                   Runnable onServed = queries.enter(1);
-                  node.scheduler()
-                      .query(
-                          () -> {
-                            mark = Congestion.NEVER;
-                            onServed.run();
-                            run();
-                          });
+                  threads.execute(
+                      () -> {
+                        mark = Congestion.NEVER;
+                        onServed.run();
+                        run();
+                      });
                 } else {
                   capacity.release(0);
                   fail(failure);

@@ -255,7 +255,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     }
   }
 
-  private static RequestException refusal(Admission answer, boolean inDoubt) {
+  static RequestException refusal(Admission answer, boolean inDoubt) {
     return new RequestException(
         Reason.NOT_ADMITTED,
         inDoubt,

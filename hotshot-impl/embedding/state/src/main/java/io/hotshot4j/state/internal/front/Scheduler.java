@@ -24,6 +24,11 @@ public interface Scheduler {
     callBack(task);
   }
 
+  /** Like {@link #query}, for an outsider's question, which must not delay those queries. */
+  default void question(Runnable task) {
+    query(task);
+  }
+
   /** Runs the state machine's check or verifies signatures, on another thread. */
   default void check(Runnable task) {
     callBack(task);

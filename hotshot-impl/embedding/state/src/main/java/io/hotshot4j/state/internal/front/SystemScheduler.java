@@ -20,6 +20,8 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   static final int MAX_CALLBACK_THREADS = 128;
 
   private static final int QUERY_THREADS = 16;
+  private static final int QUESTION_THREADS =
+      Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
   private static final long IDLE_SECONDS = 60;
   private static final int CHECKING_THREADS =
       Math.max(2, Math.min(8, Runtime.getRuntime().availableProcessors()));
@@ -30,6 +32,7 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   private final ScheduledThreadPoolExecutor main;
   private final ExecutorService callbacks;
   private final ThreadPoolExecutor queries;
+  private final ThreadPoolExecutor questions;
   private volatile @Nullable Thread mainThread;
   private final ThreadPoolExecutor checker;
 
@@ -62,16 +65,22 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
             saturated -> true,
             IDLE_SECONDS,
             TimeUnit.SECONDS);
-    queries =
+    queries = readers(QUERY_THREADS, "hotshot-queries-" + node);
+    questions = readers(QUESTION_THREADS, "hotshot-questions-" + node);
+  }
+
+  private ThreadPoolExecutor readers(int count, String name) {
+    var pool =
         new ThreadPoolExecutor(
-            QUERY_THREADS,
-            QUERY_THREADS,
+            count,
+            count,
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            task -> adopt(new Thread(task), "hotshot-queries-" + node),
+            task -> adopt(new Thread(task), name),
             (task, closed) -> task.run());
-    queries.allowCoreThreadTimeOut(true);
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
   }
 
   private static final class CallbackThread extends ForkJoinWorkerThread {
@@ -124,6 +133,11 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   }
 
   @Override
+  public void question(Runnable task) {
+    questions.execute(task);
+  }
+
+  @Override
   public void check(Runnable task) {
     checker.execute(task);
   }
@@ -153,6 +167,7 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   public void close() {
     long deadline = nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
     main.execute(queries::shutdown);
+    main.execute(questions::shutdown);
     checker.shutdown();
     checker.getQueue().clear();
     main.execute(callbacks::shutdown);

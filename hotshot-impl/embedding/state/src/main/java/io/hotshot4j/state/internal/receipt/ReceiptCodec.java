@@ -19,6 +19,7 @@ import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallReceipt;
 import io.hotshot4j.state.receipt.CallReceipt.Status;
 import io.hotshot4j.state.receipt.MessageReceipt;
+import io.hotshot4j.state.receipt.PastCall;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,15 +49,6 @@ final class ReceiptCodec {
       List<CallReceipt> calls,
       List<Event> endEvents)
       implements BlockReceipt {}
-
-  private record OfCall(
-      PublicKey client,
-      long sequence,
-      Transaction transaction,
-      Status status,
-      Optional<String> reason,
-      List<Event> events)
-      implements CallReceipt {}
 
   private record OfMessage(
       L1Message message, Optional<String> failure, Optional<Withdrawal> refund, List<Event> events)
@@ -157,8 +149,11 @@ final class ReceiptCodec {
       for (Transaction call : request.calls()) {
         Ending how = endings.getOrDefault(messages.size() + calls.size(), PLAIN);
         calls.add(
-            new OfCall(
-                request.client(),
+            new PastCall(
+                request.id(),
+                height,
+                time,
+                new PublicKey(Bytes.wrap(request.client().encoded().toByteArray())),
                 request.sequence(),
                 // A copy, so that a subscriber that keeps one call does not keep the whole block.
                 Transaction.of(Bytes.wrap(call.bytes().toByteArray())),

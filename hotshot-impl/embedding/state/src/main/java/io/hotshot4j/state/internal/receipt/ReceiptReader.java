@@ -25,6 +25,9 @@ final class ReceiptReader {
 
   private long next;
 
+  /** The size of the receipt that was read last. */
+  long lastBytes;
+
   ReceiptReader(BlockHeight from, Lock turn) {
     this.next = Math.max(1, from.value());
     this.turn = turn;
@@ -54,7 +57,11 @@ final class ReceiptReader {
    * @throws ReceiptUnavailableException if it is pruned, skipped, damaged or too large
    */
   Optional<BlockReceipt> poll(ReceiptLog log) throws IOException {
-    long newest = log.newest();
+    return poll(log, log.newest());
+  }
+
+  /** The same for a caller that knows that the receipts up to a height are written. */
+  Optional<BlockReceipt> poll(ReceiptLog log, long newest) throws IOException {
     if (log.isClosed() || next > newest) {
       return Optional.empty();
     }
@@ -70,6 +77,7 @@ final class ReceiptReader {
         throw lost(log, "was not stored, because it exceeds " + ReceiptCodec.MAX_BYTES + " bytes");
       }
       BlockReceipt receipt = ReceiptCodec.decode(new BlockHeight(next), encoded);
+      lastBytes = Entry.cost(encoded);
       next++;
       return Optional.of(receipt);
     } catch (DecodeException e) {

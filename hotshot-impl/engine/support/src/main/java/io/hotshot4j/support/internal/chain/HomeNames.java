@@ -11,6 +11,9 @@ public final class HomeNames {
   /** The start of the name of the file in which a writer counts its daily gas. */
   public static final String GAS_BUDGET = "gas-budget";
 
+  /** The types with which a state machine has last started. */
+  public static final String MACHINE_SCHEMA = "machine-schema.json";
+
   /** The content of {@code unfinished-import} during a restore. */
   public static final String RESTORE_MARK = "restore";
 

@@ -30,7 +30,7 @@ public final class OptionGroups {
           new Group("Network", "cdn-url|genesis|chain-id|checkpoint|transport|deny-keys"),
           new Group(
               "HTTP API",
-              "port|host|trusted-proxies|page-origins|tls-.*|submit-tokens|page|operator-.*"),
+              "port|host|trusted-proxies|page-origins|tls-.*|submit-tokens|simulations|page|operator-.*"),
           new Group(
               "Key and storage", "home|key|key-password-file|storage|retain|retrieval|query-db"),
           new Group(

@@ -63,12 +63,13 @@ final class EventStreams implements AutoCloseable {
 
   void open(Exchange exchange) {
     long applied = applied();
-    long from = new Query(exchange.query(), "from").number("from", 0, View.MAX_VALUE, applied + 1);
+    long from =
+        new UrlQuery(exchange.query(), "from").number("from", 0, View.MAX_VALUE, applied + 1);
     String last = exchange.header("Last-Event-ID");
     long next =
         last == null
             ? Math.max(1, from)
-            : Query.parse("Last-Event-ID", last, 0, View.MAX_VALUE - 1) + 1;
+            : UrlQuery.parse("Last-Event-ID", last, 0, View.MAX_VALUE - 1) + 1;
     if (exchange.isHead()) {
       exchange.answer(TYPE, ByteBuffer.allocate(0));
       return;

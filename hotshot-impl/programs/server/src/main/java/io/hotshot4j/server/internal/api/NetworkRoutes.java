@@ -1,6 +1,8 @@
 package io.hotshot4j.server.internal.api;
 
-import com.fasterxml.jackson.databind.util.RawValue;
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -13,27 +15,19 @@ import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateSummary;
 import io.hotshot4j.state.request.RequestException;
-import io.hotshot4j.state.typed.Codec;
-import io.hotshot4j.state.typed.Table;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the network and the node, and lists the bridge's claims. These routes may block. */
-record NetworkRoutes(
-    ReplicatedState<?> node,
-    Optional<Bridge> bridge,
-    Optional<Codec<?>> calls,
-    List<Table<?, ?>> tables) {
+record NetworkRoutes(ReplicatedState<?> node, Optional<Bridge> bridge, ObjectNode declared) {
   private static final int ADDRESS_BYTES = 20;
 
   record Bridge(Rollup<?> rollup, String address) {}
-
-  record Schema(RawValue key, RawValue value) {}
 
   record Info(
       String genesis,
@@ -45,8 +39,7 @@ record NetworkRoutes(
       @Nullable String bridge,
       @Nullable String l1ChainId,
       String l1Messages,
-      @Nullable RawValue calls,
-      Map<String, Schema> tables) {}
+      @JsonAnyGetter Map<String, JsonNode> declared) {}
 
   record Claimable(
       String index,
@@ -74,10 +67,8 @@ record NetworkRoutes(
     // Before the height, so that the state at that height has these messages.
     long delivered = node.l1Status().position().map(L1Position::next).orElse(0L);
     StateSummary state = node.summary();
-    Map<String, Schema> schemas = new TreeMap<>();
-    tables.forEach(
-        table ->
-            schemas.put(table.name(), new Schema(schema(table.keys()), schema(table.values()))));
+    Map<String, JsonNode> fields = new LinkedHashMap<>();
+    declared.forEachEntry(fields::put);
     Json.write(
         context,
         new Info(
@@ -90,16 +81,11 @@ record NetworkRoutes(
             bridge.map(Bridge::address).orElse(null),
             bridge.map(it -> Responses.decimal(it.rollup().l1ChainId())).orElse(null),
             Long.toString(delivered),
-            calls.map(NetworkRoutes::schema).orElse(null),
-            schemas));
-  }
-
-  private static RawValue schema(Codec<?> codec) {
-    return new RawValue(codec.schema());
+            fields));
   }
 
   void claims(Context context) throws IOException {
-    Query query = new Query(context.queryString(), "to", "from");
+    UrlQuery query = new UrlQuery(context.queryString(), "to", "from");
     String to = Responses.hex(query.bytes("to", ADDRESS_BYTES, ADDRESS_BYTES));
     long from = query.number("from", 0, Long.MAX_VALUE, 0);
     Rollup<?> rollup =

@@ -1,5 +1,6 @@
 package io.hotshot4j.server.internal.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -18,6 +19,7 @@ import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and proves the state. No thread waits for the node or for a client. */
@@ -32,8 +35,8 @@ final class ReadRoutes {
   /** Reads that wait for a block. They have their own quota, so that other reads go on. */
   static final Quota WAITING = new Quota(512, 128);
 
-  private static final int DEFAULT_ROWS = 100;
-  private static final int MAX_ROWS = 1_000;
+  static final int DEFAULT_ROWS = 100;
+  static final int MAX_ROWS = 1_000;
   private static final int PAGE_BYTES = 64 * 1024;
 
   /** The memory for each byte that is read: itself, its digits and their copy in the response. */
@@ -43,12 +46,19 @@ final class ReadRoutes {
 
   record Row(RawValue key, RawValue value) {}
 
-  record Page(String height, List<Row> rows, @Nullable String next) {}
+  /** A request without a prefix or an order gets the released form, which lacks {@code proven}. */
+  record Page(
+      String height,
+      List<Row> rows,
+      @Nullable String next,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean proven) {}
+
+  record Delivery(String height, String status, boolean proven) {}
 
   record Proof(String height, String proof) {}
 
   /** Bytes that were read, and their response, which is built once there is memory for it. */
-  private record Found(long bytes, Supplier<Object> response) {}
+  record Found(long bytes, Supplier<Object> response) {}
 
   private final ReplicatedState<?> node;
   private final ClientBudget waiting = new ClientBudget(WAITING);
@@ -58,13 +68,14 @@ final class ReadRoutes {
   }
 
   void state(Exchange exchange) {
-    Query query = new Query(exchange.query(), "key", "consistency");
+    UrlQuery query = new UrlQuery(exchange.query(), "key", "consistency");
     Bytes key = query.bytes("key", 0, Store.MAX_KEY_BYTES);
     read(exchange, query, state -> value(state, key, Responses::hex));
   }
 
   <K, V> void table(Exchange exchange, Table<K, V> table) {
-    Query query = new Query(exchange.query(), "key", "from", "limit", "consistency");
+    UrlQuery query =
+        new UrlQuery(exchange.query(), "key", "prefix", "order", "from", "limit", "consistency");
     if (query.has("key")) {
       Bytes key = query.key(table);
       Codec<V> codec = table.values();
@@ -73,18 +84,44 @@ final class ReadRoutes {
           query,
           state -> value(state, key, stored -> Responses.json(codec, codec.decode(stored))));
     } else {
-      Bytes prefix = Bytes.ofUtf8(table.name() + "/");
-      Bytes from = query.has("from") ? query.bytes("from", 0, Store.MAX_KEY_BYTES) : prefix;
+      Function<StateView, Stream<Map.Entry<Bytes, Bytes>>> scan = scan(query, query.prefix(table));
       long limit = query.number("limit", 1, MAX_ROWS, DEFAULT_ROWS);
+      Boolean proven = query.has("prefix") || query.has("order") ? false : null;
       read(
           exchange,
           query,
-          state -> page(table, state.height(), state.scan(prefix, from).iterator(), limit));
+          state -> page(table, state.height(), scan.apply(state).iterator(), limit, proven));
     }
   }
 
+  private static Function<StateView, Stream<Map.Entry<Bytes, Bytes>>> scan(
+      UrlQuery query, Bytes prefix) {
+    Bytes from = query.has("from") ? query.bytes("from", 0, Store.MAX_KEY_BYTES) : prefix;
+    if (!query.isDescending()) {
+      return state -> state.scan(prefix, from);
+    }
+    Bytes successor = Bytes.wrap(Arrays.copyOf(from.toByteArray(), from.length() + 1));
+    return state ->
+        query.has("from") ? state.scanBackward(prefix, successor) : state.scanBackward(prefix);
+  }
+
+  void deposit(Exchange exchange) {
+    UrlQuery query = new UrlQuery(exchange.query(), "index", "consistency");
+    long index = UrlQuery.parse("index", query.text("index"), 0, Long.MAX_VALUE);
+    read(
+        exchange,
+        query,
+        state -> {
+          boolean isDelivered = state.l1Position().filter(it -> index < it.next()).isPresent();
+          String outcome = state.l1Failure(index).isPresent() ? "refunded" : "credited";
+          var delivery =
+              new Delivery(state.height().toString(), isDelivered ? outcome : "pending", false);
+          return new Found(0, () -> delivery);
+        });
+  }
+
   void proof(Exchange exchange) {
-    Query query = new Query(exchange.query(), "key", "epoch", "consistency");
+    UrlQuery query = new UrlQuery(exchange.query(), "key", "epoch", "consistency");
     Bytes key = query.bytes("key", 0, Store.MAX_KEY_BYTES);
     Epoch known = new Epoch(query.number("epoch", 1, View.MAX_VALUE, 1));
     answer(
@@ -107,7 +144,11 @@ final class ReadRoutes {
   }
 
   private static <K, V> Found page(
-      Table<K, V> table, BlockHeight height, Iterator<Map.Entry<Bytes, Bytes>> scan, long limit) {
+      Table<K, V> table,
+      BlockHeight height,
+      Iterator<Map.Entry<Bytes, Bytes>> scan,
+      long limit,
+      @Nullable Boolean proven) {
     List<Map.Entry<Bytes, Bytes>> stored = new ArrayList<>();
     long bytes = 0;
     while (stored.size() < limit && bytes < PAGE_BYTES && scan.hasNext()) {
@@ -124,29 +165,37 @@ final class ReadRoutes {
     return new Found(
         bytes,
         () ->
-            new Page(height.toString(), stored.stream().map(table::entry).map(row).toList(), next));
+            new Page(
+                height.toString(),
+                stored.stream().map(table::entry).map(row).toList(),
+                next,
+                proven));
   }
 
-  private void read(Exchange exchange, Query query, Function<StateView, Found> read) {
+  private void read(Exchange exchange, UrlQuery query, Function<StateView, Found> read) {
     answer(exchange, node.read(admit(exchange, query), read));
   }
 
-  private Consistency admit(Exchange exchange, Query query) {
+  private Consistency admit(Exchange exchange, UrlQuery query) {
     Consistency consistency = query.consistency();
     if (query.waitsAt(node.summary().height())) {
-      AddressRange client = exchange.client();
-      if (!waiting.take(client, 1)) {
-        throw ApiError.of(
-            429, "too_many_requests", "too many reads wait for a block; try again later");
-      }
-      exchange.onEnd(() -> waiting.release(client, 1));
-      exchange.leaveQuota();
+      count(exchange, waiting, "too many reads wait for a block");
     }
     exchange.awaitNode();
     return consistency;
   }
 
-  private static void answer(Exchange exchange, CompletableFuture<Found> read) {
+  /** Counts a request against a budget until its end, instead of the server's own quota. */
+  static void count(Exchange exchange, ClientBudget budget, String problem) {
+    AddressRange client = exchange.client();
+    if (!budget.take(client, 1)) {
+      throw ApiError.of(429, "too_many_requests", problem + "; try again later");
+    }
+    exchange.onEnd(() -> budget.release(client, 1));
+    exchange.leaveQuota();
+  }
+
+  static void answer(Exchange exchange, CompletableFuture<Found> read) {
     exchange.after(
         read.handle(
             (found, failure) -> {

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Executes signed requests. Nothing blocks, and no thread waits for a block. */
-record RequestRoutes(ReplicatedState<?> node, Optional<SubmitTokens> tokens) {
+record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<SubmitTokens> tokens) {
   private static final String BINARY = "application/octet-stream";
   private static final String TEXT = "text/plain";
   private static final int MAX_BYTES = PoolLimits.MAX_TRANSACTION_BYTES;
@@ -69,13 +69,15 @@ record RequestRoutes(ReplicatedState<?> node, Optional<SubmitTokens> tokens) {
   }
 
   /** Returns the type of the body. Any page may submit, because it cannot forge a signature. */
-  private String admit(Exchange exchange, List<String> types) {
+  private String admit(Exchange exchange, List<String> mediaTypes) {
     exchange.setHeader("Access-Control-Allow-Origin", "*");
     tokens.ifPresent(known -> known.require(exchange));
     String type = exchange.mediaType();
-    if (!types.contains(type)) {
+    if (!mediaTypes.contains(type)) {
       throw ApiError.of(
-          415, "unsupported_media_type", "the Content-Type must be " + String.join(" or ", types));
+          415,
+          "unsupported_media_type",
+          "the Content-Type must be " + String.join(" or ", mediaTypes));
     }
     return type;
   }
@@ -90,14 +92,16 @@ record RequestRoutes(ReplicatedState<?> node, Optional<SubmitTokens> tokens) {
   }
 
   /** Without memory for the details, the client still learns the outcome. */
-  private static Reply done(Exchange exchange, Applied<?> applied) {
+  private Reply done(Exchange exchange, Applied<?> applied) {
     String height = applied.height().toString();
     if (applied.hasResult() && exchange.tryReserve(Responses.length(applied.events()))) {
       Reply reply =
           Reply.of(
               200,
               new Done(
-                  height, Responses.result(applied.result()), Responses.events(applied.events())));
+                  height,
+                  Responses.result(types, applied.result()),
+                  Responses.events(applied.events())));
       if (fits(exchange, reply)) {
         return reply;
       }

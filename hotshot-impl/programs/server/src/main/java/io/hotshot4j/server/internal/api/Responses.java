@@ -17,6 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class Responses {
   private static final int MAX_MESSAGE_CHARS = 1024;
 
+  /** Whether a class has a type for which an undeclared result has been released as a string. */
+  private static final ClassValue<Boolean> IS_TEXT =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return Codec.of(type).schema().matches(".*\"type\":\"(uint256|instant|optional)\".*");
+        }
+      };
+
   private Responses() {}
 
   /** An error that the node has reported for a request or a read. */
@@ -74,13 +83,29 @@ final class Responses {
     return new RawValue(codec.encode(value).utf8());
   }
 
+  /** Returns a result in its declared form, if it has one and fits it. */
+  static @Nullable Object result(MachineTypes types, Object value) {
+    try {
+      if (types.result().isPresent()) {
+        return typed(types.result().get(), value);
+      }
+    } catch (ClassCastException | IllegalArgumentException e) {
+      // The call has taken effect, so it must not be answered with an error.
+    }
+    return result(value);
+  }
+
   /** Returns a machine's result as its codec writes it, or else as a string. */
   static @Nullable Object result(@Nullable Object value) {
     if (value instanceof List<?> list) {
       return list.stream().map(Responses::result).toList();
     }
     try {
-      return value == null ? null : typed(typeOf(value), value);
+      if (value == null) {
+        return null;
+      }
+      Class<?> type = typeOf(value);
+      return IS_TEXT.get(type) ? String.valueOf(value) : typed(type, value);
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
       return String.valueOf(value);
     }

@@ -1,5 +1,6 @@
 package io.hotshot4j.server.internal.api;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.program.internal.http.ApiSettings;
@@ -14,7 +15,6 @@ import io.hotshot4j.program.internal.metrics.Meters;
 import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.state.ReplicatedState;
-import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Table;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -22,6 +22,8 @@ import io.javalin.http.NotFoundResponse;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.File;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,10 +51,11 @@ public final class RollupApi implements AutoCloseable {
         WebServer.start(
             settings,
             guards,
-            List.of(EventStreams.QUOTA, ReadRoutes.WAITING),
+            List.of(EventStreams.QUOTA, ReadRoutes.WAITING, QuestionRoutes.QUOTA),
             config -> {
               config.jetty.modifyServer(jetty -> jetty.insertHandler(direct));
               addDirectRoutes(config.routes, served, guards);
+              addQuestions(config.routes, served, guards);
               addBlockingRoutes(config.routes, served);
               Errors.register(config.routes);
             });
@@ -69,12 +72,13 @@ public final class RollupApi implements AutoCloseable {
   }
 
   private void addDirectRoutes(RoutesConfig routes, Builder served, Guards guards) {
-    RequestRoutes requests = new RequestRoutes(served.node, guards.tokens());
+    RequestRoutes requests = new RequestRoutes(served.node, served.types, guards.tokens());
     post(routes, "/v0/requests", true, requests::single);
     post(routes, "/v0/requests/batch", false, requests::batch);
     ReadRoutes reads = new ReadRoutes(served.node);
     get(routes, "/v0/state", reads::state);
     get(routes, "/v0/proof", reads::proof);
+    get(routes, "/v0/deposits", reads::deposit);
     get(routes, "/v0/events", streams::open);
     routes.options(
         "/v0/events",
@@ -82,10 +86,10 @@ public final class RollupApi implements AutoCloseable {
           settings.pageOrigins().answer(true, context.header("Origin"), context::header);
           allowHeaders(context, "Last-Event-ID");
         });
-    for (Table<?, ?> table : served.tables) {
+    for (Table<?, ?> table : served.types.tables()) {
       read("/v0/tables/" + table.name(), exchange -> reads.table(exchange, table));
     }
-    List<String> names = served.tables.stream().map(Table::name).toList();
+    List<String> names = served.types.tables().stream().map(Table::name).toList();
     routes.get(
         "/v0/tables/{name}",
         context -> {
@@ -93,9 +97,38 @@ public final class RollupApi implements AutoCloseable {
         });
   }
 
+  private void addQuestions(RoutesConfig routes, Builder served, Guards guards) {
+    QuestionRoutes questions = new QuestionRoutes(served.node, served.types);
+    get(routes, "/v0/calls", questions::calls);
+    post(
+        routes,
+        "/v0/simulations",
+        false,
+        exchange -> {
+          // The answer is a read, but only a client that may submit can have the machine execute.
+          settings.pageOrigins().answer(true, exchange.header("Origin"), exchange::setHeader);
+          guards.tokens().ifPresent(known -> known.require(exchange));
+          if (!served.simulates) {
+            throw ApiError.notFound("no_simulations", "this node tries no calls; ask another");
+          }
+          questions.simulate(exchange);
+        });
+    served
+        .types
+        .queries()
+        .forEach(it -> read("/v0/queries/" + it.getSimpleName(), questions.query(it)));
+    List<String> names = served.types.queries().stream().map(Class::getSimpleName).toList();
+    routes.get(
+        "/v0/queries/{name}",
+        context -> {
+          throw ApiError.notFound("unknown_query", "this node answers only the queries " + names);
+        });
+  }
+
   private void addBlockingRoutes(RoutesConfig routes, Builder served) {
-    NetworkRoutes network =
-        new NetworkRoutes(served.node, served.bridge, served.calls, served.tables);
+    ObjectNode declared = served.types.schemas();
+    served.l1Url.ifPresent(url -> declared.put("l1_url", url.toString()));
+    NetworkRoutes network = new NetworkRoutes(served.node, served.bridge, declared);
     routes.get("/v0/info", network::info);
     routes.get("/v0/claims", network::claims);
     Reporter.serve(
@@ -117,11 +150,10 @@ public final class RollupApi implements AutoCloseable {
     byte[] description = WebServer.resource(RollupApi.class, "openapi.json");
     routes.get("/openapi.json", context -> context.result(description));
     served.page.ifPresent(
-        directory ->
+        files ->
             routes.get(
                 "/*",
-                new Throttle(FILES)
-                    .around(new StaticPage(directory, settings.pageOrigins())::serve)));
+                new Throttle(FILES).around(new StaticPage(files, settings.pageOrigins())::serve)));
   }
 
   private void post(RoutesConfig routes, String path, boolean isQuick, Consumer<Exchange> route) {
@@ -179,10 +211,11 @@ public final class RollupApi implements AutoCloseable {
   public static final class Builder {
     private final ReplicatedState<?> node;
     private Optional<NetworkRoutes.Bridge> bridge = Optional.empty();
-    private Optional<Codec<?>> calls = Optional.empty();
-    private List<Table<?, ?>> tables = List.of();
+    private boolean simulates = true;
+    private MachineTypes types = MachineTypes.NONE;
+    private Optional<URI> l1Url = Optional.empty();
     private Optional<Reporter> reporter = Optional.empty();
-    private Optional<Path> page = Optional.empty();
+    private Optional<StaticPage.Source> page = Optional.empty();
     private PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private Duration heartbeat = Duration.ofSeconds(5);
 
@@ -202,21 +235,36 @@ public final class RollupApi implements AutoCloseable {
       return this;
     }
 
-    /** Publishes the schema of a typed machine's calls. */
-    public Builder calls(Class<?> type) {
-      calls = Optional.of(Codec.of(type));
+    /** Publishes the machine's types, and serves its tables and queries by name. */
+    public Builder types(MachineTypes declared) {
+      types = declared;
       return this;
     }
 
-    /** Serves these tables by name. */
-    public Builder tables(List<? extends Table<?, ?>> exposed) {
-      tables = List.copyOf(exposed);
+    /** Sets whether clients may try calls. */
+    public Builder simulations(boolean allowed) {
+      simulates = allowed;
+      return this;
+    }
+
+    /** Publishes a provider of L1 that wallets may use. */
+    public Builder l1Url(URI url) {
+      l1Url = Optional.of(url);
       return this;
     }
 
     /** Serves the files of a directory, with its {@code index.html} at the root. */
     public Builder page(Path directory) {
-      page = Optional.of(directory);
+      page = Optional.of(StaticPage.in(directory));
+      return this;
+    }
+
+    /** Serves a directory of the class path in the same way, if it has an {@code index.html}. */
+    public Builder packagedPage(ClassLoader loader, Path directory) {
+      String base = directory.normalize().toString().replace(File.separatorChar, '/');
+      if (loader.getResource(base + "/index.html") != null) {
+        page = Optional.of(path -> loader.getResourceAsStream(base + path));
+      }
       return this;
     }
 

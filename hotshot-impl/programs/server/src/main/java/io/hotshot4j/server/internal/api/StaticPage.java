@@ -4,15 +4,15 @@ import io.hotshot4j.program.internal.http.PageOrigins;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Serves a team's page from a directory. Files are read for each request, so edits show at once.
- */
-record StaticPage(Path directory, PageOrigins origins) {
+/** Serves a team's page. Files are read for each request, so edits show at once. */
+record StaticPage(Source files, PageOrigins origins) {
   /** No other kind of file is served, in case the directory also holds keys or settings. */
   private static final Map<String, String> TYPES =
       Map.of(
@@ -39,23 +39,38 @@ record StaticPage(Path directory, PageOrigins origins) {
       "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self'"
           + " data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; connect-src 'self' ";
 
+  /** Opens the file at a path that starts with a slash, or returns null if there is none. */
+  interface Source {
+    @Nullable InputStream open(String path) throws IOException;
+  }
+
+  static Source in(Path directory) {
+    return path -> {
+      Path file = directory.resolve("." + path);
+      return Files.isRegularFile(file) && file.toRealPath().startsWith(directory.toRealPath())
+          ? Files.newInputStream(file)
+          : null;
+    };
+  }
+
   void serve(Context context) throws IOException {
     String path = context.path().endsWith("/") ? context.path() + "index.html" : context.path();
     String type = TYPES.get(path.substring(path.lastIndexOf('.') + 1));
     if (type == null || !path.matches("/[\\w./-]{1,255}") || path.contains("/.")) {
       throw new NotFoundResponse();
     }
-    Path file = directory.resolve("." + path);
-    if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(directory.toRealPath())) {
-      throw new NotFoundResponse();
+    try (InputStream file = files.open(path)) {
+      if (file == null) {
+        throw new NotFoundResponse();
+      }
+      context
+          .header(
+              "Content-Security-Policy",
+              (POLICY + String.join(" ", new TreeSet<>(origins.allowed()))).strip())
+          .header("X-Content-Type-Options", "nosniff")
+          .header("Referrer-Policy", "no-referrer")
+          .contentType(type);
+      file.transferTo(context.outputStream());
     }
-    context
-        .header(
-            "Content-Security-Policy",
-            (POLICY + String.join(" ", new TreeSet<>(origins.allowed()))).strip())
-        .header("X-Content-Type-Options", "nosniff")
-        .header("Referrer-Policy", "no-referrer")
-        .contentType(type);
-    Files.copy(file, context.outputStream());
   }
 }

@@ -13,15 +13,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of a URL. Each fault is an {@link ApiError} that says what is allowed. */
-public final class Query {
+public final class UrlQuery {
   private final Map<String, String> values = new HashMap<>();
 
   /** Decodes a query. Other names are refused, or a misspelled consistency would read old state. */
-  public Query(@Nullable String text, String... names) {
+  public UrlQuery(@Nullable String text, String... names) {
     for (String pair : text == null || text.isEmpty() ? new String[0] : text.split("&", -1)) {
       String[] parts = pair.split("=", 2);
       if (parts.length < 2 || !List.of(names).contains(parts[0]) || values.containsKey(parts[0])) {
@@ -39,7 +40,11 @@ public final class Query {
     return values.containsKey(name);
   }
 
-  private String text(String name) {
+  Optional<String> optional(String name) {
+    return Optional.ofNullable(values.get(name));
+  }
+
+  String text(String name) {
     String text = values.get(name);
     if (text == null) {
       throw ApiError.badRequest("invalid_parameter", "the parameter " + name + " is required");
@@ -65,7 +70,7 @@ public final class Query {
   public Bytes bytes(String name, int least, int most) {
     String text = text(name);
     if (text.length() % 2 != 0
-        || !text.matches("0x\\p{XDigit}{" + 2 * least + "," + 2 * most + "}")) {
+        || !text.matches("0[xX]\\p{XDigit}{" + 2 * least + "," + 2 * most + "}")) {
       throw invalid(
           name,
           text,
@@ -81,9 +86,8 @@ public final class Query {
     try {
       Bytes key =
           table.storeKey(
-              table
-                  .keys()
-                  .decode(isJson ? Bytes.ofUtf8(text) : Codec.of(String.class).encode(text)));
+              LooseJson.decode(
+                  table.keys(), isJson ? text : Codec.of(String.class).encode(text).utf8()));
       if (key.length() > Store.MAX_KEY_BYTES) {
         throw invalid("key", text, "at most " + Store.MAX_KEY_BYTES + " bytes in the store");
       }
@@ -91,6 +95,40 @@ public final class Query {
     } catch (IllegalArgumentException e) {
       throw invalid("key", text, "a key of " + table.name() + ": " + e.getMessage());
     }
+  }
+
+  /** Returns what the store's keys in a scan of a table start with. */
+  public Bytes prefix(Table<?, ?> table) {
+    return Bytes.ofUtf8(
+        table.name()
+            + "/"
+            + optional("prefix").map(it -> LooseJson.prefix(table.keys(), it)).orElse(""));
+  }
+
+  boolean isDescending() {
+    String order = values.getOrDefault("order", "ascending");
+    if (!order.matches("ascending|descending")) {
+      throw invalid("order", order, "ascending or descending");
+    }
+    return order.equals("descending");
+  }
+
+  /** Returns the arguments of a machine's query. */
+  public <T> T arguments(Codec<T> codec) {
+    String text = values.getOrDefault("args", "{}");
+    try {
+      return LooseJson.decode(codec, text);
+    } catch (IllegalArgumentException e) {
+      throw invalid("args", text, "the fields of " + codec + ": " + e.getMessage());
+    }
+  }
+
+  Bytes account() {
+    String text = text("account");
+    if (!text.matches("0[xX](\\p{XDigit}{40}|\\p{XDigit}{64})")) {
+      throw invalid("account", text, "0x and 40 or 64 hexadecimal digits");
+    }
+    return Bytes.ofHex(text);
   }
 
   /** Returns the consistency, which is local by default. */

@@ -47,7 +47,8 @@ import picocli.CommandLine.Parameters;
       "  recover    print the next step of a node's recovery, and what it loses",
       "  export     write the chain in a home to a file that anyone can verify",
       "  import     create a home from an exported chain",
-      "  bundle     write the JavaScript client for a web page"
+      "  bundle     write the JavaScript client for a web page",
+      "  types      write TypeScript types for the machine's calls, queries and tables"
     })
 public final class Commands extends Program {
   @Parameters(hidden = true)
@@ -101,6 +102,7 @@ public final class Commands extends Program {
                       ReplicatedState::chainTools, new FileOutputStream(FileDescriptor.out)));
           case "import" -> plain.apply(new ImportProgram(ReplicatedState::chainTools, System.in));
           case "bundle" -> plain.apply(new BundleProgram(rollup.page()));
+          case "types" -> plain.apply(new TypesProgram(rollup.types()));
           default -> plain.apply(new Commands()).setUnmatchedOptionsArePositionalParams(true);
         };
     List<String> own = command.getCommand() instanceof Commands ? arguments : rest;
@@ -111,6 +113,6 @@ public final class Commands extends Program {
   public Integer call() {
     throw noSuchCommand(
         words,
-        "dev, keys, genesis, deploy, run, members, stakes, approve, backup, restore, check, recover, export, import or bundle");
+        "dev, keys, genesis, deploy, run, members, stakes, approve, backup, restore, check, recover, export, import, bundle or types");
   }
 }

@@ -1,22 +1,20 @@
 package io.hotshot4j.server.internal.program;
 
 import io.hotshot4j.program.internal.cli.ProgramNames;
+import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.state.machine.StateMachine;
-import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.support.internal.text.Setting;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * The definition of a rollup's program, from its developer.
  *
- * @param tables those that the HTTP API lists
  * @param page the directory of the web page
  */
 public record Definition(
-    String name, StateMachine<?> machine, List<Table<?, ?>> tables, Optional<Path> page) {
+    String name, StateMachine<?> machine, MachineTypes types, Optional<Path> page) {
   static final String PREFIX = "ROLLUP_";
 
   private static final Map<Setting, String> SETTINGS =

@@ -8,12 +8,16 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** An anvil process on loopback, which mines each second and finalizes within a few. */
-record DevL1(Process process, URI url, Path log) implements AutoCloseable {
+record DevL1(Process process, URI url, Path log, boolean isKept) implements AutoCloseable {
+
+  private static final int SAVING_SECONDS = 20;
   private static final String MNEMONIC = "test ".repeat(11) + "junk";
 
-  static DevL1 start(String program, int port, Path directory) {
+  static DevL1 start(String program, int port, Path directory, Path chain, boolean isKept) {
     Path log = directory.resolve("anvil.log");
     ProcessBuilder anvil =
         new ProcessBuilder(
@@ -24,9 +28,16 @@ record DevL1(Process process, URI url, Path log) implements AutoCloseable {
             "--slots-in-an-epoch=1",
             "--cache-path=" + directory.resolve("anvil"),
             "--silent");
+
+    if (isKept) { // It must save only at its exit, or an outdated chain could not be recognized.
+      anvil.command().addAll(List.of("--state=" + chain, "--state-interval=31536000"));
+    } else if (Files.exists(chain)) {
+      anvil.command().add("--load-state=" + chain);
+    }
     try {
       Process process = anvil.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-      return new DevL1(process, URI.create("http://" + RollupNode.LOOPBACK + ":" + port), log);
+      return new DevL1(
+          process, URI.create("http://" + RollupNode.LOOPBACK + ":" + port), log, isKept);
     } catch (IOException e) {
       throw new ProgramException(
           "cannot start "
@@ -61,7 +72,14 @@ record DevL1(Process process, URI url, Path log) implements AutoCloseable {
   /** The program from npm is a script, whose child is the server. */
   @Override
   public void close() {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    List<ProcessHandle> children = process.descendants().toList();
+    if (isKept) {
+      ProcessHandle server =
+          children.isEmpty() ? process.toHandle() : children.get(children.size() - 1);
+      server.destroy(); // It saves its chain as it exits.
+      server.onExit().completeOnTimeout(server, SAVING_SECONDS, TimeUnit.SECONDS).join();
+    }
+    children.forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly().onExit().join();
   }
 }

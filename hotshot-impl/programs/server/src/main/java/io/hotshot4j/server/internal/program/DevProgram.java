@@ -16,6 +16,7 @@ import io.hotshot4j.rollup.L1Wallet;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.server.internal.web.WebModule;
 import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,7 +40,7 @@ import picocli.CommandLine.ParameterException;
     name = "${bundle:program} dev",
     description =
         "Starts anvil as L1, deploys the contracts, runs four members and funds test accounts, all"
-            + " on 127.0.0.1. Ctrl-C stops it and deletes its state.")
+            + " on 127.0.0.1. Ctrl-C stops it, and deletes its state unless --state is given.")
 final class DevProgram extends Subcommand {
   private static final int MEMBERS = 4;
   private static final int PORTS = 1 + 2 * MEMBERS;
@@ -77,6 +80,20 @@ final class DevProgram extends Subcommand {
   private String anvil = "anvil";
 
   @Option(
+      names = "--state",
+      paramLabel = "DIR",
+      description =
+          "Keep L1 and the members in this directory, and continue from it at the next start. [default: none]")
+  private @Nullable Path kept;
+
+  @Option(
+      names = "--rehearse",
+      description =
+          "Run this program on a copy of --state, which stays unchanged. One member executes all old blocks again,"
+              + " and the network switches to this program's machine version and migrates.")
+  private boolean rehearses;
+
+  @Option(
       names = "--log-level",
       paramLabel = "LEVEL",
       converter = Converters.Level.class,
@@ -99,6 +116,10 @@ final class DevProgram extends Subcommand {
     if (port > 65_536 - PORTS) {
       throw new ParameterException(program(), "--port must be at most " + (65_536 - PORTS));
     }
+    if (rehearses && kept == null) {
+      throw new ParameterException(
+          program(), "--rehearse needs --state, from a run of the previous version");
+    }
     Optional<String> fault = PortFault.inRange(port, PORTS);
     if (fault.isPresent()) {
       throw new ProgramException(fault.get() + ": choose the first of nine free ports with --port");
@@ -107,9 +128,21 @@ final class DevProgram extends Subcommand {
     Programs.closeAtExit(this::stop);
     try {
       Path directory = parts.open(Scratch::create).path();
-      DevL1 l1 = parts.open(() -> DevL1.start(anvil, port, directory));
+      DevState given = new DevState(kept == null ? directory.resolve("state") : kept);
+      boolean isNew = !given.open();
+      if (rehearses && isNew) {
+        throw new ProgramException(
+            "there is nothing to rehearse on: first run the previous version with --state " + kept);
+      }
+      DevState state =
+          rehearses ? given.copyForRehearsal(directory.resolve("state"), MEMBERS) : given;
+      DevL1 l1 =
+          parts.open(
+              () -> DevL1.start(anvil, port, directory, state.chain(), kept != null && !rehearses));
       bundle(directory);
-      start(l1, directory);
+      await(l1, "waiting for anvil", l1::isListening);
+      String bridge = isNew ? bootstrap(l1, state) : resume(l1, state);
+      describe(l1, GenesisFile.read(state.genesis()), bridge, isNew);
       while (!isStopping) {
         pause(l1);
       }
@@ -146,29 +179,71 @@ final class DevProgram extends Subcommand {
     }
   }
 
-  private void start(DevL1 l1, Path directory) throws IOException, InterruptedException {
-    List<Path> homes =
-        IntStream.rangeClosed(1, MEMBERS).mapToObj(n -> directory.resolve("node" + n)).toList();
-    Genesis genesis =
-        Rollup.genesis(
-            homes.stream().map(home -> Seat.of(NodeHome.of(home).key())).toList(),
-            rollup.machine());
-    Path file = Files.writeString(directory.resolve("genesis.json"), GenesisFile.format(genesis));
-    await(l1, "waiting for anvil", l1::isListening);
+  /** Creates a rollup, and returns its bridge. */
+  private String bootstrap(DevL1 l1, DevState state) throws IOException, InterruptedException {
+    List<Seat> seats =
+        IntStream.rangeClosed(1, MEMBERS)
+            .mapToObj(n -> Seat.of(NodeHome.of(state.home(n)).key()))
+            .toList();
+    Genesis genesis = Rollup.genesis(seats, rollup.machine());
+    Files.writeString(state.genesis(), GenesisFile.format(genesis));
     tell("deploying the contracts");
     String payer = DevL1.secret(PAYER).toHex();
     String bridge = Rollup.deploy(l1.url(), payer, genesis, 1, Duration.ofDays(30));
+    startMembers(l1, state, bridge, true);
+    try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, payer)) {
+      await(l1, "waiting for the bridge to open", wallet::isOpen);
+    }
+    for (int account = 0; account < accounts; account++) {
+      try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, DevL1.secret(account).toHex())) {
+        wallet.deposit(DEPOSIT_GWEI, Bytes.ofHex(wallet.address()));
+      }
+    }
+    awaitMembers(
+        l1,
+        "waiting for the members to follow L1",
+        node -> node.l1Status().position().filter(it -> it.next() >= accounts).isPresent());
+    Files.writeString(state.bridge(), bridge);
+    return bridge;
+  }
+
+  private String resume(DevL1 l1, DevState state) throws IOException, InterruptedException {
+    String bridge = Files.readString(state.bridge());
+    Files.writeString(state.bridge(), bridge);
+    startMembers(l1, state, bridge, false);
+    int version = rollup.machine().machineVersion();
+    awaitMembers(
+        l1,
+        "waiting for machine version " + version + " and its migration",
+        node -> {
+          StateSummary now = node.summary();
+          return now.machineVersion() == version && !now.isMigrating();
+        });
+    say(
+        "resumed  machine version "
+            + version
+            + " at height "
+            + members.get(0).state().summary().height());
+    return bridge;
+  }
+
+  private void startMembers(DevL1 l1, DevState state, String bridge, boolean isFirst) {
     tell("starting four members");
     for (int n = 1; n <= MEMBERS; n++) {
       CommandLine run =
           RunProgram.commandLine(
-              rollup, n == 1 ? Map.of(ProviderArguments.PAYER_VARIABLE, payer) : Map.of());
+              rollup,
+              n == 1
+                  ? Map.of(ProviderArguments.PAYER_VARIABLE, DevL1.secret(PAYER).toHex())
+                  : Map.of());
       run.parseArgs(
-          "--first-start",
-          "--home=" + homes.get(n - 1),
-          "--genesis=" + file,
+          isFirst ? "--first-start" : "--existing-network",
+          "--home=" + state.home(n),
+          "--genesis=" + state.genesis(),
+          "--retain=all",
           "--bridge=" + bridge,
           "--l1-provider=" + l1.url(),
+          "--l1-public-url=" + l1.url(),
           "--l1-post-interval=2s",
           "--l1-poll-interval=500ms",
           "--gas-per-day=1000000000000",
@@ -180,26 +255,19 @@ final class DevProgram extends Subcommand {
       members.add(member);
       ends.add(member.state().ended().toCompletableFuture());
     }
-    try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, payer)) {
-      await(l1, "waiting for the bridge to open", wallet::isOpen);
-    }
-    for (int account = 0; account < accounts; account++) {
-      try (L1Wallet wallet = L1Wallet.connect(l1.url(), bridge, DevL1.secret(account).toHex())) {
-        wallet.deposit(DEPOSIT_GWEI, Bytes.ofHex(wallet.address()));
-      }
-    }
+  }
+
+  private void awaitMembers(DevL1 l1, String step, Predicate<ReplicatedState<?>> isDone)
+      throws IOException, InterruptedException {
     await(
-        l1, "waiting for the members to follow L1", () -> members.stream().allMatch(this::isReady));
-    describe(l1, genesis, bridge);
+        l1,
+        step,
+        () ->
+            members.stream()
+                .allMatch(it -> it.state().readiness().isReady() && isDone.test(it.state())));
   }
 
-  private boolean isReady(Rollup<?> member) {
-    ReplicatedState<?> node = member.state();
-    return node.readiness().isReady()
-        && node.l1Status().position().filter(it -> it.next() >= accounts).isPresent();
-  }
-
-  private void describe(DevL1 l1, Genesis genesis, String bridge) {
+  private void describe(DevL1 l1, Genesis genesis, String bridge, boolean isNew) {
     List<String> urls =
         IntStream.rangeClosed(1, MEMBERS)
             .mapToObj(n -> "http://" + RollupNode.LOOPBACK + ":" + (port + n))
@@ -213,13 +281,17 @@ final class DevProgram extends Subcommand {
       say("account  " + EthereumKey.of(secret).address() + " key 0x" + secret.toHex());
     }
     if (accounts > 0) {
-      say("Each has deposited 100 ether. These keys are public: never send real funds to them.");
+      say(
+          (isNew ? "Each has deposited 100 ether. " : "")
+              + "These keys are public: never send real funds to them.");
     }
     String next =
         rollup.page().filter(Files::isDirectory).isPresent()
             ? "import a test key into your wallet, and open " + urls.get(0)
             : "try curl " + urls.get(0) + "/v0/info";
-    say("ready: " + next + " (Ctrl-C stops the rollup and deletes its state)");
+    String fate =
+        l1.isKept() ? "keeps its state" : rehearses ? "deletes the copy" : "deletes its state";
+    say("ready: " + next + " (Ctrl-C stops the rollup and " + fate + ")");
   }
 
   private void await(DevL1 l1, String step, Condition condition)

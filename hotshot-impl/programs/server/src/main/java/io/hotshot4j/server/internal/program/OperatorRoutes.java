@@ -65,7 +65,17 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
         });
   }
 
+  /** A web page could otherwise reach this port through a name that it points at loopback. */
+  private static void requireOwnHost(Context context) {
+    if (!String.valueOf(context.header("Host"))
+        .matches("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d{1,5})?")) {
+      throw ApiError.of(
+          403, "foreign_host", "the operators' port answers only for localhost and 127.0.0.1");
+    }
+  }
+
   private void register(RoutesConfig routes) {
+    routes.before(OperatorRoutes::requireOwnHost);
     new MemberRoutes(this, new Throttle(2)).register(routes, BASE);
     routes.get(
         BASE + "/config/genesis",

@@ -27,7 +27,6 @@ import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.machine.StateMachine;
-import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.transport.tcp.MeshTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,6 +45,7 @@ import org.slf4j.LoggerFactory;
 /** A running node with its HTTP servers. */
 final class RollupNode implements AutoCloseable {
   static final String LOOPBACK = "127.0.0.1";
+  static final String DATABASE = "machine-state.db";
 
   private static final Logger LOG = LoggerFactory.getLogger(RollupNode.class);
 
@@ -82,7 +82,8 @@ final class RollupNode implements AutoCloseable {
     SqliteLibrary.place(Optional.of(given.home));
     try {
       NodeHome locked = parts.open(home::lock);
-      StateBuilder<?> node = node(definition.machine(), locked, key, given);
+      StateBuilder<?> node =
+          node(definition.machine(), locked, key, given).tables(definition.types().tables());
       if (warmsUp) {
         warmUp(node);
       }
@@ -142,8 +143,7 @@ final class RollupNode implements AutoCloseable {
     StartMode mode = given.start.mode(StartMode.EXISTING);
     Timing timing = given.timing.get();
     // As a URI, because the driver would take a question mark in the path for its options.
-    String database =
-        "jdbc:sqlite:" + home.path().resolve("machine-state.db").toUri() + SQLITE_OPTIONS;
+    String database = "jdbc:sqlite:" + home.path().resolve(DATABASE).toUri() + SQLITE_OPTIONS;
     StateBuilder<?> node = ReplicatedState.builder(machine, Backend.jdbc(database));
     Optional.ofNullable(given.genesis).map(GenesisFile::read).ifPresent(node::genesis);
     Retain retain = given.retain;
@@ -186,11 +186,12 @@ final class RollupNode implements AutoCloseable {
         RollupApi.of(node)
             .bridge(rollup, String.valueOf(given.bridge))
             .recovery(new Reporter(key, given.epochs.get(given.start)))
-            .tables(definition.tables())
+            .types(definition.types())
+            .simulations(given.simulates)
             .metrics(meters.registry());
-    if (definition.machine() instanceof TypedMachine<?, ?> typed) {
-      api.calls(typed.callType());
-    }
+    Optional.ofNullable(given.publicL1).ifPresent(api::l1Url);
+    ClassLoader program = definition.machine().getClass().getClassLoader();
+    definition.page().ifPresent(directory -> api.packagedPage(program, directory));
     Optional.ofNullable(given.page)
         .or(definition::page)
         .filter(Files::isDirectory)

@@ -9,6 +9,7 @@ import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.PageOrigins;
 import io.hotshot4j.program.internal.http.TrustedProxies;
 import io.hotshot4j.program.internal.loopback.LoopbackClient;
+import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.server.internal.api.RollupApi;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.ReplicatedState;
@@ -44,7 +45,10 @@ final class RollupWorkload implements Workload, NodeExtension {
                   .options(it -> it.withStartMode(StartMode.FOUNDING))
                   .start());
       RollupApi api =
-          network.own(RollupApi.of(member).tables(List.of(SampleMachine.TOTALS)).start(settings));
+          network.own(
+              RollupApi.of(member)
+                  .types(MachineTypes.NONE.plusTables(List.of(SampleMachine.TOTALS)))
+                  .start(settings));
       clients.add(network.own(new LoopbackClient(api.port())));
     }
     for (LoopbackClient client : clients) {

@@ -13,6 +13,7 @@ import io.hotshot4j.program.internal.options.Retain;
 import io.hotshot4j.program.internal.options.StartArguments;
 import io.hotshot4j.program.internal.options.TimingArguments;
 import io.hotshot4j.program.internal.options.WarmUpArgument;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,15 @@ final class RunArguments {
   @Nullable Path page;
 
   @Option(
+      names = "--simulations",
+      arity = "1",
+      paramLabel = "true|false",
+      description =
+          "Let clients try unsigned calls from any account. Turn it off if a call that only"
+              + " an administrator may make can take unbounded time or memory. [default: true]")
+  boolean simulates = true;
+
+  @Option(
       names = "--operator-port",
       paramLabel = "PORT",
       converter = Converters.Port.class,
@@ -90,6 +100,15 @@ final class RunArguments {
   @Nullable EthereumAddress bridge;
 
   @Mixin ProviderArguments l1 = new ProviderArguments();
+
+  @Option(
+      names = "--l1-public-url",
+      paramLabel = "URL",
+      converter = Converters.Provider.class,
+      description =
+          "JSON-RPC URL of L1 that pages offer to a wallet which lacks the chain. Anyone can read it,"
+              + " so it must hold no key. [default: none]")
+  @Nullable URI publicL1;
 
   @Option(
       names = "--stake-table",

@@ -15,13 +15,22 @@ public final class WebModule {
   private static final List<String> SOURCES =
       List.of(
           "hotshot.js",
+          "accounts.js",
           "bridge.js",
           "bytes.js",
+          "calls.js",
           "errors.js",
+          "funds.js",
+          "journal.js",
           "nodes.js",
+          "payments.js",
           "proofs.js",
+          "reads.js",
           "requests.js",
-          "typed.js");
+          "time.js",
+          "transactions.js",
+          "typed.js",
+          "wallet.js");
 
   private WebModule() {}
 

@@ -38,6 +38,7 @@ import java.util.Optional;
 final class Notes implements StateMachine<Long> {
   static final Counters<String> COUNTS = Counters.of("counts", String.class);
   static final Table<String, String> TEXTS = Table.of("texts", String.class, String.class);
+  static final MachineTypes TYPES = MachineTypes.NONE.plusTables(List.of(COUNTS, TEXTS));
 
   @Override
   public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
@@ -54,7 +55,7 @@ final class Notes implements StateMachine<Long> {
   }
 
   static RollupApi.Builder api(ReplicatedState<?> node) {
-    return RollupApi.of(node).tables(List.of(COUNTS, TEXTS)).heartbeat(Duration.ofMillis(200));
+    return RollupApi.of(node).types(TYPES).heartbeat(Duration.ofMillis(200));
   }
 
   static ApiSettings settings(Access access) {

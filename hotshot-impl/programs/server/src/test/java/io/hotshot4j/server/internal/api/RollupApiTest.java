@@ -61,7 +61,9 @@ class RollupApiTest {
 
   private final LocalCluster<Long> cluster = LocalCluster.start(1, new Notes());
   private final RollupApi api =
-      Notes.api(cluster.node(0)).calls(Note.class).start(Notes.settings(Access.OPEN));
+      Notes.api(cluster.node(0))
+          .types(Notes.TYPES.withCalls(Note.class))
+          .start(Notes.settings(Access.OPEN));
   private final Visitor visitor = new Visitor(api.port());
 
   record Note(String name, long length) {}

@@ -129,7 +129,7 @@ record Visitor(int port) {
       assertEquals(response.statusCode(), body.path("status").asInt());
       return require("Error", body);
     }
-    String path = response.uri().getPath().replaceFirst("tables/.*", "tables/{name}");
+    String path = response.uri().getPath().replaceFirst("(tables|queries)/.*", "$1/{name}");
     JsonNode operation = DESCRIPTION.path("paths").path(path).elements().next();
     assertTrue(
         fits(operation.requiredAt("/responses/200/content/application~1json/schema"), body),

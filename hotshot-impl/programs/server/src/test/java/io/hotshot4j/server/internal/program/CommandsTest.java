@@ -1,5 +1,6 @@
 package io.hotshot4j.server.internal.program;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -21,6 +22,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.server.RollupProgram;
+import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.state.StateSummary;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -33,6 +35,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +66,7 @@ class CommandsTest {
   private static final StateMachine<String> MACHINE =
       (state, call, block) -> Outcome.done("call " + state.add("calls", 1));
   private static final Definition BANK =
-      new Definition("bank", MACHINE, List.of(), Optional.empty());
+      new Definition("bank", MACHINE, MachineTypes.NONE, Optional.empty());
 
   private final Path directory;
   private final Map<String, String> environment = new HashMap<>();
@@ -80,7 +83,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 15 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 16 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */
@@ -223,6 +226,8 @@ class CommandsTest {
         "2 | 64 hex digits | recover ~/a --absent 12",
         "2 | is not a URL | recover ~/a nowhere",
         "2 | from 0 to 9 | dev --accounts 10",
+        "2 | needs --state | dev --rehearse",
+        "1 | cannot write | types ~/none/machine.d.ts",
       })
   void badInputGetsOneLineAndStartsNothing(int status, String message, String command)
       throws IOException {
@@ -268,6 +273,18 @@ class CommandsTest {
                 "--home ~/a?b --genesis ~/genesis.json --first-start --operator-port " + operator);
         Http http = new Http("staker", 1 << 16)) {
       Eventually.until("readiness", () -> node.rollup().state().readiness().isReady());
+      for (String host : List.of("evil.example", "127.0.0.1.evil.example", "localhost:9")) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), operator)) {
+          socket
+              .getOutputStream()
+              .write(
+                  ("GET /v0/consent/nonce HTTP/1.0\r\nHost: " + host + "\r\n\r\n").getBytes(UTF_8));
+          assertEquals(
+              host.contains("evil"),
+              new String(socket.getInputStream().readAllBytes(), UTF_8).contains("foreign_host"),
+              host);
+        }
+      }
       String options = " --url " + url(operator) + " --key ~/";
       refused(1, "must be this node's key", "approve rules 3" + options + "other.pem");
       assertTrue(

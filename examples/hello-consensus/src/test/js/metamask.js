@@ -1,0 +1,136 @@
+// A wallet from MetaMask's published middleware and signing code. Like the extension, it works
+// outside the page. Its user approves everything, and it starts on a chain other than L1.
+import { createFetchMiddleware, createWalletMiddleware } from "@metamask/eth-json-rpc-middleware";
+import { signTypedData } from "@metamask/eth-sig-util";
+import {
+  JsonRpcEngine,
+  createAsyncMiddleware,
+  createScaffoldMiddleware,
+} from "@metamask/json-rpc-engine";
+import { providerErrors, rpcErrors } from "@metamask/rpc-errors";
+import { createWalletClient, http, toHex } from "viem";
+
+export class MetaMask {
+  /** Responses by method, in place of the real ones. */
+  scripted = {};
+  requests = 0;
+  transactions = [];
+  #chainId = "0x1";
+  #urls = new Map([["0x1", null]]);
+  #isConnected = false;
+  #engine = new JsonRpcEngine();
+  #account;
+  #page;
+
+  constructor(page, account) {
+    [this.#page, this.#account] = [page, account];
+    const getAccounts = async () =>
+      this.#isConnected ? [this.#account.address.toLowerCase()] : [];
+    const method = (answer) =>
+      createAsyncMiddleware(async ({ params }, response) => {
+        response.result = (await answer(params?.[0])) ?? null;
+      });
+    this.#engine.push(
+      createScaffoldMiddleware({
+        eth_chainId: method(() => this.#chainId),
+        eth_requestAccounts: method(() => ((this.#isConnected = true), getAccounts())),
+        wallet_addEthereumChain: method(
+          ({ chainId, rpcUrls }) => void this.#urls.set(chainId, rpcUrls[0]),
+        ),
+        wallet_switchEthereumChain: method(({ chainId }) => this.switchChain(chainId)),
+      }),
+    );
+    this.#engine.push(
+      createWalletMiddleware({
+        getAccounts,
+        processTypedMessageV4: async ({ data }, _, version) =>
+          signTypedData({
+            privateKey: Buffer.from(this.#account.getHdKey().privateKey),
+            data: JSON.parse(data),
+            version,
+          }),
+        processTransaction: async ({ to, data, value, chainId }) => {
+          if (chainId !== this.#chainId)
+            throw rpcErrors.invalidParams("chainId must match the connected chainId");
+          return this.#send(
+            await this.#client().prepareTransactionRequest({ to, data, value: BigInt(value) }),
+          );
+        },
+      }),
+    );
+    this.#engine.push(
+      createFetchMiddleware({ rpcService: { request: (call) => this.#forward(call) } }),
+    );
+  }
+
+  async #forward(call) {
+    const url = this.#urls.get(this.#chainId);
+    if (!url) return { result: call.method === "eth_blockNumber" ? toHex(25_000_000) : null };
+    const headers = { "content-type": "application/json" };
+    return (await fetch(url, { method: "POST", headers, body: JSON.stringify(call) })).json();
+  }
+
+  #client = () =>
+    createWalletClient({
+      account: this.#account,
+      transport: http(this.#urls.get(this.#chainId), { timeout: 0 }),
+    });
+
+  async #send(request) {
+    const hash = await this.#client().sendTransaction(request);
+    this.transactions.push({ request, hash });
+    return hash;
+  }
+
+  /** Replaces the last transaction with one that pays twice as much. */
+  speedUp() {
+    const { request } = this.transactions.at(-1);
+    return this.#send({
+      ...request,
+      maxFeePerGas: 2n * request.maxFeePerGas,
+      maxPriorityFeePerGas: 2n * request.maxPriorityFeePerGas,
+    });
+  }
+
+  switchChain(chainId) {
+    if (!this.#urls.has(chainId))
+      throw providerErrors.custom({ code: 4902, message: "Unrecognized chain ID" });
+    return this.#emit("chainChanged", (this.#chainId = chainId));
+  }
+
+  switchAccount(account) {
+    this.#account = account;
+    return this.#emit("accountsChanged", [account.address]);
+  }
+
+  #emit = (name, detail) =>
+    this.#page.evaluate(
+      ([name, detail]) => void setTimeout(() => dispatchEvent(new CustomEvent(name, { detail }))),
+      [name, detail],
+    );
+
+  /** Announces it by EIP-6963 from the next load on, after another wallet. */
+  async install() {
+    await this.#page.exposeFunction(
+      "askWallet",
+      (call) =>
+        this.scripted[call.method] ??
+        this.#engine.handle({ jsonrpc: "2.0", id: ++this.requests, ...call }),
+    );
+    await this.#page.addInitScript(() => {
+      const own = {
+        request: (call) =>
+          window
+            .askWallet(call)
+            .then(({ result, error }) => (error ? Promise.reject(error) : result)),
+        on: (name, listener) => addEventListener(name, (event) => listener(event.detail)),
+      };
+      addEventListener("eip6963:requestProvider", () => {
+        for (const [name, provider] of Object.entries({ Other: {}, MetaMask: own })) {
+          const detail = { info: { uuid: name, rdns: `example.${name}`, name }, provider };
+          dispatchEvent(new CustomEvent("eip6963:announceProvider", { detail }));
+        }
+      });
+    });
+  }
+}

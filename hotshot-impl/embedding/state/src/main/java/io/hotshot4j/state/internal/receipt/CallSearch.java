@@ -1,0 +1,185 @@
+package io.hotshot4j.state.internal.receipt;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.receipt.BlockReceipt;
+import io.hotshot4j.state.receipt.CallPage;
+import io.hotshot4j.state.receipt.PastCall;
+import io.hotshot4j.state.receipt.ReceiptUnavailableException;
+import io.hotshot4j.state.request.RequestException;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the calls of a client or a request in the receipts, from the newest back. It remembers a
+ * fingerprint of each client and request in the blocks that it has read, so later searches skip
+ * most of them, and applying a block costs nothing more. That takes at most 8 bytes for each
+ * retained call. Any thread.
+ */
+public final class CallSearch {
+  /** The most calls in a page. */
+  public static final int MAX_CALLS = 1_000;
+
+  private static final int GROUP = ReceiptLog.BATCH;
+  private static final int PAGE_BYTES = 256 << 10;
+
+  /** A page begins no further group of blocks after it has read this much. */
+  private static final int READ_BYTES = 8 << 20;
+
+  private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,9})");
+
+  /** Sorted, by the first height of a complete group. */
+  private final ConcurrentNavigableMap<Long, int[]> fingerprints = new ConcurrentSkipListMap<>();
+
+  private final Lock turn = new ReentrantLock(true);
+
+  /** A call's place. As a cursor, it stands for the calls before it. */
+  private record Position(long height, int index) {
+    static Position parse(String cursor) {
+      Matcher parts = CURSOR.matcher(cursor);
+      if (!parts.matches()) {
+        throw new RequestException(
+            RequestException.Reason.INVALID,
+            false,
+            "the cursor must be the 'next' of a page of calls");
+      }
+      return new Position(Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)));
+    }
+
+    boolean isBefore(Position other) {
+      return height < other.height || height == other.height && index < other.index;
+    }
+
+    @Override
+    public String toString() {
+      return height + "-" + index;
+    }
+  }
+
+  private record Match(PastCall call, Position position) {}
+
+  /** Returns a page of the calls up to a height whose client or request id is the subject. */
+  public CallPage page(
+      ReceiptLog log, BlockHeight upTo, Bytes subject, Optional<String> cursor, int limit)
+      throws IOException {
+    fingerprints.headMap(log.oldest() - GROUP).clear();
+    Position end = new Position(upTo.value() + 1, 0);
+    Position before = cursor.map(Position::parse).orElse(end);
+    if (end.isBefore(before)) {
+      throw new IOException("this node has not reached the cursor's height");
+    }
+    return new Search(log, subject, limit, before).run();
+  }
+
+  private static long size(PastCall call) {
+    return Entry.cost(call.transaction().bytes())
+        + call.reason().orElse("").length()
+        + call.events().stream().mapToLong(it -> Entry.cost(it.data())).sum();
+  }
+
+  private final class Search {
+    private final ReceiptLog log;
+    private final Bytes subject;
+    private final int limit;
+    private final Position before;
+
+    /** The newest first. */
+    private final Deque<Match> found = new ArrayDeque<>();
+
+    private long foundBytes;
+    private long readBytes;
+    private long oldest;
+    private boolean isFull;
+
+    Search(ReceiptLog log, Bytes subject, int limit, Position before) {
+      this.log = log;
+      this.subject = subject;
+      this.limit = limit;
+      this.before = before;
+      this.oldest = log.oldest();
+    }
+
+    CallPage run() throws IOException {
+      long last = before.index() == 0 ? before.height() - 1 : before.height();
+      while (last >= oldest && !isFull && readBytes < READ_BYTES) {
+        long first = last - last % GROUP;
+        int[] known = fingerprints.get(first);
+        if (known == null || Arrays.binarySearch(known, subject.hashCode()) >= 0) {
+          read(first);
+        }
+        last = first - 1;
+      }
+      Optional<Position> next =
+          isFull
+              ? Optional.of(found.getLast().position())
+              : last >= oldest ? Optional.of(new Position(last + 1, 0)) : Optional.empty();
+      return new CallPage(
+          found.stream().map(Match::call).toList(),
+          next.map(Position::toString),
+          new BlockHeight(oldest));
+    }
+
+    /** Reads a group in ascending order, and keeps its newest matches that fit into the page. */
+    private void read(long first) throws IOException {
+      // A state is readable a moment before the log counts its receipt.
+      long newest = Math.max(log.newest(), before.height() - (before.index() == 0 ? 1 : 0));
+      long last = Math.min(first + GROUP - 1, newest);
+      boolean isWhole = last == first + GROUP - 1;
+      Deque<Match> matches = new ArrayDeque<>();
+      IntStream.Builder seen = IntStream.builder();
+      var reader = new ReceiptReader(new BlockHeight(Math.max(first, oldest)), turn);
+      while (reader.height() <= last) {
+        try {
+          add(
+              reader.poll(log, last).orElseThrow(() -> new IOException("the node is restarting")),
+              matches,
+              seen);
+          readBytes += reader.lastBytes;
+        } catch (ReceiptUnavailableException e) {
+          // The history ends at a lost receipt, so that a page never hides a gap.
+          isWhole = false;
+          oldest = e.oldestAvailable().value();
+          matches.forEach(it -> foundBytes -= size(it.call()));
+          matches.clear();
+          isFull = false;
+          reader = new ReceiptReader(e.oldestAvailable(), turn);
+        }
+      }
+      if (isWhole) {
+        fingerprints.put(first, seen.build().sorted().toArray());
+      }
+      found.addAll(matches);
+    }
+
+    private void add(BlockReceipt block, Deque<Match> matches, IntStream.Builder seen) {
+
+      for (int i = 0; i < block.calls().size(); i++) {
+        PastCall call = (PastCall) block.calls().get(i);
+        List<Bytes> subjects =
+            List.of(call.client().encoded(), Bytes.wrap(call.id().toByteArray()));
+        subjects.forEach(it -> seen.add(it.hashCode()));
+
+        Position position = new Position(block.height().value(), i);
+        if (subjects.contains(subject) && position.isBefore(before)) {
+          matches.addFirst(new Match(call, position));
+          foundBytes += size(call);
+          while (found.size() + matches.size() > (foundBytes > PAGE_BYTES ? 1 : limit)) {
+            foundBytes -= size(matches.removeLast().call());
+            isFull = true;
+          }
+        }
+      }
+    }
+  }
+}

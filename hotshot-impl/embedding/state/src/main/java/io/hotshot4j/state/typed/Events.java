@@ -1,0 +1,29 @@
+package io.hotshot4j.state.typed;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.machine.Event;
+import io.hotshot4j.state.machine.Store;
+import java.util.Optional;
+
+/** Events that are records. The type is the record's simple name, and the data is its JSON. */
+public final class Events {
+  private Events() {}
+
+  /** {@linkplain Store#emit Emits} a record that {@link Codec} supports. */
+  public static void emit(Store state, Record event) {
+    StringBuilder json = new StringBuilder();
+    Codec.of(event.getClass()).shape.write(event, json);
+    state.emit(event.getClass().getSimpleName(), Bytes.ofUtf8(json.toString()));
+  }
+
+  /**
+   * Returns an event's record, or empty if it has another type.
+   *
+   * @throws IllegalArgumentException if the data does not fit the record
+   */
+  public static <E extends Record> Optional<E> decode(Class<E> type, Event event) {
+    return Optional.of(event)
+        .filter(it -> it.type().equals(type.getSimpleName()))
+        .map(it -> Codec.of(type).decode(it.data()));
+  }
+}

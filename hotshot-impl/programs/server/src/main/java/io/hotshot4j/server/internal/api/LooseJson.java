@@ -1,0 +1,84 @@
+package io.hotshot4j.server.internal.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.typed.Codec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The arguments of reads. Unlike a signed call, they may have any layout, and hex in any case. */
+final class LooseJson {
+  private static final ObjectReader READER =
+      new ObjectMapper().reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+  private LooseJson() {}
+
+  static JsonNode schema(Codec<?> codec) {
+    return parse(codec.schema());
+  }
+
+  /** Decodes a value, or throws an {@link IllegalArgumentException} that says what was expected. */
+  static <T> T decode(Codec<T> codec, String json) {
+    try {
+      return codec.decode(Bytes.ofUtf8(json));
+    } catch (IllegalArgumentException e) {
+      return codec.decode(Bytes.ofUtf8(canonical(schema(codec), parse(json))));
+    }
+  }
+
+  /** Returns the start of a key's text in the store, with its hexadecimal parts in lower case. */
+  static String prefix(Codec<?> keys, String text) {
+    JsonNode key = schema(keys);
+    String[] parts = text.split("/", -1);
+    Arrays.setAll(
+        parts, i -> inCase(key.has("fields") ? key.path("fields").path(i) : key, parts[i]));
+    return String.join("/", parts);
+  }
+
+  private static String inCase(JsonNode schema, String text) {
+    return schema.path("type").asText().matches("account|bytes")
+        ? text.toLowerCase(Locale.ROOT)
+        : text;
+  }
+
+  /** What does not fit the schema is left for the codec to refuse. */
+  private static String canonical(JsonNode schema, JsonNode value) {
+    if (schema.path("type").asText().equals("optional")) {
+      return canonical(schema.path("item"), value);
+    }
+    if (value.isTextual() || value.isIntegralNumber()) {
+      return Codec.of(String.class).encode(inCase(schema, value.asText())).utf8();
+    }
+    if (value.isArray() && schema.has("item")) {
+      return value
+          .valueStream()
+          .map(it -> canonical(schema.path("item"), it))
+          .collect(Collectors.joining(",", "[", "]"));
+    }
+    List<String> members = new ArrayList<>();
+    for (JsonNode part : schema.path(schema.has("cases") ? "cases" : "fields")) {
+      JsonNode member = value.get(part.path("name").asText());
+      if (member != null) {
+        members.add(part.path("name") + ":" + canonical(part, member));
+      }
+    }
+    return value.isObject() && members.size() == value.size()
+        ? "{" + String.join(",", members) + "}"
+        : value.toString();
+  }
+
+  private static JsonNode parse(String json) {
+    try {
+      return READER.readTree(json);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("it is not JSON", e);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+// Signs, sends and tries calls.
+import { check, hex, listOf } from "./bytes.js";
+import { requestId } from "./requests.js";
+import { decode, decodeEvent, encode } from "./typed.js";
+
+/** @import { Context } from "./hotshot.js" */
+/** @import { Client, Outcome } from "./index.js" */
+
+/** Includes the time that the user takes to sign. */
+const LIFETIME_MILLIS = 600_000;
+
+/** @param {Context} context @param {Client["checkAccount"]} checkAccount */
+export function calls({ nodes, schemas, wallet }, checkAccount) {
+  /** Returns a call's text, after it has checked each account in it. @param {string} name @param {object} fields */
+  async function textOf(name, fields) {
+    const schema = schemas.calls;
+    check(schema, "the machine has no typed calls; use sign and submit");
+    /** @type {Set<string>} */
+    const accounts = new Set();
+    const text = encode(schema, schema.cases ? { [name]: fields } : fields, "the call", accounts);
+    await Promise.all(Array.from(accounts, checkAccount));
+    return text;
+  }
+
+  /** A result that does not fit its type is left out, since the call has run. @param {any} body @returns {Outcome} */
+  function outcome(body) {
+    const done = { height: BigInt(body.height), proven: false };
+    if (!("result" in body)) return done;
+    const events = listOf(body.events ?? []).map((event) => decodeEvent(schemas, event));
+    try {
+      return {
+        ...done,
+        events,
+        result: schemas.result ? decode(schemas.result, body.result) : body.result,
+      };
+    } catch {
+      return { ...done, events };
+    }
+  }
+
+  /** @type {Client["sign"]} */
+  async function sign(call) {
+    check(typeof call === "string" && call.isWellFormed(), "a call must be well-formed text");
+    return wallet().sign(call, BigInt(Date.now() + LIFETIME_MILLIS));
+  }
+
+  /** @type {Client["submit"]} */
+  const submit = async (request) => ({
+    ...(await nodes.ask("requests", outcome, { request: hex(request) })),
+    id: requestId(request),
+  });
+
+  /** @type {Client["call"]} */
+  async function call(name, fields, progress = () => {}) {
+    const text = await textOf(name, fields);
+    // A node can keep a signed request until it is admitted, so only this refusal leaves no doubt.
+    await nodes.requireAdmission(`simulations?account=${wallet().account}`, text);
+    progress("signing");
+    const request = await sign(text);
+    progress("submitting");
+    return submit(request);
+  }
+
+  /** @type {Client["simulate"]} */
+  async function simulate(name, fields, { account = wallet().account, atLeast = 0n } = {}) {
+    const path = `simulations?account=${hex(account)}&consistency=at_least:${atLeast}`;
+    return nodes.ask(path, outcome, { text: await textOf(name, fields) });
+  }
+
+  return { sign, submit, call, simulate };
+}

@@ -1,0 +1,275 @@
+// The API of the client. See doc/reference/javascript.md.
+import type { Hex, LocalAccount } from "viem";
+
+export type { Hex };
+export { formatUnits, parseUnits } from "viem";
+export { privateKeyToAccount } from "viem/accounts";
+
+/** The types of a machine. A rollup program's command `types` writes those of its own. */
+export interface AnyMachine {
+  calls: Record<string, any>;
+  result: any;
+  events: Record<string, any>;
+  queries: Record<string, { args: any; answer: any }>;
+  tables: Record<string, { key: any; value: any }>;
+}
+
+/** A wallet, as in EIP-1193. */
+export interface Provider {
+  request(call: any): Promise<any>;
+  on?(event: any, listener: (value: any) => void): unknown;
+}
+
+export interface FoundWallet {
+  id: string;
+  name: string;
+  provider: Provider;
+}
+
+export interface L1Options {
+  bridge: Hex;
+  chainId: number | string;
+  /** A provider for a viem account. `switchChain` offers it to a wallet that lacks the chain. */
+  url?: string;
+  /** The chain's name in that wallet. */
+  name?: string;
+  /** The milliseconds after which a deposit or a claim is in doubt; default 30 minutes. */
+  timeout?: number;
+}
+
+export interface TextStorage {
+  getItem(key: string): string | null;
+  setItem(key: string, value: string): void;
+}
+
+export interface Options {
+  nodes: string[];
+  /** From a source that you trust. */
+  genesisHash: Hex;
+  /** `HEIGHT:HASH` of an epoch's last block. No earlier committee is trusted. */
+  checkpoint?: string;
+  /** Omit it to read only. */
+  wallet?: Provider | LocalAccount;
+  l1?: L1Options;
+  /** The bearer token of each node that requires one, by its URL. */
+  tokens?: Record<string, string>;
+  /** How many nodes must report the same outcome and result. */
+  agreeingNodes?: number;
+  /** Keeps unfinished deposits and claims; by default a browser's `localStorage`. */
+  storage?: TextStorage;
+  /** The milliseconds after which the nodes are not tried again; default 60,000. */
+  timeout?: number;
+  /** The maximum age of a proof's block in milliseconds; default 300,000. */
+  maxAge?: number;
+}
+
+export type Step = "signing" | "submitting" | "mining" | "delivering";
+export type Progress = (step: Step, transaction?: Hex) => void;
+
+export interface Answer {
+  /** The block whose state was read, or in which the call has run. */
+  height: bigint;
+  /** Whether a proof was verified. Otherwise this is the word of a node. */
+  proven: boolean;
+}
+
+export interface Entry<V> extends Answer {
+  value: V | null;
+  timestamp: bigint;
+}
+
+/** An event has a `value` if the program declares its type. */
+export type Emitted<M extends AnyMachine = AnyMachine> = { data: Hex } & (
+  | { [N in keyof M["events"]]: { type: N; value: M["events"][N] } }[keyof M["events"]]
+  | { type: string; value?: undefined }
+);
+
+/** A node that has restarted may lack the result and the events. */
+export interface Outcome<M extends AnyMachine = AnyMachine> extends Answer {
+  result?: M["result"];
+  events?: Emitted<M>[];
+}
+
+export interface PastCall<M extends AnyMachine = AnyMachine> {
+  id: Hex;
+  height: bigint;
+  timestamp: bigint;
+  account: Hex;
+  sequence: bigint;
+  data: Hex;
+  /** Null if `data` is not a typed call. */
+  call: { [N in keyof M["calls"]]: { name: N; fields: M["calls"][N] } }[keyof M["calls"]] | null;
+  status: "done" | "postponed" | "refused" | "threw";
+  reason: string | null;
+  events: Emitted<M>[];
+}
+
+export interface CallPage<M extends AnyMachine = AnyMachine> extends Answer {
+  /** The newest first. */
+  calls: PastCall<M>[];
+  next: string | null;
+  /** The first height of the node's history. */
+  oldest: bigint;
+}
+
+export interface PageOptions {
+  /** From 1 to 1,000; default 100. */
+  limit?: number;
+  /** The `next` of the previous page. */
+  from?: string | null;
+  atLeast?: bigint;
+}
+
+export interface ScanOptions<K> extends PageOptions {
+  /** The first fields of the key. With all of them, the last only has to start with its value. */
+  prefix?: Partial<K>;
+  order?: "ascending" | "descending";
+}
+
+export interface Claim {
+  index: bigint;
+  to: Hex;
+  gwei: bigint;
+  refundOf: bigint | null;
+  withdrawal: Hex;
+  count: bigint;
+  path: Hex;
+}
+
+export interface Deposit extends Answer {
+  index: bigint;
+  transaction: Hex;
+  /** If true, nothing was credited, and the ether can be claimed. */
+  refunded: boolean;
+}
+
+export interface Pending {
+  id: string;
+  kind: "deposit" | "claim";
+  gwei: bigint;
+  transaction?: Hex;
+}
+
+/** Pass the height of your last call as `atLeast` to read its writes. */
+export interface Client<M extends AnyMachine = AnyMachine> {
+  /** The wallet's address in lower case. */
+  account: Hex | undefined;
+
+  call<N extends keyof M["calls"] & string>(
+    name: N,
+    fields: M["calls"][N],
+    progress?: Progress,
+  ): Promise<Outcome<M> & { id: Hex }>;
+  /** Returns or throws what the call would, without signing or sending it. */
+  simulate<N extends keyof M["calls"] & string>(
+    name: N,
+    fields: M["calls"][N],
+    options?: { account?: Hex; atLeast?: bigint },
+  ): Promise<Outcome<M>>;
+  /** Returns a request that is valid for 10 minutes. The text is not checked. */
+  sign(call: string): Promise<Hex>;
+  /** It is safe to repeat this. */
+  submit(request: Hex): Promise<Outcome<M> & { id: Hex }>;
+
+  get<T extends keyof M["tables"] & string>(
+    table: T,
+    key: M["tables"][T]["key"],
+    atLeast?: bigint,
+  ): Promise<Entry<M["tables"][T]["value"]>>;
+  prove(key: Hex, atLeast?: bigint): Promise<Entry<Hex>>;
+  scan<T extends keyof M["tables"] & string>(
+    table: T,
+    options?: ScanOptions<M["tables"][T]["key"]>,
+  ): Promise<Answer & { rows: M["tables"][T][]; next: string | null }>;
+  /** Yields a whole table at one height, without a proof. */
+  rows<T extends keyof M["tables"] & string>(
+    table: T,
+    atLeast?: bigint,
+  ): AsyncGenerator<M["tables"][T]>;
+  query<N extends keyof M["queries"] & string>(
+    name: N,
+    args: M["queries"][N]["args"],
+    atLeast?: bigint,
+  ): Promise<Answer & { value: M["queries"][N]["answer"] }>;
+  /** The page is empty only at the end. */
+  history(account: Hex, options?: PageOptions): Promise<CallPage<M>>;
+  /** The page is empty if the request has not run yet, or has run before `oldest`. */
+  request(id: Hex, atLeast?: bigint): Promise<CallPage<M>>;
+  /** Adds the `value` to an event from `/v0/events`. */
+  decodeEvent(event: { type: string; data: Hex }): Emitted<M>;
+
+  /** Returns an account in lower case, or throws if funds for it would be lost. */
+  checkAccount(account: string): Promise<Hex>;
+  /** The same for the recipient of a withdrawal. It needs L1. */
+  checkRecipient(address: string): Promise<Hex>;
+  /** `data` defaults to the account. With `raw`, it is not checked as an account. */
+  deposit(
+    gwei: bigint,
+    progress?: Progress,
+    data?: Hex,
+    options?: { raw?: boolean },
+  ): Promise<Deposit>;
+  claims(from?: bigint): AsyncGenerator<Claim>;
+  claim(claim: Claim, progress?: Progress): Promise<void>;
+  /** Returns the account's deposits and claims whose outcome is not known yet. */
+  pending(): Pending[];
+  /** Waits for one of those again, and sends nothing. A claim has no result. */
+  resume(id: string, progress?: Progress): Promise<Deposit | undefined>;
+  /** Removes one from the list. Its transaction may still be mined. */
+  forget(id: string): void;
+  /** Asks the wallet to switch to L1, and to add that chain if necessary. */
+  switchChain(): Promise<void>;
+}
+
+/** Gets the genesis from a node, and the account from the wallet. */
+export function connect<M extends AnyMachine = AnyMachine>(options: Options): Promise<Client<M>>;
+
+/** Returns the browser's wallets by EIP-6963, or else `window.ethereum`. */
+export function findWallets(): Promise<FoundWallet[]>;
+
+export interface ErrorDetails {
+  inDoubt?: boolean;
+  request?: Hex;
+  transaction?: Hex;
+  pending?: string;
+  cause?: unknown;
+}
+
+export class RollupError extends Error {
+  constructor(code: string, message: string, details?: ErrorDetails);
+  code: string;
+  /** Whether it may have taken effect, or still may. If so, do not repeat it. */
+  inDoubt: boolean;
+  /** Pass it to `submit`. */
+  request?: Hex;
+  /** Pass it to `resume`. */
+  pending?: string;
+  transaction?: Hex;
+}
+
+export interface Message {
+  account: Hex;
+  call: string;
+  sequence: bigint;
+  expiry: bigint;
+}
+
+/** For viem or ethers. Its JSON is the argument of `eth_signTypedData_v4`. */
+export function typedData(
+  genesisHash: Hex,
+  message: Message,
+): {
+  domain: { name: string; version: string; salt: Hex };
+  types: Record<string, { name: string; type: string }[]>;
+  primaryType: "Request";
+  message: Record<string, unknown>;
+};
+export function encodeRequest(message: Message, signature: Hex): Hex;
+/** Returns the id of an encoded request. */
+export function requestId(request: Hex): Hex;
+
+export class Verifier {
+  constructor(genesis: Hex, genesisHash: Hex, checkpoint?: string);
+  readonly epoch: bigint;
+  verify(proof: Hex, key: Hex): { value: Hex | null; height: bigint; timestamp: bigint };
+}

@@ -1,0 +1,86 @@
+// The L1 transactions whose outcome is not known yet, so that a reload can resume them.
+
+/** @import { Hex, TextStorage } from "./index.js" */
+/**
+ * @typedef {object} Sent A transaction, from before the wallet is asked for it.
+ * @property {string} id
+ * @property {string} gwei
+ * @property {string} [claimed] the withdrawal's index, if it is a claim
+ * @property {Hex} input
+ * @property {number} block L1's latest block at that time
+ * @property {number} leastNonce
+ * @property {number} [nonce]
+ * @property {Hex} [hash]
+ * @property {Hex[]} others the transactions of entries that have ended since
+ */
+
+/** @param {any} entry @returns {entry is Sent} */
+const isValid = (entry) =>
+  [entry?.id, entry?.input, entry?.hash ?? ""].every((text) => typeof text === "string") &&
+  [entry.gwei, entry.claimed ?? "0"].every((it) => typeof it === "string" && /^\d+$/.test(it)) &&
+  [entry.block, entry.leastNonce, entry.nonce ?? 0].every(
+    (it) => Number.isSafeInteger(it) && it >= 0,
+  ) &&
+  Array.isArray(entry.others);
+
+/** It reads the storage for each operation, because other tabs share it. */
+export class Journal {
+  #key;
+  #storage;
+  /** Holds the content instead of a storage that is missing, full or forbidden. @type {string | null} */
+  #unsaved = null;
+
+  /** @param {string} key @param {TextStorage} [storage] */
+  constructor(key, storage) {
+    this.#key = key;
+    this.#storage = () => storage ?? window.localStorage;
+  }
+
+  /** @returns {Sent[]} */
+  list() {
+    try {
+      return JSON.parse(this.#unsaved ?? this.#storage().getItem(this.#key) ?? "[]").filter(
+        isValid,
+      );
+    } catch {
+      return [];
+    }
+  }
+
+  /** @param {Sent[]} entries */
+  #save(entries) {
+    this.#unsaved = JSON.stringify(entries);
+    try {
+      this.#storage().setItem(this.#key, this.#unsaved);
+      this.#unsaved = null;
+    } catch {
+      // Only a reload loses them then.
+    }
+  }
+
+  /** @param {Sent} entry */
+  add = (entry) => this.#save([...this.list(), entry]);
+
+  /** @param {Sent} entry @param {Partial<Sent>} changes */
+  update(entry, changes) {
+    Object.assign(entry, changes);
+    this.#save(this.list().map((it) => (it.id === entry.id ? { ...it, ...changes } : it)));
+  }
+
+  /** @param {string} id */
+  remove(id) {
+    const all = this.list();
+    const hash = all.find((it) => it.id === id)?.hash;
+    const rest = all.filter((it) => it.id !== id);
+    for (const each of rest) if (hash) each.others.push(hash);
+    this.#save(rest);
+  }
+
+  /** Whether a transaction is that of another entry. @param {Sent} entry @param {Hex} hash @param {number} [nonce] */
+  isOfOther = (entry, hash, nonce) =>
+    this.list().some((it) =>
+      it.id === entry.id
+        ? it.others.includes(hash)
+        : it.hash === hash || (nonce !== undefined && it.nonce === nonce),
+    );
+}

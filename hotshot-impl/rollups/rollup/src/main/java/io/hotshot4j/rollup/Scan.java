@@ -1,0 +1,77 @@
+package io.hotshot4j.rollup;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.typed.Table;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Selects a page of a table. Immutable.
+ *
+ * @param <K> the type of keys
+ * @param <V> the type of values
+ */
+public final class Scan<K, V> {
+  final Table<K, V> table;
+  private final Map<String, String> parameters;
+
+  /**
+   * The entries of one page.
+   *
+   * @param next the cursor of the next page; empty at the end
+   * @param <K> the type of keys
+   * @param <V> the type of values
+   */
+  public record Page<K, V>(List<Map.Entry<K, V>> rows, Optional<String> next) {}
+
+  private Scan(Table<K, V> table, Map<String, String> parameters) {
+    this.table = table;
+    this.parameters = parameters;
+  }
+
+  /** Selects the first 100 entries, in ascending order. */
+  public static <K, V> Scan<K, V> of(Table<K, V> table) {
+    return new Scan<>(table, Map.of());
+  }
+
+  /** Selects only keys whose first components have these values, as {@link Table#scan} does. */
+  public Scan<K, V> prefix(Object... leading) {
+    return withPrefix(table.storePrefix(leading));
+  }
+
+  /** Selects only keys that begin like this one, which is or ends with a string or bytes. */
+  public Scan<K, V> startsWith(K beginning) {
+    return withPrefix(table.storeKey(beginning));
+  }
+
+  /** Reverses the order. */
+  public Scan<K, V> descending() {
+    return with("order", "descending");
+  }
+
+  /** Sets the most entries in a page, from 1 to 1,000. It has fewer if they are large. */
+  public Scan<K, V> limit(int rows) {
+    return with("limit", Integer.toString(rows));
+  }
+
+  /** Continues at the {@link Page#next} of a page. */
+  public Scan<K, V> from(String cursor) {
+    return with("from", cursor);
+  }
+
+  private Scan<K, V> withPrefix(Bytes stored) {
+    return with("prefix", stored.utf8().substring(table.name().length() + 1));
+  }
+
+  private Scan<K, V> with(String name, String value) {
+    Map<String, String> next = new TreeMap<>(parameters);
+    next.put(name, value);
+    return new Scan<>(table, next);
+  }
+
+  Map<String, String> parameters() {
+    return parameters;
+  }
+}
