@@ -7,6 +7,8 @@ import { $, button, element, ether, format, number, row, show, track } from "./v
 
 const FEE = 1n;
 const MAX_PRICE = 2n ** 31n - 1n;
+const CONFIRM_MILLIS = 1_800_000;
+const READ_MILLIS = 60_000;
 const ROWS = 6; // of claims, and of each side of the book
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, 1500));
@@ -77,10 +79,11 @@ $("withdraw").onclick = () =>
       const { account } = rollup;
       const { result } = await call("Withdraw", { to: account, gwei: number("amount") }, progress);
       progress("confirming");
-      if (result === undefined)
-        throw new Error("it has run; its claim will be listed once L1 confirms it");
-      const path = `v0/claims?to=${account}&from=${result.match(/\d+/)}`;
-      while (!(await read(path).catch(() => null))?.claims.length) await pause();
+      for (const end = Date.now() + CONFIRM_MILLIS; result && Date.now() < end; await pause()) {
+        const path = `v0/claims?to=${account}&from=${result.match(/\d+/)}`;
+        if ((await read(path).catch(() => null))?.claims.length) return;
+      }
+      throw new Error("it has run; its claim will be listed once L1 confirms it");
     },
   );
 
@@ -160,7 +163,7 @@ async function showClaims({ claims, claim, switchChain, account }) {
 
 /** @param {string} path */
 async function read(path) {
-  const response = await fetch(path);
+  const response = await fetch(path, { signal: AbortSignal.timeout(READ_MILLIS) });
   if (!response.ok) throw new Error(`the node has answered with status ${response.status}`);
   return response.json();
 }

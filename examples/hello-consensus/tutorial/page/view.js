@@ -27,7 +27,7 @@ export function number(id, decimals = 9) {
   const text = $(id).value.trim();
   if (!new RegExp(`^(?=.*[1-9])\\d*(\\.\\d{0,${decimals}})?$`).test(text)) {
     const kind = decimals
-      ? `a number such as 0.5, with up to ${decimals} decimals`
+      ? `a positive number such as 0.5, with up to ${decimals} decimals`
       : "a whole number above 0";
     throw new Error(`the ${id} must be ${kind}`);
   }
@@ -59,6 +59,11 @@ export function show(id, rows) {
     $(id).replaceChildren(...rows);
   }
 }
+
+// A double click would ask the wallet twice, and the second prompt would look like a retry.
+addEventListener("click", (event) => event.detail > 1 && event.stopPropagation(), {
+  capture: true,
+});
 
 /** @type {Set<string>} */
 const running = new Set();

@@ -136,7 +136,9 @@ try {
   // One deposit lives through a reload, a speed-up and a switch of network.
   await anvil.request({ method: "evm_setIntervalMining", params: [0] });
   await page.fill("#amount", "10");
-  await press("Deposit");
+  const earlier = await entries.count();
+  await page.dblclick("#deposit");
+  assert.equal(await entries.count(), earlier + 1, "a double click starts one deposit");
   const mining = entries.locator(".current", { hasText: "Mined on L1" });
   await mining.waitFor();
   await page.reload();

@@ -235,3 +235,16 @@ test("a dropped deposit does not take the credit of an equal one with its nonce"
   assert.equal((await outcome).index, 0n);
   await assert.rejects((await l1.connect()).resume(pending), { code: "reverted" });
 });
+
+for (const name of ["one nonce", "no hashes"]) {
+  test(`of two equal deposits with ${name}, only the newer takes a replacement`, async (t) => {
+    const l1 = new World(t);
+    if (name === "no hashes")
+      l1.faults = { eth_sendTransaction: (sent) => (l1.eth_sendTransaction(sent), NEVER) };
+    const doubts = [await (await l1.deposit()).outcome, await (await l1.deposit()).outcome];
+    const transaction = l1.mine({});
+    const client = await l1.connect();
+    const [older, newer] = await Promise.allSettled(doubts.map((it) => client.resume(it.pending)));
+    assert.deepEqual([older.status, newer.value?.transaction], ["rejected", transaction]);
+  });
+}

@@ -83,4 +83,16 @@ export class Journal {
         ? it.others.includes(hash)
         : it.hash === hash || (nonce !== undefined && it.nonce === nonce),
     );
+
+  /**
+   * Whether a newer entry for the same payment could have this nonce. The newest chooses first, so
+   * that no two entries report one transaction.
+   * @param {Sent} entry @param {number} nonce
+   */
+  mayBeOfNewer(entry, nonce) {
+    const equal = this.list().filter((it) => it.input === entry.input && it.gwei === entry.gwei);
+    return equal
+      .slice(equal.findIndex((it) => it.id === entry.id) + 1)
+      .some((it) => (it.nonce === undefined ? it.leastNonce <= nonce : it.nonce === nonce));
+  }
 }

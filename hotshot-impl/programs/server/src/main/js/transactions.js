@@ -68,10 +68,12 @@ export class Search {
     if (sent.nonce !== undefined && !(await this.#isNonceUsed(head))) return null;
     const found = (await this.#inLogs(head)) ?? (await this.#byNonce(head));
     if (!found) return null;
-    const isOwn =
-      this.#isAlike(found) &&
-      (found.hash === sent.hash || !this.#journal.isOfOther(sent, found.hash));
-    return isOwn ? wallet.ask("eth_getTransactionReceipt", found.hash) : "replaced";
+    if (!this.#isAlike(found)) return "replaced";
+    if (found.hash !== sent.hash) {
+      if (this.#journal.isOfOther(sent, found.hash)) return "replaced";
+      if (this.#journal.mayBeOfNewer(sent, Number(found.nonce))) return null;
+    }
+    return wallet.ask("eth_getTransactionReceipt", found.hash);
   }
 
   /** @param {RpcTransaction} transaction */

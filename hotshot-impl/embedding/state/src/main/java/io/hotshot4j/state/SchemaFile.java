@@ -93,7 +93,8 @@ final class SchemaFile {
         throw new HotShotException(
             ("The type of %s differs from that of this node's last start: %s. The node could diverge."
                     + " Keep the types of version %d as they were. Raise the machine's version, and add a call or constant"
-                    + " with @Since(%d), or a new table that the migration fills. If the last start had the wrong types, delete %s")
+                    + " with @Since(%d), or a new table that the migration fills."
+                    + " If the last start had the wrong types, or only the list of served tables has changed, delete %s")
                 .formatted(each.getKey(), change.get(), shared, shared + 1, file));
       }
     }
