@@ -22,7 +22,6 @@ import io.javalin.http.NotFoundResponse;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -259,12 +258,9 @@ public final class RollupApi implements AutoCloseable {
       return this;
     }
 
-    /** Serves a directory of the class path in the same way, if it has an {@code index.html}. */
-    public Builder packagedPage(ClassLoader loader, Path directory) {
-      String base = directory.normalize().toString().replace(File.separatorChar, '/');
-      if (loader.getResource(base + "/index.html") != null) {
-        page = Optional.of(path -> loader.getResourceAsStream(base + path));
-      }
+    /** Serves a directory of the class path in the same way. */
+    public Builder packagedPage(ClassLoader loader, String directory) {
+      page = Optional.of(path -> loader.getResourceAsStream(directory + path));
       return this;
     }
 

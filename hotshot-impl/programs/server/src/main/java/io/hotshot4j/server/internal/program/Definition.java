@@ -4,6 +4,7 @@ import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.support.internal.text.Setting;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,16 @@ public record Definition(
           Setting.STORAGE, "--home",
           Setting.L1_INBOX, "--bridge",
           Setting.NODE_URLS, "--node");
+
+  /** Returns the page's directory on the machine's class path, if it has an index. */
+  Optional<String> packagedPage() {
+    return page.map(it -> it.normalize().toString().replace(File.separatorChar, '/'))
+        .filter(base -> loader().getResource(base + "/index.html") != null);
+  }
+
+  ClassLoader loader() {
+    return machine.getClass().getClassLoader();
+  }
 
   ProgramNames names() {
     return new ProgramNames(

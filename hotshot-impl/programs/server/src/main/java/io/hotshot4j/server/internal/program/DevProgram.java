@@ -286,7 +286,7 @@ final class DevProgram extends Subcommand {
               + "These keys are public: never send real funds to them.");
     }
     String next =
-        rollup.page().filter(Files::isDirectory).isPresent()
+        rollup.page().filter(Files::isDirectory).isPresent() || rollup.packagedPage().isPresent()
             ? "import a test key into your wallet, and open " + urls.get(0)
             : "try curl " + urls.get(0) + "/v0/info";
     String fate =

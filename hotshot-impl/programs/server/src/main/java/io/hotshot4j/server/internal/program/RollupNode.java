@@ -190,8 +190,7 @@ final class RollupNode implements AutoCloseable {
             .simulations(given.simulates)
             .metrics(meters.registry());
     Optional.ofNullable(given.publicL1).ifPresent(api::l1Url);
-    ClassLoader program = definition.machine().getClass().getClassLoader();
-    definition.page().ifPresent(directory -> api.packagedPage(program, directory));
+    definition.packagedPage().ifPresent(base -> api.packagedPage(definition.loader(), base));
     Optional.ofNullable(given.page)
         .or(definition::page)
         .filter(Files::isDirectory)
