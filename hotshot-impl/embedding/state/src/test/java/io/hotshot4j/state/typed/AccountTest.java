@@ -32,6 +32,9 @@ class AccountTest {
                     Optional.of(vectors.field("bridge").bytes()),
                     Ed25519.verifier())
                 .orElse("accepted");
+        assertTrue(
+            answer.matches("accepted|.*the (bridge|light client|stake table).*"),
+            text + " needs no chain to be refused");
       } catch (IllegalArgumentException e) {
         answer = e.toString();
       }
