@@ -72,11 +72,9 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
     if (violation.isPresent()) {
       return Verdict.reject(violation.get());
     }
-    if (isForVote && BlockRules.isBackdated(decoded.get().timestamp(), place)) {
-      throw new EngineException(
-          "not voting: %s is dated %d s before its HotShot block; its leader is faulty, or has a slow clock"
-              .formatted(
-                  decoded.get(), place.timestampMillis() / 1000 - decoded.get().timestamp()));
+    Optional<String> misdated = parts.rules().objectionToTimestamp(decoded.get(), parent, place);
+    if (isForVote && misdated.isPresent()) {
+      throw new EngineException("not voting: " + misdated.get());
     }
     Carried carried = new Carried(decoded.get(), block);
     Optional<String> obstacle = parts.rules().fees().onProposed(parent, carried.tip());

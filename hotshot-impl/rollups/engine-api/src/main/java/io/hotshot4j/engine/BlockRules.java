@@ -9,7 +9,8 @@ import java.util.Optional;
 /**
  * The rules for an execution block that a client does not know about. They are deterministic.
  *
- * @param minStep the least number of seconds from one timestamp to the next
+ * @param minStep the least number of seconds from one timestamp to the next that this member votes
+ *     for
  */
 record BlockRules(ForkSchedule forks, Fees fees, int minStep) {
   /**
@@ -26,7 +27,25 @@ record BlockRules(ForkSchedule forks, Fees fees, int minStep) {
     return Math.max(earliest, Math.min(seconds, latest(place)));
   }
 
-  /** Returns whether members withhold their votes from a timestamp, although it may be valid. */
+  /**
+   * Returns why this member withholds its vote from a valid block. The block period is a local
+   * setting that may change, so validity cannot depend on it.
+   */
+  Optional<String> objectionToTimestamp(ExecutionBlock block, Tip parent, Place place) {
+    long behind = latest(place) - block.timestamp();
+    if (isBackdated(block.timestamp(), place)) {
+      return Optional.of(
+          "%s is dated %d s before its HotShot block; its leader is faulty, or has a slow clock"
+              .formatted(block, behind));
+    }
+    return block.timestamp() < parent.timestamp() + minStep
+        ? Optional.of(
+            block
+                + " has its parent's timestamp; check that all members have the same block period")
+        : Optional.empty();
+  }
+
+  /** Returns whether a timestamp is too old for a vote. */
   static boolean isBackdated(long timestamp, Place place) {
     return timestamp < latest(place) - MAX_BEHIND_SECONDS;
   }
@@ -43,14 +62,11 @@ record BlockRules(ForkSchedule forks, Fees fees, int minStep) {
           "%s has the parent %s, but must follow %s"
               .formatted(block, block.parentHash(), parent.id()));
     }
-    long earliest = parent.timestamp() + minStep;
+    long earliest = parent.timestamp();
     if (block.timestamp() < earliest || block.timestamp() > latest(place)) {
       return Optional.of(
           "%s has the timestamp %d, but it must be from %d to %d"
-                  .formatted(block, block.timestamp(), earliest, latest(place))
-              + (block.timestamp() == parent.timestamp() && minStep > 0
-                  ? "; check that all members have the same block period"
-                  : ""));
+              .formatted(block, block.timestamp(), earliest, latest(place)));
     }
     if (!block.requests().isEmpty() && !forks.at(block.timestamp()).hasRequests()) {
       return Optional.of(block + " has execution requests, but Prague has not begun");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
-import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.engine.scripted.Setup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks that are dated before their headers, which would defeat deadlines in contracts. */
 class BackdatingTest {
-  private record Vote(long failedViews, boolean isOver) implements VoteContext {}
 
   @RegisterExtension final DrivenMembers members = new DrivenMembers();
 
@@ -32,17 +30,13 @@ class BackdatingTest {
         DrivenMember.hashOf(first));
   }
 
-  private Verdict vote(ProposedBlock block) {
-    return Expect.result(member.application.validateForVote(block, new Vote(9, false)));
-  }
-
   @ParameterizedTest
   @ValueSource(longs = {14, 3600})
   void oneGetsNoVoteButIsAppliedIfOthersHaveDecidedIt(long second) {
     ProposedBlock block = inHeaderOf(second);
 
     Expect.assertFails(
-        EngineException.class, "dated " + (second - 1) + " s before", () -> vote(block));
+        EngineException.class, "dated " + (second - 1) + " s before", () -> member.vote(block));
     assertEquals(List.of(), member.statuses("newPayload"));
 
     member.assertAccepts(block);
@@ -52,7 +46,7 @@ class BackdatingTest {
 
   @Test
   void twelveSecondsAreAllowed() {
-    assertInstanceOf(Verdict.Accepted.class, vote(inHeaderOf(13)));
+    assertInstanceOf(Verdict.Accepted.class, member.vote(inHeaderOf(13)));
   }
 
   @Test
@@ -62,6 +56,6 @@ class BackdatingTest {
     ProposedBlock block = member.buildAt(1, DrivenMember.millisOf(100));
 
     assertEquals(Setup.GENESIS_TIME + 88, DrivenMember.executionOf(block).timestamp());
-    assertInstanceOf(Verdict.Accepted.class, vote(block));
+    assertInstanceOf(Verdict.Accepted.class, member.vote(block));
   }
 }

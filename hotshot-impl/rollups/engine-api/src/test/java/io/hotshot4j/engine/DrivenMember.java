@@ -21,6 +21,7 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -268,6 +269,11 @@ final class DrivenMember implements AutoCloseable {
         Block.extending(parent.leaf(), new View(view), Epoch.FIRST, header),
         payload,
         StateRef.of(parent.header().stateCommitment()));
+  }
+
+  Verdict vote(ProposedBlock block) {
+    record Vote(long failedViews, boolean isOver) implements VoteContext {}
+    return result(application.validateForVote(block, new Vote(9, false)));
   }
 
   Verdict validate(ProposedBlock block) {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
-import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
@@ -29,8 +28,6 @@ class FeesTest {
   private static final String COLD = "0x" + "c0".repeat(20);
   private static final Bytes OF_KEY = Bytes.ofHex("11".repeat(20));
   private static final Tip FIRST = tip(false);
-
-  private record Vote(long failedViews, boolean isOver) implements VoteContext {}
 
   @RegisterExtension final DrivenMembers members = new DrivenMembers();
 
@@ -57,10 +54,6 @@ class FeesTest {
     return leader.build(1);
   }
 
-  private static Verdict vote(DrivenMember member, ProposedBlock block) {
-    return Expect.result(member.application.validateForVote(block, new Vote(9, false)));
-  }
-
   @Test
   void aGenesisAllowsAnAddressFromTheFirstBlock() {
     ProposedBlock block = allowing().build(1);
@@ -68,7 +61,7 @@ class FeesTest {
     voter.restart();
 
     assertEquals(Bytes.ofHex(COLD), executionOf(block).feeRecipient());
-    assertInstanceOf(Verdict.Accepted.class, vote(voter, block));
+    assertInstanceOf(Verdict.Accepted.class, voter.vote(block));
     assertTrue(voter.application.status().allowsFeeAddresses());
   }
 
@@ -85,7 +78,7 @@ class FeesTest {
     DrivenMember member = members.start();
     ProposedBlock block = switchFor(member);
 
-    Expect.assertFails(EngineException.class, "switches to fee", () -> vote(member, block));
+    Expect.assertFails(EngineException.class, "switches to fee", () -> member.vote(block));
     member.assertAccepts(block);
     member.decide(block);
     member.restart(settings -> settings.feeAddress(COLD), block);
@@ -94,11 +87,11 @@ class FeesTest {
 
     member.restart(block);
     assertTrue(member.application.status().allowsFeeAddresses());
-    assertInstanceOf(Verdict.Accepted.class, vote(member, next));
+    assertInstanceOf(Verdict.Accepted.class, member.vote(next));
     ProposedBlock plain = member.build(4);
     assertEquals(
         place(4).proposer().key().encoded().slice(0, 20), executionOf(plain).feeRecipient());
-    assertInstanceOf(Verdict.Accepted.class, vote(member, plain));
+    assertInstanceOf(Verdict.Accepted.class, member.vote(plain));
   }
 
   @Test

@@ -51,8 +51,8 @@ class ValidityRulesTest {
     "X2, 33, 1, must follow block 0",
     "X2, 72, 1, must follow block 0",
     "X2, 72, -1, must follow block 0",
-    "X3, 80, 1, must be from 1704067201 to 1704067201",
-    "X3, 80, -1, check that all members have the same block period",
+    "X3, 80, 1, must be from 1704067200 to 1704067201",
+    "X3, 80, -2, must be from 1704067200 to 1704067201",
     "X4, 81, 1, has the fee recipient",
     "X5, 101, 1, has the prevRandao",
     "X5, 133, 1, has the beacon root"
@@ -85,6 +85,14 @@ class ValidityRulesTest {
     assertEquals(Setup.GENESIS_TIME, executionOf(block).timestamp());
     member.assertAccepts(block);
     member.assertRejects("has the timestamp", altered(member, 80, -2));
+
+    DrivenMember slower = members.start(Setup.prague().subsecond());
+    Expect.assertFails(
+        EngineException.class,
+        "check that all members have the same block period",
+        () -> slower.vote(block));
+    assertEquals(List.of(), slower.client.log("newPayload"));
+    slower.assertAccepts(block); // The others have certified it.
   }
 
   @ParameterizedTest
