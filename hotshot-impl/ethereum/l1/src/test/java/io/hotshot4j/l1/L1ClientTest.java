@@ -2,6 +2,7 @@ package io.hotshot4j.l1;
 
 import static io.hotshot4j.l1.TimedProvider.error;
 import static io.hotshot4j.l1.TimedProvider.failing;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -210,6 +211,19 @@ class L1ClientTest {
     }
     first.lag = () -> 0;
     assertEquals(first.head(), one.head());
+  }
+
+  @Test
+  void aProviderThatShowsNoBlockProvesNoReorganization() throws Exception {
+    long seen = one.head();
+    first.lag = () -> first.head() - (seen - 4);
+    first.otherwise =
+        body ->
+            new String(body, UTF_8).contains("eth_getBlockByNumber")
+                ? error(200, -32000, "header not found", "").post(body)
+                : first.answer(body);
+    String failure = assertThrows(RpcException.class, one::head).toString();
+    assertTrue(failure.contains("but L1 has reached " + seen), failure);
   }
 
   @Test

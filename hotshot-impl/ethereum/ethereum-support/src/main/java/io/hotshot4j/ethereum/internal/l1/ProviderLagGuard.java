@@ -148,7 +148,7 @@ final class ProviderLagGuard {
       throws JsonException {
     Optional<Json> block = block(provider, retryTime, "latest");
     if (block.isEmpty()) {
-      return before;
+      throw behind(provider, before, seen.number());
     }
     long now = block.get().field("number").counter();
     long made = block.get().field("timestamp").counter();
