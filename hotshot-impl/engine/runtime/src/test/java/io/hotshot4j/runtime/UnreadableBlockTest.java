@@ -299,6 +299,8 @@ class UnreadableBlockTest {
 
     assertThrows(UncheckedIOException.class, () -> node.decided(height));
     Await.until("it is repaired", () -> !new BlockLog(storage, history.block(1)).isDamaged(height));
+    // The members supply a proof that leads through all their blocks.
+    assertEquals(2, node.decided(height).orElseThrow().proof().path().size());
     node.close();
     assertIntact(directory, height);
     try (var indexes = Files.newDirectoryStream(directory, "*.index")) {

@@ -109,6 +109,7 @@ class RetainedHistoryTest extends HistoryFixture {
     assertEquals(1, losses().size());
     assertTrue(losses().get(0).contains("canPrepend"), troubles::toString);
     assertRestartsWithoutFetching();
+    assertTrue(readiness().detail().contains("lacks the retained blocks"), readiness()::toString);
   }
 
   private void assertRestartsWithoutFetching() {

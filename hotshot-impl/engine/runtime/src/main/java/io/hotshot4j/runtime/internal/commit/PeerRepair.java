@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.commit;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
@@ -10,6 +11,7 @@ import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.repair.BlockSearches;
 import io.hotshot4j.runtime.internal.repair.Confirmation;
+import io.hotshot4j.runtime.internal.repair.RangeProofs;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -146,10 +148,16 @@ public final class PeerRepair {
       return Optional.empty();
     }
     RangeResponse.Entry entry = range.blocks().get((int) index);
+    CommitProof proof =
+        log.readable(height.next())
+            .map(
+                child ->
+                    RangeProofs.shortest(range, (int) index, child.record().block(), child.proof()))
+            .orElseGet(() -> RangeProofs.of(range, (int) index));
     FinalBlock block =
         new FinalBlock(
             entry.block(),
-            BlockSearches.proofOf(range, (int) index),
+            proof,
             node.components().custody().isDispersed()
                 ? Optional.empty()
                 : Optional.of(entry.verifiedPayload()));

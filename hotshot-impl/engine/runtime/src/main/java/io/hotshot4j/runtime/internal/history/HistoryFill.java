@@ -276,8 +276,7 @@ public final class HistoryFill implements Holdings {
     if (!first.needsParent()) {
       finish();
     } else if (isMember() && !node.components().storage().canPrepend()) {
-      report("its storage does not support canPrepend");
-      finish();
+      giveUp("its storage does not support canPrepend");
     } else if (isMember()) {
       fetch(first);
     }

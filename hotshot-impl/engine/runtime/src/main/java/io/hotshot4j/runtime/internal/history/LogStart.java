@@ -6,13 +6,12 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
-import io.hotshot4j.runtime.internal.repair.BlockSearches;
+import io.hotshot4j.runtime.internal.repair.RangeProofs;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +90,10 @@ final class LogStart {
     List<WriteBatch.DecidedRecord> decided = new ArrayList<>();
     for (int i = (int) (height() - 1 - RangeExchange.first(range)); i >= 0 && needsParent(); i--) {
       RangeResponse.Entry entry = range.blocks().get(i);
-      CommitProof best = proofOfParent(entry.block(), BlockSearches.proofOf(range, i));
+      CommitProof best =
+          lowestProof.isPresent()
+              ? RangeProofs.shortest(range, i, lowest, lowestProof.get())
+              : RangeProofs.of(range, i);
       lowest = entry.block();
       lowestProof = Optional.of(best);
       payloadBytes += lowest.header().payloadLength();
@@ -101,25 +103,5 @@ final class LogStart {
       decided.add(0, new WriteBatch.DecidedRecord(lowest.height(), lowest.commitment(), proof));
     }
     return new WriteBatch(Optional.empty(), blocks, decided);
-  }
-
-  /**
-   * Returns the supplied proof, or the one that leads through the lowest block if that is shorter.
-   * A supplied proof about a higher block may be about one beside the chain.
-   */
-  private CommitProof proofOfParent(Block parent, CommitProof supplied) {
-    if (lowestProof.isEmpty() || !parent.leaf().epoch().equals(lowest.leaf().epoch())) {
-      return supplied;
-    }
-    CommitProof above = lowestProof.get();
-    if (!above.fits(lowest) || above.path().size() == CommitProof.MAX_PATH) {
-      return supplied.fits(parent) ? supplied : above;
-    }
-    if (supplied.fits(parent) && supplied.path().size() <= above.path().size()) {
-      return supplied;
-    }
-    List<Leaf> path = new ArrayList<>(above.path());
-    path.add(0, parent.leaf());
-    return new CommitProof(path, above.child(), above.childQc());
   }
 }

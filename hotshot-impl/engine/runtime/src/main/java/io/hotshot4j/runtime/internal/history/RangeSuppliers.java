@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.internal.Transit;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.repair.BlockSearches;
+import io.hotshot4j.runtime.internal.repair.RangeProofs;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
@@ -136,7 +136,7 @@ final class RangeSuppliers {
   }
 
   private void onRange(Account account, RangeResponse range, long lowest) {
-    if (!BlockSearches.proofOf(range, 0).fits(range.blocks().get(0).block())) {
+    if (!RangeProofs.of(range, 0).fits(range.blocks().get(0).block())) {
       // Others may have shorter proofs. This changes only the order, as the member may be honest.
       account.spentNanos += timeoutNanos;
       account.earnedNanos += timeoutNanos;

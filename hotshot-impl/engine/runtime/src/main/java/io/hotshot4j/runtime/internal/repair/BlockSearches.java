@@ -2,16 +2,12 @@ package io.hotshot4j.runtime.internal.repair;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.core.message.RangeRequest;
-import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,20 +68,6 @@ public final class BlockSearches {
   /** This member was the first to supply a block. */
   public void onSupplied(PeerId member) {
     quickest = member;
-  }
-
-  /**
-   * The commit proof of a block in a verified range. The range's proof is about its last block, and
-   * the leaves in between lead to it.
-   */
-  public static CommitProof proofOf(RangeResponse range, int index) {
-    CommitProof last = range.proof().orElseThrow();
-    List<Leaf> path = new ArrayList<>();
-    range.blocks().stream().skip(index).forEach(entry -> path.add(entry.block().leaf()));
-    path.addAll(last.path().subList(1, last.path().size()));
-    return path.size() > CommitProof.MAX_PATH
-        ? last
-        : new CommitProof(path, last.child(), last.childQc());
   }
 
   /** The search for one block. */

@@ -15,6 +15,7 @@ import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.repair.BlockSearches;
 import io.hotshot4j.runtime.internal.repair.Confirmation;
+import io.hotshot4j.runtime.internal.repair.RangeProofs;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
@@ -133,7 +134,7 @@ final class LastBlockRepair implements StartupLoop.Task {
     RangeResponse.Entry first = range.blocks().get(0);
     if (first.block().height().equals(search.height) && confirmation.count(from, range) > 0) {
       BlockRecord record = new BlockRecord(first.block(), Optional.empty(), first.payload());
-      ended.complete(Optional.of(new BlockLog.Decided(record, BlockSearches.proofOf(range, 0))));
+      ended.complete(Optional.of(new BlockLog.Decided(record, RangeProofs.of(range, 0))));
     }
   }
 }

@@ -1,0 +1,50 @@
+package io.hotshot4j.runtime.internal.repair;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.core.message.RangeResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Derives the proofs of single blocks from a verified range, which has one for its last block. */
+public final class RangeProofs {
+  private RangeProofs() {}
+
+  /**
+   * The commit proof of a block in a verified range. The range's proof is about its last block, and
+   * the leaves in between lead to it.
+   */
+  public static CommitProof of(RangeResponse range, int index) {
+    CommitProof last = range.proof().orElseThrow();
+    List<Leaf> path = new ArrayList<>();
+    range.blocks().stream().skip(index).forEach(entry -> path.add(entry.block().leaf()));
+    path.addAll(last.path().subList(1, last.path().size()));
+    return path.size() > CommitProof.MAX_PATH
+        ? last
+        : new CommitProof(path, last.child(), last.childQc());
+  }
+
+  /**
+   * Returns the supplied proof, or the one that leads through the block's stored child if that is
+   * shorter. A supplier can pad its proof, and a supplied proof about a higher block may be about
+   * one beside the chain.
+   */
+  public static CommitProof shortest(
+      RangeResponse range, int index, Block child, CommitProof above) {
+    Block block = range.blocks().get(index).block();
+    CommitProof supplied = of(range, index);
+    if (!block.leaf().epoch().equals(child.leaf().epoch())) {
+      return supplied;
+    }
+    if (!above.fits(child) || above.path().size() == CommitProof.MAX_PATH) {
+      return supplied.fits(block) ? supplied : above;
+    }
+    if (supplied.fits(block) && supplied.path().size() <= above.path().size()) {
+      return supplied;
+    }
+    List<Leaf> path = new ArrayList<>(above.path());
+    path.add(0, block.leaf());
+    return new CommitProof(path, above.child(), above.childQc());
+  }
+}
