@@ -9,6 +9,7 @@ import io.hotshot4j.program.internal.http.Access;
 import io.hotshot4j.program.internal.http.PageOrigins;
 import io.hotshot4j.program.internal.http.TrustedProxies;
 import io.hotshot4j.program.internal.loopback.LoopbackClient;
+import io.hotshot4j.program.internal.loopback.LoopbackToken;
 import io.hotshot4j.program.internal.options.EpochOptions;
 import io.hotshot4j.program.internal.options.MeshSettings;
 import io.hotshot4j.support.internal.time.SpacedTiming;
@@ -29,10 +30,11 @@ record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtens
     var cdn =
         new CdnAddress(
             HOST, network.startCdn(SpacedTiming.of(Timing.defaults(), Duration.ofMillis(1))));
+    var token = new LoopbackToken();
     List<LoopbackClient> clients = new ArrayList<>();
     for (Path home : network.homes()) {
-      Sequencer member = network.own(Sequencer.start(settings(home, cdn)));
-      clients.add(network.own(new LoopbackClient(member.port())));
+      Sequencer member = network.own(Sequencer.start(settings(home, cdn, token.requireIn(home))));
+      clients.add(network.own(token.client(member.port())));
     }
     for (LoopbackClient client : clients) {
       client.await("/readyz");
@@ -52,7 +54,7 @@ record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtens
   }
 
   /** Takes only settings that choose code from the real node, and no file, address or key. */
-  private SequencerSettings settings(Path home, CdnAddress cdn) {
+  private SequencerSettings settings(Path home, CdnAddress cdn, Access access) {
     var mesh = new MeshSettings(List.of(), Optional.of(HOST), 0, List.of(), 0);
     EpochOptions epochs = real.epochs();
     return new SequencerSettings(
@@ -61,7 +63,7 @@ record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtens
         0,
         TrustedProxies.NONE,
         PageOrigins.OWN,
-        Access.OPEN,
+        access,
         new NetworkSettings(
             Optional.of(cdn),
             real.network().mesh().map(any -> mesh),

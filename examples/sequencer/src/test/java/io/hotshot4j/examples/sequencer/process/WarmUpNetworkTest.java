@@ -2,23 +2,29 @@ package io.hotshot4j.examples.sequencer.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.StorageView;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@EnabledOnOs(OS.LINUX)
 class WarmUpNetworkTest {
   @Test
-  void theLogShowsNoThrowawayNodeAndAStartRemovesItsFiles(@TempDir Path directory) {
+  void theLogShowsNoThrowawayNodeAndAStartRemovesItsFiles(@TempDir Path directory)
+      throws IOException {
     try (var network = new ProcessNetwork(directory, 1, "--start-delay=0s")) {
       network.cdn().start();
       network.start(1, "--warm-up=true", "--log-format=json", "--log-level=debug");
@@ -32,6 +38,10 @@ class WarmUpNetworkTest {
           });
       network.api(1).awaitTransaction(network.api(1).submit(1, "real"));
       Program node = network.sequencer(1);
+      String maps = Files.readString(Path.of("/proc/" + node.pid().orElseThrow() + "/maps"));
+      assertTrue(
+          maps.contains("libsqlitejdbc.so (deleted)"),
+          "a kill would leave SQLite's library behind");
       node.kill();
 
       Path files = network.state(1).resolve(".warm-up");

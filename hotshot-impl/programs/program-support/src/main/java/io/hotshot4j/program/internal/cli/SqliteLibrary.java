@@ -4,6 +4,7 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.Directories;
+import io.hotshot4j.support.internal.file.FileTrees;
 import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteJDBCLoader;
 
 /** Chooses the directory from which the SQLite driver loads its native library. */
 public final class SqliteLibrary {
@@ -20,16 +22,41 @@ public final class SqliteLibrary {
   private SqliteLibrary() {}
 
   /**
-   * Points the driver to the state directory if the temporary directory does not allow execution.
+   * Loads the library, from the state directory if the temporary directory does not allow
+   * execution.
    *
    * @throws ProgramException if no directory allows it
    */
   public static void place(Optional<Path> storage) {
     place(storage, System.getProperties(), SqliteLibrary::allowsExecution);
+    load();
+  }
+
+  /** The driver deletes its copy only at a normal exit, so each kill would leave one behind. */
+  private static synchronized void load() {
+    Properties properties = System.getProperties();
+    String chosen = properties.getProperty(DIRECTORY);
+    try {
+      Path own = Files.createTempDirectory(Path.of(directory(properties)), "hotshot4j-sqlite");
+      properties.setProperty(DIRECTORY, own.toString());
+      try {
+        SQLiteJDBCLoader.initialize();
+      } finally {
+        properties.compute(DIRECTORY, (name, temporary) -> chosen);
+        FileTrees.delete(own);
+      }
+    } catch (Exception e) {
+      // Failure policy: opening the database reports a missing library, and a copy does no harm.
+      LoggerFactory.getLogger(SqliteLibrary.class).debug("cannot preload SQLite's library", e);
+    }
+  }
+
+  private static String directory(Properties properties) {
+    return properties.getProperty(DIRECTORY, properties.getProperty("java.io.tmpdir"));
   }
 
   static void place(Optional<Path> storage, Properties properties, Predicate<Path> isUsable) {
-    String tried = properties.getProperty(DIRECTORY, properties.getProperty("java.io.tmpdir"));
+    String tried = directory(properties);
     if (properties.containsKey("org.sqlite.lib.path") || isUsable.test(Path.of(tried))) {
       return;
     }
@@ -47,16 +74,12 @@ public final class SqliteLibrary {
             .formatted(tried, DIRECTORY));
   }
 
-  /** A process that was killed leaves its copy of the library behind. */
+  /** A process that was killed while it loaded the library has left a copy. */
   private static Path emptied(Path storage) {
     try (NodeHome state = Programs.expecting(NodeHome.of(storage)::lock, NodeException.class)) {
       Path directory = state.path().resolve(".native");
+      FileTrees.delete(directory);
       Directories.create(directory);
-      try (Stream<Path> files = Files.list(directory)) {
-        for (Path file : files.toList()) {
-          Files.delete(file);
-        }
-      }
       return directory;
     } catch (IOException e) {
       throw new ProgramException(

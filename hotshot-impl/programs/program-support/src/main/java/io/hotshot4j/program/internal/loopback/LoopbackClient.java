@@ -22,11 +22,17 @@ public final class LoopbackClient implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
 
   private final int port;
+  private final String credentials;
   private final ByteBuffer received = ByteBuffer.allocate(64 << 10);
   private @Nullable Socket socket;
 
   public LoopbackClient(int port) {
+    this(port, "");
+  }
+
+  LoopbackClient(int port, String credentials) {
     this.port = port;
+    this.credentials = credentials;
   }
 
   /** Returns the body, or empty if the status is not 200. */
@@ -37,7 +43,9 @@ public final class LoopbackClient implements AutoCloseable {
   /** The same for a binary request, which must be safe to repeat. */
   public Optional<String> post(String path, byte[] body) throws IOException {
     String fields = "Content-Type: application/octet-stream\r\nContent-Length: " + body.length;
-    return ask("POST " + path + " HTTP/1.1\r\n" + fields + "\r\n", new String(body, ISO_8859_1));
+    return ask(
+        "POST " + path + " HTTP/1.1\r\n" + credentials + fields + "\r\n",
+        new String(body, ISO_8859_1));
   }
 
   /** Waits until a path answers 200, which includes waiting for the server to listen. */

@@ -4,11 +4,11 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.program.internal.cli.Version;
-import io.hotshot4j.program.internal.http.Access;
 import io.hotshot4j.program.internal.http.ApiSettings;
 import io.hotshot4j.program.internal.http.PageOrigins;
 import io.hotshot4j.program.internal.http.TrustedProxies;
 import io.hotshot4j.program.internal.loopback.LoopbackClient;
+import io.hotshot4j.program.internal.loopback.LoopbackToken;
 import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.server.internal.api.RollupApi;
 import io.hotshot4j.state.Backend;
@@ -26,14 +26,8 @@ final class RollupWorkload implements Workload, NodeExtension {
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
     Genesis genesis = StateRules.third(network.genesis(), 1);
-    var settings =
-        new ApiSettings(
-            Optional.of(HOST),
-            0,
-            TrustedProxies.NONE,
-            PageOrigins.OWN,
-            Access.OPEN,
-            Version.current());
+
+    var token = new LoopbackToken();
     List<LoopbackClient> clients = new ArrayList<>();
     for (Path home : network.homes()) {
       ReplicatedState<String> member =
@@ -44,12 +38,20 @@ final class RollupWorkload implements Workload, NodeExtension {
                   .transport(network::connect)
                   .options(it -> it.withStartMode(StartMode.FOUNDING))
                   .start());
+      var settings =
+          new ApiSettings(
+              Optional.of(HOST),
+              0,
+              TrustedProxies.NONE,
+              PageOrigins.OWN,
+              token.requireIn(home),
+              Version.current());
       RollupApi api =
           network.own(
               RollupApi.of(member)
                   .types(MachineTypes.NONE.plusTables(List.of(SampleMachine.TOTALS)))
                   .start(settings));
-      clients.add(network.own(new LoopbackClient(api.port())));
+      clients.add(network.own(token.client(api.port())));
     }
     for (LoopbackClient client : clients) {
       client.await("/readyz");
