@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** State machines take their members from a stake table on anvil, as in doc/guide/staking.md. */
+/** State machines take their members from a stake table on anvil, as in doc/rollups/staking.md. */
 @Tag("slow")
 class StakedStateTest {
   private static final Duration POLL = Duration.ofMillis(200);

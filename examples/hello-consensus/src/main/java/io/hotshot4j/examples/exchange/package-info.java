@@ -1,4 +1,4 @@
-/** The exchange of {@code doc/guide/tutorial.md}. Any thread. */
+/** The exchange of {@code doc/rollups/tutorial.md}. Any thread. */
 @NullMarked
 package io.hotshot4j.examples.exchange;
 

@@ -1,4 +1,4 @@
-/** The transport and the storage of {@code doc/guide/spi.md}. Thread-safe. */
+/** The transport and the storage of {@code doc/embedding/spi.md}. Thread-safe. */
 @NullMarked
 package io.hotshot4j.examples.spi;
 

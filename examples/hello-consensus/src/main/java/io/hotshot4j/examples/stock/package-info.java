@@ -1,4 +1,4 @@
-/** The state machine of {@code doc/guide/state-machine.md}. The node calls it on one thread. */
+/** The state machine of {@code doc/embedding/state-machine.md}. The node calls it on one thread. */
 @NullMarked
 package io.hotshot4j.examples.stock;
 

@@ -9,7 +9,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.transport.cdn.CdnClient;
 import java.nio.file.Path;
 
-/** The node of doc/guide/node.md#cdn. */
+/** The node of doc/embedding/node.md#cdn. */
 record CdnNode(int port, Genesis genesis, CryptoSuite crypto, Path directory) {
   Node start(Application application, NodeOptions options) {
     // snippet:start

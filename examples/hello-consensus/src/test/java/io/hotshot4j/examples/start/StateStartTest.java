@@ -97,7 +97,7 @@ class StateStartTest {
 
   @Test
   void theGuidesGenesisFileIsValid() throws IOException {
-    String page = Files.readString(Path.of("../../doc/guide/node.md"));
+    String page = Files.readString(Path.of("../../doc/embedding/node.md"));
     Genesis genesis = GenesisFile.parse(page.split("```json")[1].split("```")[0]);
     assertEquals(3, genesis.committee().totalStake());
     assertEquals(StateRules.third(genesis, 1), genesis);

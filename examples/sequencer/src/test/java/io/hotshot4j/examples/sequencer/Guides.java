@@ -19,7 +19,7 @@ public final class Guides {
   public static String block(String page, String language) throws IOException {
     Matcher block =
         Pattern.compile("(?s)```" + language + "\n(.*?)```")
-            .matcher(Files.readString(Path.of("../../doc/guide", page)).replace("\r\n", "\n"));
+            .matcher(Files.readString(Path.of("../../doc", page)).replace("\r\n", "\n"));
     assertTrue(block.find(), page + " has no block of " + language);
     return block.group(1).stripIndent();
   }

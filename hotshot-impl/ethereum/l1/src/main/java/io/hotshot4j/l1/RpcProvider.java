@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /**
  * Reads an inbox over JSON-RPC. It uses neither logs nor old state, which providers limit. Clients
- * word their errors differently (doc/guide/l1.md#providers), so an error's text only selects the
+ * word their errors differently (doc/rollups/l1.md#providers), so an error's text only selects the
  * advice that is added to it.
  */
 record RpcProvider(Rpc rpc, EthereumAddress inbox) {

@@ -30,7 +30,10 @@ class CodeBlocksTest {
             "README.md",
             "doc/overview.md",
             "doc/security.md",
-            "doc/guide",
+            "doc/upgrading.md",
+            "doc/embedding",
+            "doc/network",
+            "doc/rollups",
             "doc/reference",
             "doc/contributing/testing.md")
         .flatMap(path -> SourceTree.files(ROOT.resolve(path), ".md").stream())

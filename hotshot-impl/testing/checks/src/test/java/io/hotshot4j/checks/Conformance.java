@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * stands as a word, or at the beginning of a test method's name ({@code b17_...}).
  */
 final class Conformance {
-  static final String PAGE = "doc/contributing/conformance.md";
+  static final String PAGE = "hotshot-impl/testing/conformance.md";
 
   /** How many cases each family has; numbers begin with 1. */
   static final Map<String, Integer> FAMILIES = families();

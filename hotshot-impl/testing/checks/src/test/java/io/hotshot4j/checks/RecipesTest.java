@@ -23,14 +23,17 @@ class RecipesTest {
   private static final String TESTS =
       "examples/sequencer/src/test/java/io/hotshot4j/examples/sequencer/process";
 
-  /** Pages that operators are sent to, besides those that the index lists for them. */
+  /** Pages that operators are sent to, besides their own book. */
   private static final List<String> MORE_PAGES =
       List.of(
-          "application.md",
-          "node.md",
-          "../reference/log.md",
-          "../reference/monitoring.md",
-          "../contributing/testing.md");
+          "embedding/application.md",
+          "embedding/node.md",
+          "upgrading.md",
+          "rollups/l1.md",
+          "rollups/paying.md",
+          "rollups/staking.md",
+          "reference/monitoring.md",
+          "contributing/testing.md");
 
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^( *<!-- not run: \\S[^\n]* -->\n)? *```sh\n(.*?)^ *```");
@@ -59,7 +62,7 @@ class RecipesTest {
     List<String> complaints = new ArrayList<>();
     for (String page : pages()) {
       complaints.addAll(
-          complaints(page, SourceTree.text(ROOT.resolve("doc/guide").resolve(page)), tests));
+          complaints(page, SourceTree.text(ROOT.resolve("doc").resolve(page)), tests));
     }
     assertTrue(complaints.isEmpty(), () -> "\n" + String.join("\n", complaints));
   }
@@ -78,13 +81,9 @@ class RecipesTest {
   }
 
   private static Set<String> pages() {
-    String index = SourceTree.text(ROOT.resolve("doc/README.md"));
-    String section = index.split("## Operating a network\n", 2)[1].split("\n## ", 2)[0];
     Set<String> pages = new TreeSet<>(MORE_PAGES);
-    Pattern.compile("\\(guide/([\\w-]+\\.md)")
-        .matcher(section)
-        .results()
-        .forEach(link -> pages.add(link.group(1)));
+    SourceTree.files(ROOT.resolve("doc/network"), ".md")
+        .forEach(page -> pages.add("network/" + page.getFileName()));
     return pages;
   }
 

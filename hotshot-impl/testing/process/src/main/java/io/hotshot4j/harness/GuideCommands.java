@@ -11,13 +11,13 @@ public final class GuideCommands {
   /**
    * Returns the arguments of each call of a program. There must be at least one.
    *
-   * @param pages paths from {@code doc/guide}; none for all pages but those for contributors
+   * @param pages paths from {@code doc}; none for all pages but those for contributors
    */
   public static List<List<String>> of(String program, String... pages) {
     Path root = Program.launchers().resolve("../..");
     ProcessBuilder script =
         new ProcessBuilder(root + "/hotshot-impl/testing/checks/guide-commands", program);
-    Stream.of(pages).forEach(page -> script.command().add(root + "/doc/guide/" + page));
+    Stream.of(pages).forEach(page -> script.command().add(root + "/doc/" + page));
     List<String> lines = Program.run(script).lines().toList();
     if (lines.isEmpty()) {
       throw new ScenarioException("no guide calls " + program);

@@ -188,7 +188,7 @@ public final class Machine {
             .formatted(
                 END_JOBS,
                 root,
-                Recipe.of("deploy.md", "export PATH=").text(),
+                Recipe.of("network/deploy.md", "export PATH=").text(),
                 directory,
                 localize(recipe));
     List<String> command = List.of("bash", "-euo", "pipefail", "-c", script);

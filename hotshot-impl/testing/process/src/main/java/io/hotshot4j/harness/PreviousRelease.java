@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Builds the last release on the upgrade page from the repository's history, for upgrade tests. */
 public final class PreviousRelease {
-  private static final String PAGE = "doc/guide/upgrading.md";
+  private static final String PAGE = "doc/upgrading.md";
   private static final Pattern ROW = Pattern.compile("(?m)^\\| Release \\d+ \\| `([0-9a-f]+)` \\|");
 
   /** Not {@code install}: a release has this tree's Maven version, and would replace its jars. */

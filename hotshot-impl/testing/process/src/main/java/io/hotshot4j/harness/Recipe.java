@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** A fenced block of a guide, as it is written there. A {@link Machine} runs or stores it. */
 public record Recipe(String page, String text) {
-  /** Returns the only shell block of a page in {@code doc/guide} that contains these words. */
+  /** Returns the only shell block of a page in {@code doc} that contains these words. */
   public static Recipe of(String page, String words) {
     List<Recipe> found =
         blocks(page, "sh").stream().filter(block -> block.text.contains(words)).toList();
@@ -36,7 +36,7 @@ public record Recipe(String page, String text) {
   }
 
   private static List<Recipe> blocks(String page, String language) {
-    Path file = Program.launchers().resolve("../../doc/guide").resolve(page);
+    Path file = Program.launchers().resolve("../../doc").resolve(page);
     try {
       return Pattern.compile("(?ms)^( *)```" + language + "\n(.*?)^ *```")
           .matcher(Files.readString(file).replace("\r\n", "\n"))

@@ -35,8 +35,8 @@ class PreviousReleaseTest {
         printf old > source
         commit release
         printf new > source
-        mkdir -p doc/guide
-        printf '| Release %s | `%s` |\\n' 1 0000000 2 $(git rev-parse HEAD) > doc/guide/upgrading.md
+        mkdir -p doc
+        printf '| Release %s | `%s` |\\n' 1 0000000 2 $(git rev-parse HEAD) > doc/upgrading.md
         commit change
         """);
   }

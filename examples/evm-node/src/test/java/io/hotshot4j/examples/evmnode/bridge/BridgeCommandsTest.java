@@ -246,7 +246,7 @@ class BridgeCommandsTest extends WithWorld {
 
   @Test
   void theCommandsOfTheGuideAreParsed() throws Exception {
-    List<List<String>> calls = GuideCommands.of("evm-node", "bridges.md");
+    List<List<String>> calls = GuideCommands.of("evm-node", "rollups/bridges.md");
     assertEquals(5, calls.size());
     for (List<String> call : calls) {
       assertEquals(

@@ -24,7 +24,8 @@ import picocli.CommandLine;
 class GuideChainTest {
   @Test
   void everyCallOfTheNodeIsParsed() throws Exception {
-    for (List<String> call : GuideCommands.of("evm-node", "evm.md", "evm-operations.md")) {
+    for (List<String> call :
+        GuideCommands.of("evm-node", "rollups/evm.md", "rollups/evm-operations.md")) {
       UnaryOperator<CommandLine> onlyParse =
           program ->
               program.setExecutionStrategy(
@@ -40,7 +41,7 @@ class GuideChainTest {
 
   @Test
   void theDemoTakesItsOptions() throws Exception {
-    for (List<String> call : GuideCommands.of("demo", "evm.md")) {
+    for (List<String> call : GuideCommands.of("demo", "rollups/evm.md")) {
       new CommandLine(new EvmDemoProgram()).parseArgs(call.toArray(String[]::new));
     }
   }
@@ -58,7 +59,7 @@ class GuideChainTest {
 
   @Test
   void theQbftChainIsOnPragueAfterItsAnchor(@TempDir Path directory) throws IOException {
-    String genesis = "{" + json("evm-operations.md") + "}";
+    String genesis = "{" + json("rollups/evm-operations.md") + "}";
     Path file = Files.writeString(directory.resolve("genesis"), genesis);
     assertEquals(Fork.PRAGUE, ForkSchedule.read(file).at(1798562507));
   }
@@ -70,13 +71,14 @@ class GuideChainTest {
   })
   void aClientFitsTheGenesisAndTheNode(String client, String target, String secret, String sync)
       throws Exception {
-    List<String> words = GuideCommands.of(client, "evm.md").stream().flatMap(List::stream).toList();
+    List<String> words =
+        GuideCommands.of(client, "rollups/evm.md").stream().flatMap(List::stream).toList();
     long limit = Long.decode(genesis().path("gasLimit").asText());
     assertTrue(words.containsAll(List.of(target + limit, secret, sync)), words::toString);
   }
 
   private static JsonNode genesis() throws IOException {
-    return new ObjectMapper().readTree(json("evm.md"));
+    return new ObjectMapper().readTree(json("rollups/evm.md"));
   }
 
   private static String json(String page) throws IOException {
@@ -84,6 +86,6 @@ class GuideChainTest {
   }
 
   static String page(String name) throws IOException {
-    return Files.readString(Path.of("../../doc/guide", name));
+    return Files.readString(Path.of("../../doc", name));
   }
 }

@@ -123,7 +123,7 @@ class OptionsTest {
   })
   void anOptionOnlyForSequencersIsRefused(String option, String value) throws IOException {
     run(option + "=" + value).assertFails(2, option + " is not supported, because");
-    assertTrue(GuideChainTest.page("evm-operations.md").contains("`" + option + "`"));
+    assertTrue(GuideChainTest.page("rollups/evm-operations.md").contains("`" + option + "`"));
   }
 
   @Test

@@ -34,7 +34,7 @@ class RunningNodeTest {
 
   private final HttpClient http = HttpClient.newHttpClient();
   @AutoClose private final CapturedLog log = new CapturedLog();
-  private final String guide = Files.readString(Path.of("../../doc/guide/evm-operations.md"));
+  private final String guide = Files.readString(Path.of("../../doc/rollups/evm-operations.md"));
   @AutoClose private final LocalChain chain;
   private final Node node;
 

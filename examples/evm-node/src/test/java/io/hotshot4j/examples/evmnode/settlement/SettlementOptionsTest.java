@@ -131,7 +131,7 @@ class SettlementOptionsTest {
 
   @Test
   void theCommandsOfTheGuideAreParsed() throws Exception {
-    List<List<String>> calls = GuideCommands.of("evm-node", "settlement.md");
+    List<List<String>> calls = GuideCommands.of("evm-node", "rollups/settlement.md");
     assertEquals(3, calls.size());
     for (List<String> call : calls) {
       assertEquals(

@@ -30,7 +30,7 @@ public final class TutorialProgram {
   private static final String HELP =
       """
       Usage: demo --exchange [--port PORT]
-      Follows doc/guide/tutorial.md in .state/demo-exchange. It starts anvil as L1 and four nodes of
+      Follows doc/rollups/tutorial.md in .state/demo-exchange. It starts anvil as L1 and four nodes of
       an exchange. Two wallets deposit, trade, withdraw and claim, and their balances are
       printed and checked. Then it stops. Requires Bash, curl, and Node.js 20 or later.
         --port PORT   First of 9 consecutive ports. [default: 20000, or 20100 ... if one is in use]
@@ -85,7 +85,7 @@ public final class TutorialProgram {
           "ports %d to %d are not all free; choose another --port"
               .formatted(port, port + PORTS - 1));
     }
-    String text = Files.readString(root.resolve("doc/guide/tutorial.md"));
+    String text = Files.readString(root.resolve("doc/rollups/tutorial.md"));
     text =
         Pattern.compile(":(854[56])")
             .matcher(text)
@@ -122,7 +122,7 @@ public final class TutorialProgram {
     } finally {
       stop(shell);
     }
-    System.out.println("all results are as expected; doc/guide/tutorial.md explains each step");
+    System.out.println("all results are as expected; doc/rollups/tutorial.md explains each step");
   }
 
   /** Prints and returns the output of one step. */

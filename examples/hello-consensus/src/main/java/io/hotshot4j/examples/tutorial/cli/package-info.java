@@ -1,4 +1,4 @@
-/** Follows {@code doc/guide/tutorial.md}, for {@code examples/demo --exchange}. One thread. */
+/** Follows {@code doc/rollups/tutorial.md}, for {@code examples/demo --exchange}. One thread. */
 @NullMarked
 package io.hotshot4j.examples.tutorial.cli;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PageTest {
   @Test
   void windowsLineEndsChangeNothing() throws IOException {
-    List<String> lines = Files.readAllLines(Path.of("../../doc/guide/tutorial.md"));
+    List<String> lines = Files.readAllLines(Path.of("../../doc/rollups/tutorial.md"));
     assertEquals(Page.parse(String.join("\n", lines)), Page.parse(String.join("\r\n", lines)));
   }
 

@@ -40,7 +40,7 @@ class TutorialTest {
   void theCommandsPrintWhatThePageShows(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
       throws IOException {
     int first = ProcessNetwork.firstOfFreePorts(TutorialProgram.PORTS);
-    String page = "doc/guide/tutorial.md";
+    String page = "doc/rollups/tutorial.md";
     try (var launcher = new DemoLauncher(directory)) {
       launcher.write(page, Files.readString(ROOT.resolve(page)) + PAUSE);
       Program demo = launcher.startUntil("--exchange --port " + first, "Wait for the browser");
@@ -52,7 +52,7 @@ class TutorialTest {
 
   @Test
   void noBlockOfThePageIsSkipped() throws IOException {
-    String text = Files.readString(ROOT.resolve("doc/guide/tutorial.md"));
+    String text = Files.readString(ROOT.resolve("doc/rollups/tutorial.md"));
     Page page = Page.parse(text);
     assertEquals(
         text.lines().filter("```"::equals).count(), page.files().size() + page.steps().size());
@@ -61,7 +61,7 @@ class TutorialTest {
 
   @Test
   void itTakes160LinesOfPublicApiAndThreeCommands() throws IOException {
-    Page page = Page.parse(Files.readString(ROOT.resolve("doc/guide/tutorial.md")));
+    Page page = Page.parse(Files.readString(ROOT.resolve("doc/rollups/tutorial.md")));
     String java =
         page.files().entrySet().stream()
             .filter(file -> file.getKey().endsWith(".java"))

@@ -56,9 +56,9 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * A stake table replaces all founders of a rollup's network under load, as in doc/guide/staking.md.
- * The adaptor is a process that knows only the founders' URLs. With {@code -Dstake.processes=true},
- * each sequencer and each {@code stake} command is a process too.
+ * A stake table replaces all founders of a rollup's network under load, as in
+ * doc/rollups/staking.md. The adaptor is a process that knows only the founders' URLs. With {@code
+ * -Dstake.processes=true}, each sequencer and each {@code stake} command is a process too.
  */
 @Tag("slow")
 class ReplacedFoundersTest {

@@ -42,7 +42,7 @@ class GuideCommandsTest {
   @Test
   void sequencerTakesItsOptions() throws Exception {
     List<List<String>> calls = new ArrayList<>(GuideCommands.of("sequencer"));
-    calls.addAll(GuideCommands.of("sequencer", "../contributing/testing.md"));
+    calls.addAll(GuideCommands.of("sequencer", "contributing/testing.md"));
     for (List<String> call : calls) {
       if (call.contains("--config")) {
         // The recipes create these files, and are run with them.
@@ -105,7 +105,7 @@ class GuideCommandsTest {
 
   @Test
   void theGenesisIsRead() throws IOException {
-    assertEquals(7, GenesisFile.parse(Guides.block("deploy.md", "json")).chainId());
+    assertEquals(7, GenesisFile.parse(Guides.block("network/deploy.md", "json")).chainId());
   }
 
   @Test
@@ -113,7 +113,7 @@ class GuideCommandsTest {
   void prometheusTakesItsConfiguration() throws Exception {
     Files.copy(ROOT.resolve("examples/monitoring/alerts.yml"), directory.resolve("alerts.yml"));
     Files.writeString(
-        directory.resolve("prometheus.yml"), Guides.block("../reference/monitoring.md", "yaml"));
+        directory.resolve("prometheus.yml"), Guides.block("reference/monitoring.md", "yaml"));
     Guides.run(directory, "promtool", List.of("check", "config", "prometheus.yml"));
   }
 

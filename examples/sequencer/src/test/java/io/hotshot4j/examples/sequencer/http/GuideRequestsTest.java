@@ -54,7 +54,7 @@ class GuideRequestsTest {
 
   @Test
   void theErrorIsARealOne() throws Exception {
-    JsonNode shown = new ObjectMapper().readTree(Guides.block("../reference/http-api.md", "json"));
+    JsonNode shown = new ObjectMapper().readTree(Guides.block("reference/http-api.md", "json"));
     String message =
         api.error(
             shown.path("status").asInt(),
@@ -68,7 +68,7 @@ class GuideRequestsTest {
   void theScriptPrintsHeights() throws Exception {
     Files.writeString(
         directory.resolve("stream.js"),
-        Guides.block("../reference/http-api.md", "js").replaceAll("wss?://[^/]+", "ws://" + address)
+        Guides.block("reference/http-api.md", "js").replaceAll("wss?://[^/]+", "ws://" + address)
             + "let seen = 0; stream.addEventListener('message', () => ++seen < 3 || process.exit());");
     Guides.run(directory, "node", List.of("--check", "stream.js"));
     assumeTrue(

@@ -28,9 +28,9 @@ final class Operator {
   static List<Machine> prepareMembers(Site site) {
     List<Machine> members =
         IntStream.rangeClosed(1, 4).mapToObj(n -> site.machine("member" + n)).toList();
-    List<Program> keygens = onEach(members, Recipe.of("deploy.md", "keygen --member"));
+    List<Program> keygens = onEach(members, Recipe.of("network/deploy.md", "keygen --member"));
     String entries = keygens.stream().map(it -> it.awaitSuccess().output()).collect(joining(","));
-    String genesis = Recipe.file("deploy.md", "json").with("\\{\"key\".*}", entries).text();
+    String genesis = Recipe.file("network/deploy.md", "json").with("\\{\"key\".*}", entries).text();
     members.forEach(member -> member.cd(HOME).write("genesis.json", genesis));
     members.forEach(Operator::makeKeyQuickToOpen);
     return members;
@@ -48,7 +48,7 @@ final class Operator {
           openssl pkcs8 -topk8 -v2 aes-256-cbc -iter 1000 -passout file:password -out quick.pem
         mv quick.pem key.pem
         """;
-    member.run(new Recipe("deploy.md", commands));
+    member.run(new Recipe("network/deploy.md", commands));
   }
 
   /** Returns a further machine that has the genesis. */

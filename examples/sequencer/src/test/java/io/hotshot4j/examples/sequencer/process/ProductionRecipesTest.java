@@ -41,11 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ProductionRecipesTest {
   private static final String SAMPLE_KEY = "\\p{XDigit}{64}";
 
-  private final Recipe start = Recipe.of("deploy.md", "sequencer.conf\n");
-  private final Recipe backup = Recipe.of("recovery.md", "sequencer backup");
-  private final Recipe clear = Recipe.of("recovery.md", "! -name key.pem");
-  private final Recipe restore = Recipe.of("recovery.md", "sequencer restore");
-  private final Recipe status = Recipe.of("members.md", "members status");
+  private final Recipe start = Recipe.of("network/deploy.md", "sequencer.conf\n");
+  private final Recipe backup = Recipe.of("network/recovery.md", "sequencer backup");
+  private final Recipe clear = Recipe.of("network/recovery.md", "! -name key.pem");
+  private final Recipe restore = Recipe.of("network/recovery.md", "sequencer restore");
+  private final Recipe status = Recipe.of("network/members.md", "members status");
 
   private final Site site;
   private final List<Machine> members = new ArrayList<>();
@@ -83,11 +83,11 @@ class ProductionRecipesTest {
 
   private void setUp() {
     members.addAll(prepareMembers(site));
-    Program cdn = prepare(site, "cdn").start(Recipe.of("deploy.md", "-n 4 --genesis"));
+    Program cdn = prepare(site, "cdn").start(Recipe.of("network/deploy.md", "-n 4 --genesis"));
     cdn.awaitLog("listening");
-    bootstrap(members, Recipe.of("deploy.md", "--first-start"));
+    bootstrap(members, Recipe.of("network/deploy.md", "--first-start"));
     assertNoWarning(cdn);
-    String answers = first.run(Recipe.of("deploy.md", "/v0/submit/submit")).output();
+    String answers = first.run(Recipe.of("network/deploy.md", "/v0/submit/submit")).output();
     oldest = answers.replaceFirst("(?s).*\"(0x\\w{64})\"\\s*$", "$1");
     for (Machine member : members) {
       member.api(API).awaitTransaction(oldest);
@@ -96,21 +96,22 @@ class ProductionRecipesTest {
   }
 
   private static void configure(Machine member) {
-    member.write("sequencer.conf", member.localize(Recipe.file("deploy.md", "ini")));
+    member.write("sequencer.conf", member.localize(Recipe.file("network/deploy.md", "ini")));
   }
 
   /** Its state directory has its key, which stays there while a backup is restored. */
   private void addAnObserver() {
     Machine observer = prepare(site, "api");
-    first.run(Recipe.of("deploy.md", "sequencer export"));
-    startHealthy(observer, Recipe.of("deploy.md", "--storage /var/lib/sequencer --existing"));
+    first.run(Recipe.of("network/deploy.md", "sequencer export"));
+    startHealthy(
+        observer, Recipe.of("network/deploy.md", "--storage /var/lib/sequencer --existing"));
     assertDecides(List.of(observer, first));
     String key = observer.read("/var/lib/sequencer/key.pem");
     observer.run(backup);
     stop(observer);
     observer.run(clear);
     observer.run(restore);
-    observer.run(Recipe.of("recovery.md", "sequencer check"));
+    observer.run(Recipe.of("network/recovery.md", "sequencer check"));
     assertEquals(key, observer.read("/var/lib/sequencer/key.pem"));
   }
 
@@ -121,14 +122,15 @@ class ProductionRecipesTest {
     try (PostgresServer server = PostgresServer.own()) {
       server.offerTls(observer.path("db-ca.pem"), observer.path("db.key"));
       site.machine("db").serve(5432, URI.create("//" + server.host()).getPort());
-      Recipe.file("storage.md", "sql")
+      Recipe.file("network/storage.md", "sql")
           .with("(?<=ROLE |OWNER )hotshot", PostgresServer.GUARDED)
           .text()
           .lines()
           .forEach(server::execute);
       startHealthy(
           observer,
-          Recipe.of("storage.md", "--query-db").with("(?<=user=)hotshot", PostgresServer.GUARDED));
+          Recipe.of("network/storage.md", "--query-db")
+              .with("(?<=user=)hotshot", PostgresServer.GUARDED));
       observer.api(API).awaitTransaction(oldest);
       assertFalse(Files.exists(observer.path("/var/lib/sequencer/query/chain.sqlite")));
       stop(observer);
@@ -137,8 +139,8 @@ class ProductionRecipesTest {
 
   private void restartBehindNat() {
     stop(first);
-    Program node = first.start(Recipe.of("networking.md", "--peer-address"));
-    first.run(Recipe.of("deploy.md", "--retry-connrefused"));
+    Program node = first.start(Recipe.of("network/networking.md", "--peer-address"));
+    first.run(Recipe.of("network/deploy.md", "--retry-connrefused"));
     assertNoWarning(node);
     node.await("all paths are direct", () -> ready(first).at("/paths/direct").size() == 3);
     assertDecides(members);
@@ -152,7 +154,7 @@ class ProductionRecipesTest {
     assertRejoins(wiped, start);
     Machine rolledBack = members.get(2);
     rolledBack.kill();
-    assertRejoins(rolledBack, Recipe.of("recovery.md", " --rejoin"));
+    assertRejoins(rolledBack, Recipe.of("network/recovery.md", " --rejoin"));
   }
 
   /** One of the two has a backup, which is out of date. */
@@ -182,10 +184,13 @@ class ProductionRecipesTest {
             .map(it -> "http://127.0.0.1:" + it.port(API))
             .collect(Collectors.joining(" "));
     String next =
-        lost.get(1).set("NODES", urls).run(Recipe.of("recovery.md", "sequencer recover")).output();
+        lost.get(1)
+            .set("NODES", urls)
+            .run(Recipe.of("network/recovery.md", "sequencer recover"))
+            .output();
     assertTrue(next.contains("$OPTIONS --recover-from " + block), next);
     members.forEach(Operator::stop);
-    Recipe recover = Recipe.of("recovery.md", "--recover-from");
+    Recipe recover = Recipe.of("network/recovery.md", "--recover-from");
     List<Program> nodes =
         members.stream().map(member -> member.set("BLOCK", block).start(recover)).toList();
     for (int i = 0; i < nodes.size(); i++) {
@@ -209,7 +214,7 @@ class ProductionRecipesTest {
     stop(old);
     assertDecides(members);
     assertSameChain();
-    old.run(Recipe.of("recovery.md", "ssh new.example mkdir"));
+    old.run(Recipe.of("network/recovery.md", "ssh new.example mkdir"));
     Machine moved = site.machine("new").cd(Operator.HOME);
     // The copy has the paths and ports that stand for those of the old machine.
     configure(moved);
@@ -224,18 +229,18 @@ class ProductionRecipesTest {
     first.set("KEY", key);
     lost.kill();
     stop(first);
-    startHealthy(first, Recipe.of("networking.md", "--deny-keys").with(SAMPLE_KEY, key));
-    join("member5", Recipe.of("members.md", "--remove $KEY --add"));
+    startHealthy(first, Recipe.of("network/networking.md", "--deny-keys").with(SAMPLE_KEY, key));
+    join("member5", Recipe.of("network/members.md", "--remove $KEY --add"));
   }
 
   private void addAMember() {
-    join("member6", Recipe.of("members.md", ":20001 --add entry.json"));
+    join("member6", Recipe.of("network/members.md", ":20001 --add entry.json"));
   }
 
   private void join(String name, Recipe proposal) {
     Machine newcomer = prepare(site, name);
-    newcomer.run(Recipe.of("members.md", "keygen --member"));
-    Program node = startHealthy(newcomer, Recipe.of("members.md", "--existing-network"));
+    newcomer.run(Recipe.of("network/members.md", "keygen --member"));
+    Program node = startHealthy(newcomer, Recipe.of("network/members.md", "--existing-network"));
     first.write("entry.json", newcomer.read("entry.json"));
     change(proposal);
     awaitMember(node, newcomer);
@@ -246,7 +251,7 @@ class ProductionRecipesTest {
 
   private void removeAMember() {
     Machine leaver = members.remove(2);
-    change(Recipe.of("members.md", "--remove $KEY >").with(SAMPLE_KEY, key(leaver)));
+    change(Recipe.of("network/members.md", "--remove $KEY >").with(SAMPLE_KEY, key(leaver)));
     Recipe ofThatNode = status.with("member1", "member3");
     Eventually.until(
         "the node may leave",
@@ -263,7 +268,7 @@ class ProductionRecipesTest {
     member.kill();
     member.run(clear);
     member.run(restore);
-    awaitMember(member.start(Recipe.of("recovery.md", "--force-rejoin")), member);
+    awaitMember(member.start(Recipe.of("network/recovery.md", "--force-rejoin")), member);
     member.api(API).awaitTransaction(later);
     assertDecides(members);
   }
@@ -271,7 +276,7 @@ class ProductionRecipesTest {
   private void raiseTheVersion() {
     for (Machine member : members) {
       stop(member);
-      Program node = startHealthy(member, Recipe.of("tuning.md", "protocol-version"));
+      Program node = startHealthy(member, Recipe.of("network/tuning.md", "protocol-version"));
       // Two of these members were observers of the first epoch.
       assertFalse(node.log().contains("observer"), node::log);
     }
@@ -282,10 +287,10 @@ class ProductionRecipesTest {
   }
 
   private void changeAStake() {
-    Recipe proposal = Recipe.of("members.md", "--stake $KEY");
+    Recipe proposal = Recipe.of("network/members.md", "--stake $KEY");
     first.set("KEY", key(first)).run(proposal);
-    first.run(Recipe.of("members.md", "members show"));
-    first.run(Recipe.of("members.md", "withdrawal.json"));
+    first.run(Recipe.of("network/members.md", "members show"));
+    first.run(Recipe.of("network/members.md", "withdrawal.json"));
     approveAndSubmit("withdrawal.json");
     change(proposal);
     String output = first.run(status).output();
@@ -301,20 +306,20 @@ class ProductionRecipesTest {
   private void approveAndSubmit(String file) {
     for (Machine member : members.subList(0, 3)) {
       member.write(file, first.read(file));
-      member.run(Recipe.of("members.md", "members approve").with("change.json", file));
+      member.run(Recipe.of("network/members.md", "members approve").with("change.json", file));
       first.write(file, member.read(file));
     }
-    first.run(Recipe.of("members.md", "members submit").with("change.json", file));
+    first.run(Recipe.of("network/members.md", "members submit").with("change.json", file));
   }
 
   private void restrictTheApi() throws Exception {
     certify(first, "fullchain.pem", "privkey.pem");
     first.write("ca.pem", first.read("fullchain.pem"));
     stop(first);
-    Program node = first.start(Recipe.of("deploy.md", "--submit-tokens"));
+    Program node = first.start(Recipe.of("network/deploy.md", "--submit-tokens"));
     node.awaitLog("\"ready: ");
     assertNoWarning(node);
-    first.run(Recipe.of("deploy.md", "keytool"));
+    first.run(Recipe.of("network/deploy.md", "keytool"));
     assertEquals("401", submitWith("wrong"));
     assertEquals("200", submitWith(first.read("tokens").strip().split(" ")[1]));
   }
@@ -326,7 +331,7 @@ class ProductionRecipesTest {
         curl --cacert ca.pem -o answer.json -w '%{http_code}' -H "Authorization: Bearer $TOKEN" \\
           -d '{"namespace": 1, "payload": "dGxz"}' https://member1.example:20001/v0/submit/submit
         """;
-    return first.set("TOKEN", token).run(new Recipe("deploy.md", request)).output();
+    return first.set("TOKEN", token).run(new Recipe("network/deploy.md", request)).output();
   }
 
   /** Without the proofs, which may have other signers. */

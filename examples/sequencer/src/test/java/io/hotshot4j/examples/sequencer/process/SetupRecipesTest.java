@@ -45,7 +45,7 @@ class SetupRecipesTest {
   void theDemo() {
     Machine laptop = site.machine("laptop");
     laptop.serve(20000, ProcessNetwork.firstOfFreePorts(7));
-    Recipe demo = Recipe.of("deploy.md", "demo --background");
+    Recipe demo = Recipe.of("network/deploy.md", "demo --background");
     try {
       // The default ports may be promised to another test.
       String output = laptop.run(demo.with("--background", "--background --port 20000")).output();
@@ -62,26 +62,27 @@ class SetupRecipesTest {
   @Test
   void onOneMachine() {
     Machine laptop = site.machine("laptop");
-    Program network = laptop.start(Recipe.of("deploy.md", "for port in"));
+    Program network = laptop.start(Recipe.of("network/deploy.md", "for port in"));
     List<Integer> ports = List.of(20001, 20002, 20003, 20004);
     network.awaitLog("node is running");
     ports.forEach(port -> laptop.api(port).awaitAnswer("/healthz"));
     assertDecides(ports, laptop::api);
     ports.forEach(port -> awaitReady(network, laptop.api(port)));
     assertNoWarning(network);
-    laptop.run(Recipe.of("deploy.md", "| verify"));
+    laptop.run(Recipe.of("network/deploy.md", "| verify"));
   }
 
   @Test
   void aCdnServerForAHundredMembers() {
-    Program server = site.machine("cdn").start(Recipe.of("tuning.md", "MaxDirectMemorySize"));
+    Program server =
+        site.machine("cdn").start(Recipe.of("network/tuning.md", "MaxDirectMemorySize"));
     server.awaitLog("listening");
     assertNoWarning(server);
   }
 
   @Test
   void withoutACdnServer() {
-    bootstrap(prepareMembers(site), Recipe.of("networking.md", "--peers member1"));
+    bootstrap(prepareMembers(site), Recipe.of("network/networking.md", "--peers member1"));
   }
 
   @Test
@@ -97,14 +98,15 @@ class SetupRecipesTest {
       }
       server.write(
           "/etc/nats/nats.conf",
-          server.localize(Recipe.file("networking.md", "text"))
-              + server.localize(Recipe.file("networking.md", "conf")));
+          server.localize(Recipe.file("network/networking.md", "text"))
+              + server.localize(Recipe.file("network/networking.md", "conf")));
       server.set("MEMBER_PASSWORD", "secret").set("OBSERVER_PASSWORD", "other");
       server.set("PATH", System.getenv("PATH") + ":" + program.get().getParent());
       server
           .start(
               new Recipe(
-                  "networking.md", "nats-server -c /etc/nats/nats.conf -a 0.0.0.0 -p 4222\n"))
+                  "network/networking.md",
+                  "nats-server -c /etc/nats/nats.conf -a 0.0.0.0 -p 4222\n"))
           .awaitLog("Server is ready");
     }
     List<Machine> members = prepareMembers(site);
@@ -112,6 +114,6 @@ class SetupRecipesTest {
       member.write("nats-ca.pem", first.read("/etc/nats/server.pem"));
       member.write("nats-password", "secret\n");
     }
-    bootstrap(members, Recipe.of("networking.md", "--nats-ca"));
+    bootstrap(members, Recipe.of("network/networking.md", "--nats-ca"));
   }
 }

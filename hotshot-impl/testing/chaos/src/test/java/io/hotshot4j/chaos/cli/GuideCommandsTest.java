@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 /** The programs take the options that the guides give them. */
 class GuideCommandsTest {
-  private static final String PAGE = "../contributing/testing.md";
+  private static final String PAGE = "contributing/testing.md";
 
   @Test
   void optionsAreParsed() throws Exception {
@@ -16,7 +16,7 @@ class GuideCommandsTest {
     for (List<String> call : GuideCommands.of("restart-matrix", PAGE)) {
       RestartMatrixProgram.commandLine().parseArgs(call.toArray(String[]::new));
     }
-    for (List<String> call : GuideCommands.of("evm-drill", "evm.md")) {
+    for (List<String> call : GuideCommands.of("evm-drill", "rollups/evm.md")) {
       EvmDrillProgram.commandLine().parseArgs(call.toArray(String[]::new));
     }
   }

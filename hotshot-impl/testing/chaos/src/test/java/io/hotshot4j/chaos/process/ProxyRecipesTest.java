@@ -21,7 +21,7 @@ class ProxyRecipesTest {
       network.cdn().start();
       Machine laptop = site.machine("laptop");
       laptop.serve(20000, network.cdnPort());
-      Program shell = laptop.start(Recipe.of("../contributing/testing.md", "chaos-proxy"));
+      Program shell = laptop.start(Recipe.of("contributing/testing.md", "chaos-proxy"));
       NodeApi api = laptop.api(20005);
       shell.await("the node is ready", api::isReady);
       api.awaitTransaction(api.submit(1, "through the proxy"));

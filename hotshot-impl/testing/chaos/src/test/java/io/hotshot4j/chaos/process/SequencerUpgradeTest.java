@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Upgrades four sequencers and their CDN server from the previous release, under load, as in
- * doc/guide/upgrading.md. Clients never retry, so a transaction that a node loses stays lost.
+ * doc/upgrading.md. Clients never retry, so a transaction that a node loses stays lost.
  */
 @Tag("full")
 @Timeout(2400)

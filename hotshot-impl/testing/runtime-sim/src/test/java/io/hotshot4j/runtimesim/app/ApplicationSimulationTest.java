@@ -206,7 +206,8 @@ class ApplicationSimulationTest {
   @Test
   void theGuideShowsARealReport() throws IOException {
     String report = failure(durable(Defect.LOSES_STATE_AT_RESTART));
-    String guide = Files.readString(Path.of("../../../doc/guide/testing.md")).replace("\r\n", "\n");
+    String guide =
+        Files.readString(Path.of("../../../doc/embedding/testing.md")).replace("\r\n", "\n");
     assertTrue(shape(guide).contains("```text\n" + shape(report) + "\n```"), report);
   }
 

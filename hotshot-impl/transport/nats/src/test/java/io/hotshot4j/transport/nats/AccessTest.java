@@ -139,7 +139,8 @@ class AccessTest {
     Path ca = certificate("server");
     String configuration =
         "MEMBER_PASSWORD: \"m-secret\"\nOBSERVER_PASSWORD: \"o-secret\"\n"
-            + Guide.block("networking.md", "conf").replace("/etc/nats", directory.toString());
+            + Guide.block("network/networking.md", "conf")
+                .replace("/etc/nats", directory.toString());
     try (NatsServer server = NatsServer.start(configuration)) {
       String url = "tls://localhost:" + server.port;
       NatsOptions member = Nodes.options(2, url).withUser("member", "m-secret");

@@ -9,7 +9,7 @@ final class Guide {
   private Guide() {}
 
   static String block(String page, String language) throws IOException {
-    String text = Files.readString(Path.of("../../../doc/guide", page)).replace("\r\n", "\n");
+    String text = Files.readString(Path.of("../../../doc", page)).replace("\r\n", "\n");
     return text.split("```" + language + "\n", 2)[1].split("```", 2)[0];
   }
 }

@@ -45,7 +45,7 @@ class ServersTest {
             .map(server -> "\"nats://127.0.0.1:" + server.routePort() + "\"")
             .collect(Collectors.joining(", "));
     String cluster =
-        Guide.block("networking.md", "text")
+        Guide.block("network/networking.md", "text")
             .replaceFirst("listen: .*", "listen: \"127.0.0.1:-1\"")
             .replaceFirst("routes: .*", "routes: [" + routes + "]");
     assertFalse(cluster.contains("example"), cluster);

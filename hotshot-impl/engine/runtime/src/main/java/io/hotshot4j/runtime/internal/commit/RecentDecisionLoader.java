@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /**
  * Gives a new pool the transactions that were decided shortly before this start, so that a client's
  * retry is still recognized as a duplicate. The limits bound the start time;
- * doc/guide/application.md#transactions states them.
+ * doc/embedding/application.md#transactions states them.
  */
 public final class RecentDecisionLoader {
   private static final int MAX_BLOCKS = 2_048;

@@ -106,7 +106,7 @@ class CommandsTest {
   @Test
   void theGuideUsesOnlyCommandsAndOptionsThatExist() throws IOException {
     String page =
-        Files.readString(Path.of("../../../doc/guide/rollup-program.md")).replace("\\\n", "");
+        Files.readString(Path.of("../../../doc/rollups/rollup-program.md")).replace("\\\n", "");
     List<MatchResult> calls =
         Pattern.compile("exchange ((?:members |stakes )?[a-z]+)([^`\n]*)")
             .matcher(page)
