@@ -43,6 +43,12 @@ export interface TextStorage {
 }
 
 export interface Options {
+  /**
+   * The client sends the same signed bytes to each node until enough report the outcome, all refuse
+   * them, or `timeout` has passed. Each attempt has 15 s. The client leaves a node that fails or
+   * takes more than 5 s, and reports that with `console.warn`. It does not return to a node within
+   * a minute merely because another is slow.
+   */
   nodes: string[];
   /** From a source that you trust. */
   genesisHash: Hex;
@@ -64,6 +70,10 @@ export interface Options {
 }
 
 export type Step = "signing" | "submitting" | "mining" | "delivering";
+/**
+ * A call reports `signing` and `submitting`, and a deposit `signing`, `mining` and `delivering`.
+ * From `mining` on, the callback also gets the transaction's hash.
+ */
 export type Progress = (step: Step, transaction?: Hex) => void;
 
 export interface Answer {
@@ -93,6 +103,7 @@ export interface Outcome<M extends AnyMachine = AnyMachine> extends Answer {
 export interface PastCall<M extends AnyMachine = AnyMachine> {
   id: Hex;
   height: bigint;
+  /** In milliseconds. */
   timestamp: bigint;
   account: Hex;
   sequence: bigint;
@@ -202,13 +213,17 @@ export interface Client<M extends AnyMachine = AnyMachine> {
   checkAccount(account: string): Promise<Hex>;
   /** The same for the recipient of a withdrawal. It needs L1. */
   checkRecipient(address: string): Promise<Hex>;
-  /** `data` defaults to the account. With `raw`, it is not checked as an account. */
+  /**
+   * `data` defaults to the account, which first signs a test message unless it has signed a call.
+   * Other data that looks like an address must be able to spend the deposit. `raw` skips both checks.
+   */
   deposit(
     gwei: bigint,
     progress?: Progress,
     data?: Hex,
     options?: { raw?: boolean },
   ): Promise<Deposit>;
+  /** Yields unpaid claims, largest first. One call checks up to 1,000 that it has not seen paid. */
   claims(from?: bigint): AsyncGenerator<Claim>;
   claim(claim: Claim, progress?: Progress): Promise<void>;
   /** Returns the account's deposits and claims whose outcome is not known yet. */

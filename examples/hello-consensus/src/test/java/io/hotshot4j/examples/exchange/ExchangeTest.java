@@ -22,6 +22,8 @@ import io.hotshot4j.examples.exchange.Exchange.Send;
 import io.hotshot4j.examples.exchange.Exchange.Side;
 import io.hotshot4j.examples.exchange.Exchange.Withdraw;
 import io.hotshot4j.l1.Withdrawal;
+import io.hotshot4j.light.CertifiedStateProof;
+import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.state.Consistency;
 import io.hotshot4j.state.LocalCluster;
 import io.hotshot4j.state.machine.StateView;
@@ -33,6 +35,7 @@ import io.hotshot4j.state.typed.Counters;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -88,6 +91,29 @@ class ExchangeTest {
     assertEquals(
         List.of(0L, 1L, 2L, 3L),
         read(state -> state.withdrawals(SENDER, 0).map(it -> it.refundOf().orElse(-1)).toList()));
+  }
+
+  @Test
+  void aWalletSignsAndVerifiesWithOnlyTheGenesis() throws Exception {
+    fund();
+    var genesis = cluster.genesis();
+    KeyPair keys = BANK;
+    Call call = new Send(1, Asset.CASH, RECIPIENT, 5);
+    // snippet:sign
+    Transaction json = Transaction.of(Codec.of(Call.class).encode(call));
+    Instant expiry = Instant.now().plusSeconds(300);
+    Request request = Request.sign(genesis, Ed25519.signer(keys), System.nanoTime(), expiry, json);
+    // end:sign
+    assertEquals("sent", cluster.node(0).execute(request).join().result());
+
+    Bytes key = CASH.storeKey(RECIPIENT);
+    Bytes bytes = cluster.node(0).prove(Consistency.LINEARIZABLE, key).join().encoded();
+    // snippet:verify
+    var verifier = new FinalityVerifier(genesis, Ed25519.quorumScheme());
+    var proof = CertifiedStateProof.decode(bytes);
+    Optional<Bytes> value = proof.verify(verifier, key);
+    // end:verify
+    assertEquals(Optional.of(CASH.values().encode(5L)), value);
   }
 
   @Test

@@ -491,7 +491,7 @@ public final class RollupClient implements AutoCloseable {
 
     /**
      * Sets the wait for one node, and the time after which no new round over the nodes begins; 15 s
-     * and 1 minute by default.
+     * and 1 minute by default. The client leaves a node that takes over a third of that wait.
      */
     public Builder timeouts(Duration ofAttempt, Duration ofRetries) {
       perAttempt = positive(ofAttempt);
