@@ -21,8 +21,24 @@ import java.util.Optional;
 
 /**
  * Reads an inbox over JSON-RPC. It uses neither logs nor old state, which providers limit. Clients
- * word their errors differently (doc/rollups/l1.md#providers), so an error's text only selects the
- * advice that is added to it.
+ * word their errors differently, so an error's text only selects the advice that is added to it.
+ *
+ * <p>For each client, this list gives the answer for {@code finalized} before the first finality,
+ * the answer for a pruned block, and the default limits of a call:
+ *
+ * <ul>
+ *   <li>Geth (commit 02b73d4e): -32000 "finalized block not found"; 4444; 50 million gas, 5 s.
+ *   <li>Besu (683880ba): -39001 "Unknown block"; null; 100 million gas or the block's gas limit if
+ *       that is lower, 30 s.
+ *   <li>Reth (7b3432d9): null; 4444 or null; 50 million gas, no known time limit.
+ *   <li>Nethermind: -39001 "Unknown block error"; 4444; 100 million gas, 20 s.
+ *   <li>Erigon: -39001 "Unknown block"; -32000 "old data not available due to pruning"; 50 million
+ *       gas, 5 minutes.
+ * </ul>
+ *
+ * <p>The values come from the clients' sources. Those of Nethermind and Erigon mix several commits
+ * and an error report, so they may match no single release. The 6 million gas that a read needs
+ * were measured on Besu under Cancun, by lowering a call's gas until it failed.
  */
 record RpcProvider(Rpc rpc, EthereumAddress inbox) {
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The codes and texts of errors are those in doc/rollups/l1.md#providers. */
+/** The codes and texts of errors are those that {@link RpcProvider} lists. */
 @Timeout(60)
 class RpcProviderTest {
   private static final String SECRET = "made-up-api-key";

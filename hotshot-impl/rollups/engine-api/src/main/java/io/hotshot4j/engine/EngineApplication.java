@@ -57,6 +57,24 @@ import org.jspecify.annotations.Nullable;
  * unless {@linkplain Builder#snapshots snapshots} are enabled. The application's part of headers is
  * neither used nor checked, apart from the {@linkplain Builder#followL1 L1 position}, so an
  * application that wraps this one may use it.
+ *
+ * <p>Pruning and the features that use L1 need more setup:
+ *
+ * <ul>
+ *   <li>To prune blocks, set {@link Builder#snapshots}, enable snapshots in the node's options, and
+ *       give a client that must sync a peer (doc/rollups/evm-operations.md#prune-old-blocks).
+ *   <li>To let {@code finalized} follow settlement, set {@link Builder#finalizeOnSettlement}, and
+ *       pass {@link #onSettled} to the light client's {@code onSettled}.
+ *   <li>To follow L1, call {@code followL1(source, Ed25519.verifier())} on all nodes, from the
+ *       genesis or all at once. A member's source is an {@code L1Follower}, which you also add with
+ *       {@code NodeExtension.following}. Changes of members then need {@code Members} with {@code
+ *       ChainFormat.EXECUTED}. A chain that has begun with {@code Members.create()} cannot follow
+ *       L1, and such a node refuses to start.
+ *   <li>For a bridge, build the follower with {@code allowBridge}, whose function <b>must make both
+ *       checks that its Javadoc names</b>. The {@code Settlement} needs the root and the paths of
+ *       the block tree, and {@code Members} with {@code keepAddresses}. Give a writer the bridge's
+ *       address as {@code inbox}, which keeps the bridge open.
+ * </ul>
  */
 @SuppressWarnings("deprecation") // PositionWriter has been released.
 public sealed class EngineApplication implements ManagedApplication, PositionWriter

@@ -37,19 +37,35 @@ public record EthereumStatus(
   public enum Cause {
     /** The node cannot read the inbox, refuses it, or cannot get its batches into blocks. */
     FOLLOWER_FAILING("deposits"),
-    /** The bridge refuses deposits, because no payer has confirmed the chain's first batch. */
+    /**
+     * The bridge refuses deposits, because no payer has confirmed the chain's first batch within 3
+     * intervals.
+     */
     BRIDGE_CLOSED("deposits"),
     /** A message is unconfirmed after the contract's window, so a bridge refuses deposits. */
     BRIDGE_OVERDUE("deposits"),
-    /** The light client has a state that this node's chain contradicts. */
+    /**
+     * The light client has a state that this node's chain contradicts. This node's writer posts
+     * nothing.
+     */
     OTHER_CHAIN("settlement"),
-    /** The node cannot read or check the contracts' state, so other problems may go unseen. */
+    /**
+     * The node cannot read or check the contracts' state, so other problems may go unseen. The
+     * problems that it last found there stay listed.
+     */
     CONTRACTS_UNREADABLE("settlement"),
     /** This node's payer cannot post states or confirm them. */
     WRITER_FAILING("settlement"),
-    /** No payer has posted a state for too long. */
+    /**
+     * The chain has grown, but the newest state is older than two heartbeats, or an hour without a
+     * bridge. A stopped chain with a bridge is reported after an hour. A state always gets at least
+     * 3 intervals.
+     */
     LIGHT_CLIENT_STALE("settlement"),
-    /** The chain has withdrawals that no payer has made claimable in time. */
+    /**
+     * No payer has made a withdrawal claimable within 10 minutes or the bridge's window, and at
+     * least 3 intervals. On an EVM chain, any transaction counts as a possible withdrawal.
+     */
     WITHDRAWALS_UNCONFIRMED("settlement"),
     /** The node cannot read the stake table, or refuses it. */
     STAKES_FAILING("stakes"),

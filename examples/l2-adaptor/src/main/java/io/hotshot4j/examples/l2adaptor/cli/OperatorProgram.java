@@ -34,7 +34,7 @@ final class OperatorProgram extends Subcommand {
       converter = Converters.Account.class,
       description =
           "Propose the next operator, with the current operator's mnemonic. The zero address "
-              + "withdraws a proposal.")
+              + "cancels a proposal.")
   private @Nullable EthereumAddress proposed;
 
   @Option(
