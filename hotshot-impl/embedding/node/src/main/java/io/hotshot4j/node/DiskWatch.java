@@ -142,7 +142,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
   }
 
   private void leave(String why) {
-    LOG.get().error("leaving the network: {}", why);
+    LOG.get().error("leaving the network: {}. Free up space, or restart it to retain fewer blocks ({})", why, Setting.RETENTION);
     space = Space.FULL;
     untilReclaim = 0;
     reclaimFailed = false;
@@ -156,7 +156,8 @@ final class DiskWatch implements Runnable, AutoCloseable {
       if (!reclaimFailed && !thread.isShutdown()) {
         LOG.get()
             .warn(
-                "cannot prune old blocks in {}; free a few MiB first: {}",
+                "cannot prune old blocks in {}; free a few MiB first: {}. The node tries"
+                    + " again",
                 directory,
                 Problems.describe(e));
       }

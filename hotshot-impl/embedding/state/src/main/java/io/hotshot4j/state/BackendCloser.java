@@ -14,7 +14,8 @@ record BackendCloser(StateBackend backend) implements AutoCloseable {
     Thread thread = DaemonThreads.start("hotshot-closing-backend", this::closeBackend);
     DaemonThreads.join(thread, CLOSE_NANOS);
     if (thread.isAlive()) {
-      LOG.get().warn("Closing {} is blocked; continuing without it", backend.getClass().getName());
+      LOG.get().warn("Closing {} is blocked; continuing without it. The stored state is as safe as"
+              + " after a crash", backend.getClass().getName());
     }
   }
 
@@ -23,7 +24,7 @@ record BackendCloser(StateBackend backend) implements AutoCloseable {
       backend.close();
     } catch (Exception e) {
       // Failure policy: the node is closed all the same.
-      LOG.get().warn("Failed to close a component of the node", e);
+      LOG.get().warn("Failed to close a component of the node; the stored state is safe", e);
     }
   }
 }

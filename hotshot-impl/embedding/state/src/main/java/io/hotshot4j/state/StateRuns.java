@@ -223,7 +223,7 @@ final class StateRuns<R> implements NodeExtension {
               if (!waiter.isOver()) {
                 run.fail(
                     new NodeException(
-                        "Cannot write a checkpoint of the state: " + failure.getMessage(),
+                        "Cannot flush the state: " + failure.getMessage(),
                         failure));
               }
             }));

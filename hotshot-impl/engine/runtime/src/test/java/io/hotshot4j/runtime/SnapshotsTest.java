@@ -266,7 +266,11 @@ class SnapshotsTest {
               empty);
         };
     assertEquals(List.of(20L, 21L, 22L, 23L, 24L, 40L, 60L), attemptsOfFailing(24, fallbacks));
-    assertEquals(List.of("cannot take a snapshot at height 20: not now"), troubles);
+    assertEquals(
+        List.of(
+            "cannot take a snapshot at height 20: not now. The node tries again at a later block;"
+                + " if this repeats, check the application and the free disk space"),
+        troubles);
   }
 
   /**

@@ -129,7 +129,8 @@ public final class Adaptor implements AutoCloseable {
   }
 
   private static Resources resources() {
-    return new Resources(e -> LOG.warn("closing failed", e));
+    return new Resources(e -> LOG.warn("closing failed; the shutdown continues. Please report this bug with the stack"
+            + " trace", e));
   }
 
   /**
@@ -155,7 +156,8 @@ public final class Adaptor implements AutoCloseable {
   }
 
   private static Duration tickFailed(RuntimeException defect) {
-    LOG.error("checking pending transactions failed", defect);
+    LOG.error("checking pending transactions failed; the adaptor continues. Please report this"
+            + " bug with the stack trace", defect);
     return AFTER_DEFECT;
   }
 

@@ -4,6 +4,7 @@ import io.hotshot4j.adaptor.internal.AdaptorClients;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,7 +65,7 @@ final class NetworkLink implements AutoCloseable {
       boolean isOutage = AdaptorClients.isOutage(e);
       String reason = (isOutage ? "waiting for" : "cannot use") + " HotShot: " + Problems.text(e);
       if (!closed && !reason.equals(problem)) {
-        LOG.warn("not ready: {}", reason);
+        LOG.warn("not ready: {}. If the sequencers are running, check {}", reason, Setting.NODE_URLS);
       }
       problem = reason;
       firstAttempt.complete(isOutage ? Optional.empty() : Optional.of(e));

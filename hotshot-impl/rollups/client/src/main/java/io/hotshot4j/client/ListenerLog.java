@@ -11,7 +11,8 @@ final class ListenerLog implements ClientListener {
 
   @Override
   public void nodeLeft(URI node, String reason) {
-    LOG.warn("switching away from node {}: {}", NodeUrls.shown(node), reason);
+    LOG.warn("switching away from node {}: {}. If this happens to every node in turn, check"
+            + " whether the network has halted", NodeUrls.shown(node), reason);
   }
 
   @Override

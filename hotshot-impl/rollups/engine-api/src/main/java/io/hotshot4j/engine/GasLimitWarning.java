@@ -53,9 +53,10 @@ final class GasLimitWarning {
     if (!warned && block.fields().gasLimit() > safe) {
       warned = true;
       LOG.warn(
-          "the gas limit permits blocks that are too large: it is {}, and the network carries {}"
-              + " bytes and {} entries. Any user can hold up the chain by filling a block with data."
-              + " Set the gas limit target of all execution clients to at most {}",
+          "the gas limit permits blocks that are too large: it is {}, and the network"
+              + " carries {} bytes and {} entries. Any user can hold up the chain by filling a"
+              + " block with data. Set the gas limit target of all execution clients to at most"
+              + " {}, or move to a network with larger blocks",
           block.fields().gasLimit(),
           genesis.maxBlockBytes(),
           genesis.maxTransactions(),

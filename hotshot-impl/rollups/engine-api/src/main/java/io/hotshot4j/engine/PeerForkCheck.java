@@ -48,8 +48,9 @@ final class PeerForkCheck {
       mismatch = Optional.of(describe(survey, others));
       if (warnings.begin()) {
         LOG.warn(
-            "the members' fork schedules differ: {}. Restart the nodes and clients that have the old"
-                + " genesis file with the new one before the fork",
+            "the members' fork schedules differ: {}. Restart the nodes and clients that"
+                + " have the old genesis file with the new one before the fork, at which the side"
+                + " without a quorum stops",
             mismatch.get());
       }
     } else {

@@ -3,6 +3,7 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.support.internal.time.WaitLog;
 import java.io.UncheckedIOException;
@@ -157,7 +158,8 @@ final class Worker {
       usable.complete(null); // The client's target must follow the decided blocks.
     } catch (JsonException | HotShotException | UncheckedIOException e) {
       failures.incrementAndGet();
-      retry("the execution client is unavailable: " + e.getMessage());
+      retry("the execution client is unavailable: " + e.getMessage()
+              + ". The node tries again; check the client, %s and %s".formatted(Setting.ENGINE_URL, Setting.JWT_SECRET));
     } catch (RuntimeException e) {
       // Failure policy: a defect stops the member. Otherwise it would wait for ever in silence.
       stop(e);

@@ -45,6 +45,7 @@ import io.hotshot4j.settlement.types.SettlementTree;
 import io.hotshot4j.support.internal.chain.HomeNames;
 import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -291,7 +292,10 @@ public final class Settlement implements NodeExtension {
           .require(genesis.hash(), FinalizedState.at(block, root, next), peers, signers.get());
     } else {
       LOG.warn(
-          "the block tree of the snapshot at height {} is accepted unchecked, because {}",
+          "the block tree of the snapshot at height {} is accepted unchecked, because {}."
+              + " The peer may have forged it, so this node signs no state for L1 until the tree"
+              + " is confirmed. If too few members have addresses, compare this node's block tree"
+              + " proofs with those of a node that you trust",
           block.height(),
           signers.isEmpty()
               ? "the members' Ethereum addresses are unknown"
@@ -376,8 +380,9 @@ public final class Settlement implements NodeExtension {
     }
     uncertified = Optional.of(epoch);
     LOG.warn(
-        "epoch {} may end even if too few members can sign for L1, which would freeze a bridge",
-        epoch);
+        "epoch {} may end even if too few members can sign for L1, which would freeze a"
+            + " bridge; remove {} unless you accept that",
+        epoch, Setting.UNCERTIFIED_END);
   }
 
   /** Returns false while this node must sign nothing for contracts, as after a forced rejoin. */

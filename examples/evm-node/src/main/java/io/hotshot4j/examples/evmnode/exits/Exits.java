@@ -71,7 +71,9 @@ public final class Exits implements Pruner.Guard {
           cause -> LOG.info("pruning waits: {}", cause),
           cause ->
               LOG.warn(
-                  "pruning waits, because the proofs of withdrawals cannot be copied: {}", cause));
+                  "pruning waits, because the proofs of withdrawals cannot be copied: {}."
+                      + " The node tries again; check its L1 provider, free disk space and file"
+                      + " permissions", cause));
 
   /**
    * Creates the store. Its directory exists only once a chain that follows L1 is pruned.
@@ -108,7 +110,8 @@ public final class Exits implements Pruner.Guard {
       write("skipped", oldest);
       write("copied", oldest);
       LOG.warn(
-          "this node has skipped blocks, and fetches the proofs of withdrawals below block {} from the members",
+          "this node has skipped blocks, and fetches the proofs of withdrawals below block"
+              + " {} from the members; keep a member that has those proofs running",
           oldest);
     }
     long from = Math.max(oldest, copied);

@@ -176,7 +176,8 @@ public final class Feed implements Progress, AutoCloseable {
         recover(builder, last.height());
       }
     } catch (IOException e) {
-      LOG.warn("the rollup node has lost blocks; feeding it again");
+      LOG.warn("the rollup node has lost blocks; feeding it again. This is expected if it was"
+              + " restarted or rewound");
     }
   }
 
@@ -257,8 +258,9 @@ public final class Feed implements Progress, AutoCloseable {
     }
     if (derivation.unverifiedUpgrade().isPresent() && !warnedOfUpgrade) {
       LOG.warn(
-          "ignoring an upgrade to rules 2 for contract {}; if that is this rollup's contract,"
-              + " restart the adaptor with --rollup-address",
+          "ignoring an upgrade to rules 2 for contract {}; if that is this rollup's"
+              + " contract, restart the adaptor with --rollup-address, and the rollup node"
+              + " without its state. Otherwise do nothing: anyone can submit an upgrade",
           derivation.unverifiedUpgrade().get());
       warnedOfUpgrade = true;
     }

@@ -241,7 +241,8 @@ final class Subscriptions implements AutoCloseable {
   }
 
   private static Duration failed(RuntimeException failure) {
-    LOG.error("cannot announce new blocks to subscribers", failure);
+    LOG.error("cannot announce new blocks to subscribers; the adaptor continues. Please report"
+            + " this bug with the stack trace", failure);
     return RETRY;
   }
 

@@ -154,12 +154,13 @@ final class StreamHub {
       if (e.isTransient()) {
         LOG.debug("cannot read a stream from the query database", e);
       } else {
-        LOG.error("cannot read a stream from the query database", e);
+        LOG.error("cannot read a stream from the query database; check that database and the"
+                + " disk, where a block may be damaged", e);
       }
       close(reader, ApiError.unavailable("database", "the query database is unavailable"));
     } catch (RuntimeException e) {
       // A bug of ours must end no other stream.
-      LOG.error("cannot build a stream message", e);
+      LOG.error("cannot build a stream message. Please report this bug with the stack trace", e);
       close(reader, ApiError.of(500, "internal", "internal error; see the node's log"));
     }
     if (reader.isGone) {

@@ -43,7 +43,8 @@ final class StreamThread implements StreamTurns, AutoCloseable {
       try {
         task.run();
       } catch (RuntimeException e) {
-        LOG.error("a task on the stream thread failed", e);
+        LOG.error("a task on the stream thread failed. Please report this bug with the stack"
+                + " trace", e);
       }
     };
   }

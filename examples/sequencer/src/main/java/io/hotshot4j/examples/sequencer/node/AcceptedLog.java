@@ -339,7 +339,8 @@ public final class AcceptedLog implements AutoCloseable {
     }
     if (result == SubmitResult.TOO_LARGE) {
       LOG.warn(
-          "transaction {}, accepted before the last shutdown, is now too large and was dropped",
+          "transaction {}, accepted before the last shutdown, is now too large and was"
+              + " dropped, because the size limit was lowered while the node was down",
           entry.hash);
     }
     entry.transaction = transaction.get();

@@ -99,7 +99,9 @@ final class AcceptedRecords {
     if (damage.isFound()) {
       damages.incrementAndGet();
       lostRecords.addAndGet(damage.lostRecords());
-      LOG.warn("the accepted log {} was damaged, cut off or removed: {}", path, damage.describe());
+      LOG.warn("the accepted log {} was damaged, cut off or removed: {}. The node repairs the"
+              + " file. Unless it was killed or lost power during a write, check the disk, and"
+              + " that no other program changes the file", path, damage.describe());
     }
   }
 
@@ -194,7 +196,8 @@ final class AcceptedRecords {
   private void refuse(IOException cause) {
     if (!warned) {
       LOG.warn(
-          "refusing transactions, because {} cannot be written: {}",
+          "refusing transactions, because {} cannot be written: {}. Clients get status 429,"
+              + " and the node tries again every second; check the file and the disk",
           path,
           Problems.describe(cause));
     }

@@ -144,7 +144,8 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         return KeyFiles.read(settings.key().get(), settings.keyPassword());
       }
       if (state.isEmpty()) {
-        LOG.warn("no --key and no storage: this node's key will be lost when it exits");
+        LOG.warn("no --key and no storage: this node's key will be lost when it exits; set --key"
+                + " to keep its identity across restarts");
         return Ed25519.generate();
       }
       Path file = state.get().keyFile();
@@ -155,8 +156,10 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         // With an imported chain, the directory is the one that the operator has prepared.
         if ((knowsMembers || settings.startMode() == StartMode.EXISTING) && !state.get().hasRun()) {
           LOG.warn(
-              "the new key in {} is not in the genesis, so this node is an observer; if it should"
-                  + " be a member, check --key and --storage, and that the disk is mounted",
+              "the new key in {} is not in the genesis, so this node is an observer; if it"
+                  + " should be a member, check --key and --storage, and that the disk is"
+                  + " mounted, then stop the node and delete this new key. A new observer or a"
+                  + " future member needs no action",
               file);
         } else if (settings.startMode() == StartMode.EXISTING) {
           LOG.warn("the key in {} is new; if this node is a member, restore its key", file);

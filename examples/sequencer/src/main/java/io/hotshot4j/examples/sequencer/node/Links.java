@@ -165,7 +165,8 @@ final class Links implements CdnStartup {
       if (settings.cdn().isPresent() && given.equals(MeshSettings.DEFAULTS)) {
         // Nobody has asked for the mesh, and an upgrade must not stop a node that ran before.
         LOG.warn(
-            "cannot open the mesh, so this node depends on the CDN server: {}", e.getMessage());
+            "cannot open the mesh, so this node depends on the CDN server: {}. Set"
+                + " --peer-host and --peer-port, or --transport cdn", e.getMessage());
         return Optional.empty();
       }
       throw new SequencerException(e.getMessage() + "; check --peer-port and --peer-host", e);

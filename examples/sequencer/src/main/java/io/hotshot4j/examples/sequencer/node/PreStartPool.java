@@ -101,7 +101,8 @@ final class PreStartPool {
     }
     if (failure != null) {
       LOG.warn(
-          "transaction {}, accepted before the network started, was rejected: {}",
+          "transaction {}, accepted before the network started, was rejected: {}. The node"
+              + " drops it; if it is valid, resubmit it to a member",
           transaction.hash(),
           failure.getMessage());
     } else if (result == SubmitResult.TOO_LARGE) {
@@ -121,7 +122,8 @@ final class PreStartPool {
   private synchronized void strand(Throwable why) {
     if (!isStranded) {
       LOG.warn(
-          "cannot hand over {} accepted transactions, because {}",
+          "cannot hand over {} accepted transactions, because {}. If the key was removed,"
+              + " use 'sequencer resubmit'",
           waiting.size(),
           why.getMessage());
     }

@@ -49,7 +49,8 @@ final class ReadinessLog implements Runnable, AutoCloseable {
     } else if (!hasBeenReady && WORK.matcher(now.detail()).find()) {
       waiting.postpone();
     } else {
-      waiting.warn("not ready: " + now.detail());
+      waiting.warn("not ready: " + now.detail()
+              + ". See doc/reference/monitoring.md#why-a-node-is-not-ready");
     }
   }
 

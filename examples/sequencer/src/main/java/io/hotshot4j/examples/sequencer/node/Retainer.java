@@ -163,7 +163,8 @@ final class Retainer implements AutoCloseable {
           e instanceof QueryException failure && failure.isTransient()
               || database.trouble().isPresent();
       if (!isFailing && !isKnown && !thread.isShutdown()) {
-        LOG.warn("cannot apply the retention; trying again: {}", Problems.describe(e));
+        LOG.warn("cannot apply the retention; trying again: {}. Old blocks may not be pruned"
+                + " meanwhile; check the disk and the query database", Problems.describe(e));
         isFailing = true;
       }
     }
@@ -234,8 +235,9 @@ final class Retainer implements AutoCloseable {
     isAhead = settings.retention().isByAge() && stamp.isAfter(Instant.now().plus(FAR_AHEAD));
     if (isAhead && !was) {
       LOG.warn(
-          "the latest block is dated {}, far ahead of this node's clock; if the clock is right,"
-              + " blocks do not age until then: set --retain to a number of blocks",
+          "the latest block is dated {}, far ahead of this node's clock; if the clock is"
+              + " right, blocks do not age until then: set --retain to a number of blocks."
+              + " Otherwise correct the clock",
           stamp);
     }
   }

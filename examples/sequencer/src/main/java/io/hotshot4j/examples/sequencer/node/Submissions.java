@@ -342,7 +342,8 @@ final class Submissions {
     } catch (NotAdmittedException e) {
       if (!isStranded) {
         LOG.warn(
-            "cannot resubmit {} transactions accepted before the last shutdown: {}",
+            "cannot resubmit {} transactions accepted before the last shutdown: {}. If the"
+                + " key was removed, use 'sequencer resubmit'",
             log.unfinished(),
             e.getMessage());
       }
@@ -389,8 +390,9 @@ final class Submissions {
     int checks = checksWithoutPayloads.incrementAndGet();
     if (checks == PAYLOAD_CHECKS) {
       LOG.warn(
-          "some payloads are still missing; resubmitting the transactions accepted before the last"
-              + " shutdown, of which some may be decided twice");
+          "some payloads are still missing; resubmitting the transactions accepted before"
+              + " the last shutdown, of which some may be decided twice. Check that the payloads"
+              + " arrive");
     }
     return checks >= PAYLOAD_CHECKS;
   }

@@ -128,7 +128,7 @@ final class SubmitQueue implements AutoCloseable {
         }
       } catch (RuntimeException | Error e) {
         // Failure policy: a bug must cost these requests, and not the thread.
-        LOG.error("cannot store submissions", e);
+        LOG.error("cannot store submissions. Please report this bug with the stack trace", e);
         group.forEach(request -> request.results().completeExceptionally(e));
       }
     }
@@ -188,7 +188,8 @@ final class SubmitQueue implements AutoCloseable {
     }
     if (hasStalled) {
       LOG.warn(
-          "refusing transactions, because a write to the accepted log takes over {} s",
+          "refusing transactions, because a write to the accepted log takes over {} s;"
+              + " check the disk",
           STALL_TICKS);
     }
     late.forEach(request -> request.results().completeExceptionally(STALLED));

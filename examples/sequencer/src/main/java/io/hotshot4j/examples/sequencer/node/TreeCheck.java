@@ -111,7 +111,7 @@ final class TreeCheck {
     return !isFromPeer || !canMembersSign;
   }
 
-  /** Withdraws the confirmation, unless the node is starting from its own snapshot. */
+  /** Revokes the confirmation, unless the node is starting from its own snapshot. */
   synchronized void beforeRestore(Block at) throws IOException {
     if (isRunning || !stores(at.height().value())) {
       isConfirmed = false;
@@ -180,8 +180,10 @@ final class TreeCheck {
       canMembersSign |= e instanceof IOException;
       if (++failures % ATTEMPTS_PER_WARNING == 0) {
         LOG.warn(
-            "the members have not confirmed the block tree of this node's snapshot, so it signs no"
-                + " state for L1: {}",
+            "the members have not confirmed the block tree of this node's snapshot, so it"
+                + " signs no state for L1: {}. Check that the members are reachable. If they are"
+                + " settling, this tree may be forged; see"
+                + " doc/rollups/settlement.md#confirm-the-block-tree",
             e.getMessage());
       }
     } catch (InterruptedException e) {

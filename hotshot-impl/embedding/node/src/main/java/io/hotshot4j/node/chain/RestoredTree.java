@@ -48,8 +48,9 @@ final class RestoredTree {
           target.reset(BlockTree.EMPTY);
           LOG.get()
               .warn(
-                  "the backup's settlement tree does not match its snapshot, so this node cannot prove"
-                      + " the blocks below {}",
+                  "the backup's settlement tree does not match its snapshot, so this node"
+                      + " cannot prove the blocks below {}; if clients need those proofs, restore"
+                      + " another backup",
                   certified.get().height());
         }
       }

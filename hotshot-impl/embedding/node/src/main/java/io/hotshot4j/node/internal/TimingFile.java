@@ -47,7 +47,8 @@ public final class TimingFile {
     try {
       return parse(file);
     } catch (IOException e) {
-      LOG.get().warn("ignoring the stored timing in {}: {}", file, e.getMessage());
+      LOG.get().warn("ignoring the stored timing in {}: {}. The next start with the CDN server"
+              + " rewrites the file; check the disk", file, e.getMessage());
       return Optional.empty();
     }
   }
@@ -113,7 +114,7 @@ public final class TimingFile {
     } catch (IOException e) {
       LOG.get()
           .warn(
-              "the next start may need the CDN server: cannot write {}: {}",
+              "the next start may need the CDN server: cannot write {}: {}. Check the disk",
               file,
               Problems.describe(e));
     }

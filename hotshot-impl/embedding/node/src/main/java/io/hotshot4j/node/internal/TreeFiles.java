@@ -204,7 +204,8 @@ public final class TreeFiles {
     } catch (DecodeException | NoSuchFileException e) {
       LOG.get()
           .warn(
-              "the settlement tree is damaged at height {}, and is rebuilt from the log: {}",
+              "the settlement tree is damaged at height {}, and is rebuilt from the log:"
+                  + " {}. The node signs no later state meanwhile; check the disk",
               start,
               Problems.describe(e));
       return Optional.empty();

@@ -126,8 +126,8 @@ final class L1Delivery {
     if (!fits && !hasWarned) {
       LOG.get()
           .warn(
-              "the L1 batch from message {} does not fit in a block with its {} signatures: reduce the"
-                  + " number of members",
+              "the L1 batch from message {} does not fit in a block with its {} signatures:"
+                  + " reduce the number of members. Its messages wait until then",
               entry.batch().first(),
               entry.signatures().size());
     }

@@ -290,7 +290,8 @@ final class ClosedSegments {
     new IndexWriter(disk, scan.segment(), entries, leaves, new long[0], 1, null).write(scan.end());
     LOG.get()
         .warn(
-            "the index of {} was missing or damaged and has been rebuilt: {}",
+            "the index of {} was missing or damaged and has been rebuilt: {}. If you"
+                + " suspect the disk, verify the stored chain",
             disk.describe(Segment.name(segment)),
             why.getMessage());
   }

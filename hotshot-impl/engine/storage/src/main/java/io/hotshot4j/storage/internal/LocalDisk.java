@@ -3,6 +3,7 @@ package io.hotshot4j.storage.internal;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.File;
 import java.io.IOException;
@@ -59,9 +60,10 @@ public final class LocalDisk implements Disk {
     if (windows) {
       LOG.get()
           .warn(
-              "storage on Windows is untested: after a power loss, make this member rejoin its network,"
-                  + " because {} may have lost its latest files",
-              directory);
+              "storage on Windows is untested: after a power loss, make this member rejoin"
+                  + " its network, because {} may have lost its latest files. To rejoin, start it"
+                  + " once with {}",
+              directory, Setting.REJOIN);
     }
     return open(directory, windows);
   }

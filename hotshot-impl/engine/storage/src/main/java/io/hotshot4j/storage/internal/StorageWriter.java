@@ -150,7 +150,8 @@ final class StorageWriter {
       failure = e;
       LOG.get()
           .error(
-              "storage {} has failed and accepts no more appends: {}",
+              "storage {} has failed and accepts no more appends: {}. Check the disk, then"
+                  + " restart the node",
               disk.describe(""),
               Problems.describe(e));
     }
@@ -319,7 +320,7 @@ final class StorageWriter {
     try {
       closeable.close();
     } catch (IOException e) {
-      LOG.get().warn("error while closing the storage: {}", e.getMessage());
+      LOG.get().warn("error while closing the storage: {}. The stored state is safe", e.getMessage());
     }
   }
 }

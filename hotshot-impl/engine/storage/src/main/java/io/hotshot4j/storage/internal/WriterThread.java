@@ -57,7 +57,7 @@ final class WriterThread implements Writing {
           lock.wait();
         } catch (InterruptedException e) {
           // Nobody may end this thread but close: what was appended has to be written.
-          LOG.get().warn("the storage thread was interrupted and continues");
+          LOG.get().warn("the storage thread was interrupted and continues; the stored state is safe");
         }
       }
       woken = false;
@@ -74,9 +74,9 @@ final class WriterThread implements Writing {
     if (writer.isAlive()) {
       LOG.get()
           .error(
-              "the disk did not finish writing within {}; closing without waiting for it. Pending"
-                  + " writes may be lost, and the directory stays locked until the disk responds or"
-                  + " this process exits",
+              "the disk did not finish writing within {}; closing without waiting for it."
+                  + " Pending writes may be lost, and the directory stays locked until the disk"
+                  + " responds or this process exits. Check the disk",
               timeout);
     }
   }

@@ -184,7 +184,8 @@ public final class Follower implements AutoCloseable {
 
   private void warn(String reason, @Nullable RuntimeException defect) {
     if (time.nanoTime() - warnedAt >= WARNING_INTERVAL.toNanos()) {
-      LOG.warn("cannot feed the rollup node, retrying: {}", reason, defect);
+      LOG.warn("cannot feed the rollup node, retrying: {}. No block is skipped; check that the"
+              + " rollup node is running and correctly configured", reason, defect);
       warnedAt = time.nanoTime();
       warned = true;
     }
@@ -196,7 +197,8 @@ public final class Follower implements AutoCloseable {
       return Duration.ZERO;
     } catch (UpgradeRequiredException e) {
       nodeProblem = "upgrade the adaptor: " + Problems.text(e);
-      LOG.error("the feed has stopped; upgrade the adaptor: {}", Problems.text(e));
+      LOG.error("the feed has stopped; upgrade the adaptor: {}. Until then it is not ready, but"
+              + " still answers reads", Problems.text(e));
       return UNTIL_UPGRADED;
     } catch (ClientException e) {
       // A block from before a DA committee's settlement tree can never be verified.
@@ -211,7 +213,7 @@ public final class Follower implements AutoCloseable {
   }
 
   private Duration failed(RuntimeException defect) {
-    LOG.error("feeding the rollup node failed", defect);
+    LOG.error("feeding the rollup node failed. No block is skipped; check the rollup node", defect);
     nodeProblem = "feeding the rollup node failed: " + defect;
     return LONGEST_PAUSE;
   }
@@ -259,7 +261,8 @@ public final class Follower implements AutoCloseable {
   }
 
   private Duration tickFailed(RuntimeException defect) {
-    LOG.error("submitting a heartbeat failed", defect);
+    LOG.error("submitting a heartbeat failed, so empty blocks may be late. Please report this bug"
+            + " with the stack trace", defect);
     return LONGEST_PAUSE;
   }
 

@@ -127,7 +127,7 @@ class CdnConnectionTest {
         log.toString(StandardCharsets.UTF_8)
             .lines()
             .filter(line -> line.contains("WARN") && line.contains("late.invalid"))
-            .map(line -> line.substring(line.indexOf(DOWN)))
+            .map(line -> line.substring(line.indexOf(DOWN), line.indexOf(". If this lasts, check")))
             .toList();
     assertEquals(List.of(DOWN + " after 60"), warnings);
   }

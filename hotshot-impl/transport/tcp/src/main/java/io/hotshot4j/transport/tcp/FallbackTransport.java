@@ -125,7 +125,9 @@ public final class FallbackTransport implements ReportingTransport {
     if (failure != null && !isClosed) {
       LOG.get()
           .warn(
-              "continuing without the fallback transport, which did not start: {}",
+              "continuing without the fallback transport, which did not start: {}. The node"
+                  + " reaches only directly connected peers until you correct the cause and"
+                  + " restart it",
               Problems.describe(failure));
     }
   }

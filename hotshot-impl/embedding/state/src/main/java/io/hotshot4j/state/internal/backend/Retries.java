@@ -91,7 +91,8 @@ final class Retries {
         if (!failing.getAndSet(true)) {
           LOG.get()
               .warn(
-                  "The state backend is unavailable; retrying for {} s: {}: {}",
+                  "The state backend is unavailable; retrying for {} s: {}: {}. The start"
+                      + " fails unless the database is usable by then",
                   LIMIT_SECONDS,
                   database,
                   reason);

@@ -365,7 +365,8 @@ public final class BlockRun<R> {
     if (result.thrown() != null) {
       LOG.get()
           .warn(
-              "the state machine's {} has failed at height {}, and its writes are discarded: {}",
+              "the state machine's {} has failed at height {}, and its writes are"
+                  + " discarded: {}. Correct this hook in a new version of the state machine",
               name,
               slot.height(),
               result.reason());

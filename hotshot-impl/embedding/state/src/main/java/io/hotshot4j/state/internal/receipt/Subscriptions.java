@@ -114,7 +114,8 @@ public final class Subscriptions {
       } catch (Throwable e) {
         // Failure policy: only this subscription ends. Its owner may not be watching.
         if (!isStopping) {
-          LOG.get().warn("A subscription to receipts has ended at height {}", height, e);
+          LOG.get().warn("A subscription to receipts has ended at height {}; fix the handler if it has"
+                  + " thrown, and subscribe again", height, e);
         }
         end(e);
       } finally {
@@ -132,7 +133,8 @@ public final class Subscriptions {
         if (!isFailing && !isStopping) {
           LOG.get()
               .warn(
-                  "Cannot read the receipt for height {}; retrying: {}",
+                  "Cannot read the receipt for height {}; retrying: {}. The subscription"
+                      + " continues once the state backend works",
                   reader.height(),
                   e.getMessage());
         }

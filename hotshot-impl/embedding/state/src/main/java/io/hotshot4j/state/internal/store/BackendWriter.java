@@ -17,12 +17,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one head after the other to a backend. Only checkpoints are written by several threads.
+ * Writes one head after the other to a backend. Only flushes are written by several threads.
  */
 final class BackendWriter {
   private static final NodeLog LOG = new NodeLog(BackendWriter.class);
 
-  /** The checkpoint that waits to be written, or is being written. */
+  /** The flush that waits to be written, or is being written. */
   private volatile @Nullable Checkpoint begun;
 
   private final StateBackend backend;
@@ -65,17 +65,17 @@ final class BackendWriter {
     return isOnlyCopy.getAsBoolean() ? durable : head.version().height();
   }
 
-  /** Returns whether the last checkpoint has been written. Any thread. */
+  /** Returns whether the last flush has been written. Any thread. */
   boolean isIdle() {
     return begun == null;
   }
 
-  /** Queues a checkpoint for {@link #writeBegun}. The caller ensures that the writer is idle. */
+  /** Queues a flush for {@link #writeBegun}. The caller ensures that the writer is idle. */
   void begin(Checkpoint next) {
     begun = next;
   }
 
-  /** Returns a record, other than a node, that the unwritten checkpoint adds. Any thread. */
+  /** Returns a record, other than a node, that the unwritten flush adds. Any thread. */
   @Nullable Bytes unwrittenRecord(Long id) {
     Checkpoint next = begun;
     return next == null ? null : next.changes().record(id);
@@ -172,8 +172,10 @@ final class BackendWriter {
       hasWarned = true;
       LOG.get()
           .warn(
-              "The log keeps all blocks above height {}, because snapshots are off and {} may lose its"
-                  + " checkpoints. To let it be pruned, set NodeOptions.withSnapshotEvery",
+              "The log keeps all blocks above height {}, because snapshots are off and {}"
+                  + " may lose its flushes. To let it be pruned, set"
+                  + " NodeOptions.withSnapshotEvery, or make the flushes durable. Otherwise the"
+                  + " disk fills up",
               durable,
               backend);
     }

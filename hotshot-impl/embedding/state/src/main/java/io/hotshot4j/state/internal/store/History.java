@@ -22,8 +22,8 @@ import java.util.stream.LongStream;
  * The retained versions, which are consecutive and end just below the latest. The caller
  * synchronizes everything except {@link #decision}.
  *
- * <p>A checkpoint adds a record for each version that it supersedes, and the {@link Writes} of
- * those that were no checkpoints. It puts them first in its {@link Stale} lists, so they exist
+ * <p>A flush adds a record for each version that it supersedes, and the {@link Writes} of
+ * those that were not flushed. It puts them first in its {@link Stale} lists, so they exist
  * exactly as long as the versions can be rebuilt.
  */
 final class History {
@@ -36,7 +36,7 @@ final class History {
   private static final long FIRST_WRITES_ID = -(3L << 59);
 
   /**
-   * The record of a version between checkpoints has -1 here, where that of a checkpoint has its
+   * The record of a version between flushes has -1 here, where that of a flush has its
    * height.
    */
   private static final int MARK_OFFSET = 48;
@@ -59,8 +59,8 @@ final class History {
   /**
    * A retained version.
    *
-   * @param version with the trie of its checkpoint
-   * @param checkpoint the height of the last checkpoint that is not above it
+   * @param version with the trie of its flush
+   * @param checkpoint the height of the last flush that is not above it
    * @param firstList the first list of stale records that it needs
    * @param bytes the most space that it takes in addition to its successor
    * @param leaf that of its decision, since one proof may need the leaves of all versions
@@ -93,7 +93,8 @@ final class History {
         entry = find(id, batch).map(Stored::entry);
       } catch (DecodeException e) {
         LOG.get()
-            .warn("the state's history is damaged at height {}, and now begins above it", height);
+            .warn("the state's history is damaged at height {}, and now begins above it. Only"
+                    + " reads and proofs up to that height are lost; check the database's disk", height);
         return;
       }
       if (entry.isEmpty() || entry.get().bytes() > limits.bytes() - bytes) {
@@ -130,7 +131,7 @@ final class History {
     return FIRST_WRITES_ID - height;
   }
 
-  /** Returns the ids of the records that a checkpoint adds for the versions since the last one. */
+  /** Returns the ids of the records that a flush adds for the versions since the last one. */
   List<Range> recordsBetween(long last, long next) {
     List<Range> ids = new ArrayList<>();
     if (isKept() && next > last) {
@@ -145,8 +146,8 @@ final class History {
   /**
    * Retains a version as the limits allow.
    *
-   * @param head that of the last checkpoint
-   * @param writes those that led to the version, which a checkpoint does not need
+   * @param head that of the last flush
+   * @param writes those that led to the version, which a flush does not need
    * @param replacedBytes the space of the records that the next block replaces
    */
   void supersede(

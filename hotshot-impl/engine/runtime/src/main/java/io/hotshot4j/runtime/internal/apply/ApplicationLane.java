@@ -259,7 +259,9 @@ public final class ApplicationLane {
   }
 
   private void reject(Block block, String reason) {
-    trouble.accept(block + " was rejected: " + reason);
+    trouble.accept(block + " was rejected: " + reason
+            + ". Its leader may be faulty; check that all members run the same version of the"
+            + " application");
     replica.accept(new Input.Validated(block.commitment(), false));
   }
 

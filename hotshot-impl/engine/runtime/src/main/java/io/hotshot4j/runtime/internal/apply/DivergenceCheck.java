@@ -161,7 +161,8 @@ public final class DivergenceCheck implements Execution {
       if (!failing) {
         setting
             .trouble()
-            .accept("validation of " + block + " failed: " + Problems.describe(failure));
+            .accept("validation of " + block + " failed: " + Problems.describe(failure)
+                    + ". If this repeats, check the application");
       }
       failing = true;
       return Optional.empty();
@@ -212,7 +213,9 @@ public final class DivergenceCheck implements Execution {
     boolean mayBeRepeat = !inStep && setting.resumption().mayInclude(block);
     if (mayBeRepeat || mayBeStub && actual.isEmpty() && !hasAccepted) {
       if (doubt.isEmpty()) {
-        setting.trouble().accept("cannot confirm the application's state yet: " + what);
+        setting.trouble().accept("cannot confirm the application's state yet: " + what
+                + ". No action is needed if the node becomes ready. Otherwise check that all"
+                + " members run the same application version, and that it is deterministic");
       }
       doubt = Optional.of(what);
       return Optional.empty();

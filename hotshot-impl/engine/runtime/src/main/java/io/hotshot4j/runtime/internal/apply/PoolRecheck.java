@@ -98,7 +98,8 @@ final class PoolRecheck {
                 "objectionToPending for "
                     + transaction.hash()
                     + " failed: "
-                    + Problems.describe(e));
+                    + Problems.describe(e)
+                    + ". The transaction stays in the pool; fix the application");
       }
       failed = true;
       return Optional.empty();

@@ -107,7 +107,8 @@ public final class Attestations implements AttestLane.Outcome {
   @Override
   public void unsigned(Effect.Attest effect, Throwable cause) {
     View view = effect.statement().view();
-    node.reports().trouble("the signer failed in view " + view + ": " + Problems.describe(cause));
+    node.reports().trouble("the signer failed in view " + view + ": " + Problems.describe(cause)
+            + ". Check the device that holds the key");
     if (effect.statement() instanceof Unsigned.UnsignedReport) {
       return; // The requester asks again, and by then the report has changed.
     }

@@ -160,6 +160,7 @@ final class PayloadTakeover {
                 node.reports()
                     .trouble(
                         "the signer failed to sign a receipt for payloads: "
-                            + Problems.describe(failure)));
+                            + Problems.describe(failure)
+                            + ". The node tries again; check the device that holds the key"));
   }
 }

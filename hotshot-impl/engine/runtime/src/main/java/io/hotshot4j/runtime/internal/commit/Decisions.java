@@ -422,7 +422,8 @@ public final class Decisions {
       return read.get();
     } catch (UncheckedIOException e) {
       misread = e;
-      node.reports().trouble("cannot read a stored block: " + Problems.message(e));
+      node.reports().trouble("cannot read a stored block: " + Problems.message(e)
+              + ". Check the disk, and verify the stored chain");
       return Optional.empty();
     }
   }

@@ -65,7 +65,8 @@ public final class RecentDecisionLoader {
     if (!unreadable.isEmpty()) {
       reports.warn(
           "Transactions decided earlier may be accepted again: "
-              + unreadable.element().why().getMessage());
+              + unreadable.element().why().getMessage()
+              + ". Check the disk, and verify the stored chain");
     }
     newestLast.forEach(pool::remember);
   }

@@ -57,7 +57,8 @@ public final class RepairRequests implements BlockRepair {
         "cannot read the block at height "
             + height
             + "; requesting it from peers: "
-            + Problems.describe(why));
+            + Problems.describe(why)
+                + ". Check the disk, and verify the stored chain");
   }
 
   /**

@@ -50,7 +50,7 @@ public final class Closers {
       closer.run();
     } catch (RuntimeException | Error e) {
       // Failure policy: the rest has to be closed all the same, or threads and locks stay behind.
-      LOG.get().warn("Failed to close a component of the node", e);
+      LOG.get().warn("Failed to close a component of the node; the stored state is safe", e);
     }
   }
 }

@@ -100,7 +100,8 @@ public final class Connection {
               + reachable()
               + ", but a quorum needs "
               + quorum
-              + problem.map(why -> "; " + why).orElse(""));
+              + problem.map(why -> "; " + why).orElse("")
+              + ". Start any member that is down");
     } else if (waiting.end()) {
       reports.info("connected: " + reachable());
     }

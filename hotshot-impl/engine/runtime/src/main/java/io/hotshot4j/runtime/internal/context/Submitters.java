@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -131,7 +132,13 @@ public final class Submitters {
   }
 
   private boolean refuse(PeerId from, String why) {
-    rejections.add(from, "transactions from key " + hex(from) + ", which " + why);
+    rejections.add(
+        from,
+        "transactions from key " + hex(from) + ", which " + why,
+        "If it is your observer, admit it ("
+            + Setting.PEER_OBSERVERS
+            + ") with a key that never was a member. Otherwise remove it from the peers, or deny"
+            + " its key");
     return false;
   }
 

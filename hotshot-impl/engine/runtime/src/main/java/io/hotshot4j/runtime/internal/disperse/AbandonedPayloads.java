@@ -119,7 +119,9 @@ final class AbandonedPayloads {
     return Optional.of(
         "gave up on payloads that no connected member supplies, and tries again when another one"
             + " connects; heights: "
-            + list);
+            + list
+            + ". Start any member that is down before you replace another disk. If all are"
+            + " connected, only a backup can have these payloads");
   }
 
   synchronized Optional<String> describe() {

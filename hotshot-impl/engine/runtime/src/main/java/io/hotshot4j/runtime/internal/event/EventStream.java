@@ -62,7 +62,7 @@ public final class EventStream implements Flow.Publisher<NodeEvent> {
         subscription.close();
       } catch (RuntimeException e) {
         // Failure policy: a subscriber that throws during shutdown does not affect the others.
-        LOG.get().warn("An event subscriber failed during shutdown", e);
+        LOG.get().warn("An event subscriber failed during shutdown; fix the subscriber", e);
       }
     }
   }

@@ -118,7 +118,7 @@ final class EventSubscription implements Flow.Subscription {
 
   private void onSubscriberFailure(Throwable cause) {
     // Events are telemetry: a subscriber that throws is unsubscribed, and the node continues.
-    LOG.get().warn("An event subscriber failed and was unsubscribed", cause);
+    LOG.get().warn("An event subscriber failed and was unsubscribed; fix the subscriber", cause);
     cancel();
   }
 }

@@ -81,13 +81,13 @@ public final class Watchdog {
     List<CallbackTracker.Overdue> overdue = callbacks.overdue(limitNanos);
     for (CallbackTracker.Overdue call : overdue) {
       if (loggedMethods.add(call.method())) {
-        node.reports().warn("stalled: " + call.describe() + call.stack());
+        node.reports().warn("stalled: " + call.describe() + ". Unblock the call, or restart the node" + call.stack());
       }
     }
     loggedMethods.retainAll(overdue.stream().map(CallbackTracker.Overdue::method).toList());
     Optional<String> work = undecided.get();
     if (!stalled && overdue.isEmpty()) {
-      work.ifPresent(why -> node.reports().warn("stalled: " + why));
+      work.ifPresent(why -> node.reports().warn("stalled: " + why + ". Check the members"));
     }
     boolean before = stalled;
     stalled = work.isPresent() || !overdue.isEmpty();

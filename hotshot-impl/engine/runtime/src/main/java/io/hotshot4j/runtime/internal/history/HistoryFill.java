@@ -392,7 +392,9 @@ public final class HistoryFill implements Holdings {
     if (reported != lowest) {
       reported = lowest;
       node.reports()
-          .trouble("gave up on the retained blocks below height %d: %s".formatted(lowest, why));
+          .trouble("gave up on the retained blocks below height %d: %s".formatted(lowest, why)
+                  + ". If a member that has them is down, start it before you replace another"
+                  + " disk");
     }
   }
 

@@ -132,7 +132,8 @@ public final class RequestServer {
     try {
       answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.maxPayloadBytes()));
     } catch (UncheckedIOException e) {
-      LOG.get().warn("Cannot read a block requested by peer {}: {}", peer, Problems.message(e));
+      LOG.get().warn("Cannot read a block requested by peer {}: {}. Check the disk, and verify the"
+              + " stored chain", peer, Problems.message(e));
       answer = Optional.empty();
     }
     long bytes = REQUEST_WORK;

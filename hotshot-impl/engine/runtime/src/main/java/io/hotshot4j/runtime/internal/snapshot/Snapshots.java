@@ -210,7 +210,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     } catch (IOException | DecodeException e) {
       unreadable = true;
       lost = true;
-      trouble.accept("ignoring the unreadable stored snapshot: " + e.getMessage());
+      trouble.accept("ignoring the unreadable stored snapshot: " + e.getMessage()
+              + ". The node fetches or takes another one");
     }
     keptHeight = heightOf(loaded);
     return loaded;
@@ -275,7 +276,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Undoes {@link #replaceBy}, or withdraws the stored snapshot if there was none before. If the
+   * Undoes {@link #replaceBy}, or discards the stored snapshot if there was none before. If the
    * previous one was unreadable, the storage is left so, because that explains to the next start
    * why the application may be ahead of the chain.
    *
@@ -391,7 +392,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
 
   final void reportFailure(DecidedBlock at, @Nullable Throwable why) {
     trouble.accept(
-        "cannot take a snapshot at height " + at.height() + ": " + Problems.describe(why));
+        "cannot take a snapshot at height " + at.height() + ": " + Problems.describe(why)
+            + ". The node tries again at a later block; if this repeats, check the application"
+            + " and the free disk space");
   }
 
   /** Stores a snapshot that this node has taken. Returns false if it was obsolete. */
@@ -406,7 +409,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
       keptHeight = height.value();
       distrusted = NONE;
     } catch (IOException e) {
-      trouble.accept("cannot store the snapshot at height " + height + ": " + e.getMessage());
+      trouble.accept("cannot store the snapshot at height " + height + ": " + e.getMessage()
+              + ". The node takes another one later; check the disk");
     }
     return true;
   }

@@ -313,7 +313,8 @@ public final class StreamedSnapshots extends Snapshots {
   }
 
   private void cannotDelete(IOException why) {
-    trouble.accept("cannot delete an unused snapshot: " + Problems.describe(why));
+    trouble.accept("cannot delete an unused snapshot: " + Problems.describe(why)
+            + ". Check the disk");
   }
 
   @Override

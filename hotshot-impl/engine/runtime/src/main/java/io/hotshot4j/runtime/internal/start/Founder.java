@@ -72,7 +72,8 @@ public final class Founder {
           .warn(
               "this node is a quorum of the genesis by itself, and the network has other members."
                   + " If it loses its storage, it could start a second chain. In its configuration, "
-                  + "declare an existing network (%s)".formatted(Setting.EXISTING_NETWORK));
+                  + "declare an existing network (%s)".formatted(Setting.EXISTING_NETWORK)
+                  + " instead of a first start");
     }
   }
 

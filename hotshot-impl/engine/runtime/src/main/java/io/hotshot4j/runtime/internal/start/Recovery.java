@@ -109,9 +109,11 @@ public final class Recovery {
     if (!node.epochs().latest().equals(stored)) {
       node.reports()
           .warn(
-              ("does not force a rejoin: its stored chain is in epoch %s, but the network has reached"
-                      + " epoch %s. It catches up and rejoins through the reports of the members")
-                  .formatted(stored, node.epochs().latest()));
+              ("does not force a rejoin: its stored chain is in epoch %s, but the network"
+                  + " has reached epoch %s. It catches up and rejoins through the reports of the"
+                  + " members. Remove %s, and use it again only if the node's readiness asks for"
+                  + " it")
+                  .formatted(stored, node.epochs().latest(), Setting.FORCE_REJOIN));
     }
     return node.epochs().latest().equals(stored);
   }
@@ -280,7 +282,8 @@ public final class Recovery {
       try {
         records.add(BlockRecord.decode(encoded));
       } catch (DecodeException e) {
-        node.reports().trouble("cannot read a stored block: " + e.getMessage());
+        node.reports().trouble("cannot read a stored block: " + e.getMessage()
+                + ". Check the disk, and verify the stored chain");
       }
     }
     return records;

@@ -219,7 +219,8 @@ public final class Startup {
             "cannot read the block at height "
                 + last
                 + "; requesting it from peers: "
-                + Problems.describe(why));
+                + Problems.describe(why)
+                    + ". Check the disk, and verify the stored chain");
     LastBlockRepair repair = new LastBlockRepair(node, log, last);
     loop.add(repair);
     listenEarly(false);

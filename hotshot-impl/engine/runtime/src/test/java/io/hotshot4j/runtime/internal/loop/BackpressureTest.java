@@ -26,7 +26,8 @@ class BackpressureTest {
     assertEquals(
         List.of(
             "129 statements are waiting for the storage or the signer:"
-                + " pausing message processing"),
+                + " pausing message processing to clear the backlog."
+                + " If this is frequent, use a faster machine or disk"),
         troubles);
     statements = 0;
     assertTrue(backpressure.isOpen());

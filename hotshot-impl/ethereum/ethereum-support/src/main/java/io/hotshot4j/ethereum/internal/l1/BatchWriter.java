@@ -9,6 +9,7 @@ import io.hotshot4j.ethereum.internal.l1.L1Fault.Kind;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -258,7 +259,8 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Handles an unexpected exception: a bug, or a response that nothing has anticipated. */
   private Duration failed(RuntimeException defect) {
-    LOG.error("writing a batch failed", defect);
+    LOG.error("writing a batch failed; the writer continues. Please report this bug with the"
+            + " stack trace", defect);
     posting.raise(Kind.POST, "no batch was written: " + Problems.text(defect));
     return Duration.ofSeconds(10);
   }
@@ -423,7 +425,8 @@ public final class BatchWriter implements AutoCloseable {
     long used = receipt.field("gasUsed").counter();
     Hash hash = receipt.field("transactionHash").hash();
     if (receipt.field("status").quantity().signum() == 0) {
-      LOG.warn("L1 transaction {} reverted and used {} gas", hash, used);
+      LOG.warn("L1 transaction {} reverted and used {} gas. No action is needed if another"
+              + " writer was faster; otherwise check that the contract belongs to this network", hash, used);
       alarm.failure =
           Optional.of(new L1Fault(Kind.REVERTED, "L1 transaction " + hash + " reverted"));
       return false;
@@ -431,6 +434,19 @@ public final class BatchWriter implements AutoCloseable {
     LOG.info("{} in L1 transaction {} for {} gas", effect, hash, used);
     alarm.end();
     return true;
+  }
+
+  private static String advice(Kind kind) {
+    return switch (kind) {
+      case OVER_BUDGET -> "Wait for the budget to recover, or raise the limit";
+      case PROVIDER -> "The writer tries again; check the provider (" + Setting.L1_PROVIDER + ")";
+      case CONFIRM ->
+          "The writer tries again; check the inbox's address, and that a quorum of members reads L1";
+      case PRICE_ABOVE_LIMIT -> "Wait for the price to fall, or raise the limit";
+      case POST ->
+          "The writer tries again; if this lasts, check the L1 provider and the network's nodes";
+      default -> "The writer tries again";
+    };
   }
 
   /** Logs each new problem once, and its end. */
@@ -443,7 +459,7 @@ public final class BatchWriter implements AutoCloseable {
         return;
       }
       if (failure.filter(old -> Problems.isSame(now, old.getMessage())).isEmpty()) {
-        LOG.warn("{}", now);
+        LOG.warn("{}. {}", now, advice(kind));
       }
       failure = Optional.of(new L1Fault(kind, now));
     }

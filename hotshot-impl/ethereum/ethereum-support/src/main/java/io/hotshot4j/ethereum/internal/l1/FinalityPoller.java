@@ -3,6 +3,7 @@ package io.hotshot4j.ethereum.internal.l1;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -61,7 +62,8 @@ public final class FinalityPoller implements AutoCloseable {
               return interval.orElse(fault.isPresent() ? l1.pace() : L1Client.FASTEST_PACE);
             },
             defect -> {
-              LOG.error("reading L1 finality failed", defect);
+              LOG.error("reading L1 finality failed; polling continues. Please report this bug"
+                      + " with the stack trace", defect);
               fault = Optional.of(L1Fault.of(defect));
               return interval.orElse(l1.pace());
             });
@@ -139,7 +141,8 @@ public final class FinalityPoller implements AutoCloseable {
     if (!worker.isClosed()) {
       String now = "cannot read the finalized L1 block: " + Problems.text(failure);
       if (!Problems.isSame(now, problem())) {
-        LOG.warn("{}", now);
+        LOG.warn("{}. The rollup's finalized block does not advance meanwhile; check that the"
+                + " provider ({}) is reachable and has finished syncing", now, Setting.L1_PROVIDER);
       }
       fault = Optional.of(new L1Fault(L1Fault.of(failure).kind(), now));
     }

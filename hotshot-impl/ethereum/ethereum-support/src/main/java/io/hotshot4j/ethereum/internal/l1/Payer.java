@@ -110,7 +110,8 @@ public final class Payer {
     }
     Bytes secret = requireSecret();
     LOG.warn(
-        "earlier releases derived {} from this spelling of the mnemonic, and that account pays instead if it is in use",
+        "earlier releases derived {} from this spelling of the mnemonic, and that account"
+            + " pays instead if it is in use; see doc/rollups/paying.md#the-payer",
         EthereumKey.of(unchecked.orElseThrow()).address());
     return EthereumKey.of(secret);
   }

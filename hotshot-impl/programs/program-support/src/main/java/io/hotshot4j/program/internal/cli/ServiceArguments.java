@@ -119,7 +119,7 @@ public final class ServiceArguments {
                         + " start from elsewhere would not find this state: set it to {}",
                     path.toAbsolutePath()));
     for (String place : Sources.emptyPaths(spec)) {
-      LOG.warn("{} is empty, so the default applies", place);
+      LOG.warn("{} is empty, so the default applies; fill it in or remove it", place);
     }
   }
 }

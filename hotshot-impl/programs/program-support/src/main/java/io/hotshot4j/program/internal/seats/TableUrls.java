@@ -4,6 +4,7 @@ import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -136,7 +137,8 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
 
   private synchronized void report(String now) {
     if (!Problems.isSame(now, problem) && !worker.isClosed()) {
-      LOG.warn("cannot read the URLs in the stake table: {}", now);
+      LOG.warn("cannot read the URLs in the stake table: {}. The earlier URLs stay in use; check"
+              + " {} and {}", now, Setting.L1_PROVIDER, Setting.STAKE_TABLE);
     }
     problem = now;
   }

@@ -101,7 +101,8 @@ public final class LogOutput {
         file.reopen();
         LOG.info("reopened the log file");
       } catch (IOException e) {
-        LOG.warn("cannot reopen the log file; still writing to the old one: {}", e.getMessage());
+        LOG.warn("cannot reopen the log file; still writing to the old one: {}. Check the"
+                + " permissions of the file and its directory, then send SIGHUP again", e.getMessage());
       }
     }
   }

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.support.internal.time.WaitLog;
 import java.time.Duration;
@@ -138,7 +139,8 @@ public final class Relay {
             (result, failure) -> {
               Throwable cause = failure == null ? null : Futures.cause(failure);
               if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
-                LOG.warn("transactions stay in the execution client: {}", cause.getMessage());
+                LOG.warn("transactions stay in the execution client: {}. Point wallets at"
+                        + " another node's client, and resend their pending transactions", cause.getMessage());
               }
               if (result == SubmitResult.TOO_LARGE) {
                 thread.execute(() -> receiver.skip(hash, "it is too large for the node's pool"));
@@ -239,7 +241,9 @@ public final class Relay {
       call.run();
     } catch (JsonException e) {
       if (!thread.isShutdown()) {
-        waiting.warn("cannot relay transactions: " + e.getMessage());
+        waiting.warn("cannot relay transactions: " + e.getMessage()
+                + (". They wait until this node leads; check %s, and that the client's eth API is"
+                + " enabled").formatted(Setting.ETH_URL));
       }
       failing = true;
       failedNanos = nanoTime.getAsLong();

@@ -177,8 +177,9 @@ public final class Backfill {
         wantsMore = true;
         if (isCovered(state.oldest() - 1, state)) {
           LOG.warn(
-              "this node serves blocks only from height {} on, fewer than it should retain: its"
-                  + " consensus log has no earlier ones",
+              "this node serves blocks only from height {} on, fewer than it should retain:"
+                  + " its consensus log has no earlier ones. If clients need older blocks, import"
+                  + " them from another node into a new directory",
               state.oldest());
         }
         break;
@@ -290,8 +291,9 @@ public final class Backfill {
         });
     if (start.size() > oldest) {
       LOG.warn(
-          "blocks {} to {} are served without block tree proofs and state signatures: the state"
-              + " directory has no block tree for them",
+          "blocks {} to {} are served without block tree proofs and state signatures: the"
+              + " state directory has no block tree for them. Clients can get these proofs from"
+              + " another node",
           oldest,
           start.size() - 1);
     }

@@ -238,7 +238,8 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
       var unused = failure(WRITING, cause);
     } else {
       LOG.warn(
-          "cannot write an index file in {}; trying again: {}",
+          "cannot write an index file in {}; trying again: {}. Check the disk, or queries"
+              + " fall behind after about 120,000 more transactions",
           directory,
           Problems.describe(cause));
     }

@@ -432,7 +432,8 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private Extent adopt(Extent now) {
     if (now.height() < height) {
       LOG.warn(
-          "the query database at {} went back from block {} to {}; refilling it from the log",
+          "the query database at {} went back from block {} to {}; refilling it from the"
+              + " log. This is expected after a failover or a restore of the database",
           place,
           height,
           now.height());

@@ -133,7 +133,8 @@ final class Reindexer implements AutoCloseable {
       hasFailed = true;
       if (closing.getCount() > 0) {
         LOG.warn(
-            "cannot index the blocks of an earlier release until the next restart: {}",
+            "cannot index the blocks of an earlier release until the next restart: {}."
+                + " Check the query database, then restart the node",
             Problems.describe(e));
       }
     }

@@ -139,7 +139,8 @@ public final class SqlSecondHashes implements SecondHashes {
               || database.trouble().isPresent();
       if (!isFailing && !isKnown && !thread.isShutdown()) {
         LOG.warn(
-            "cannot index transactions by their second hash; trying again: {}",
+            "cannot index transactions by their second hash; trying again: {}. New"
+                + " transactions cannot be found by that hash meanwhile; check the disk",
             Problems.describe(e));
         isFailing = true;
       }
@@ -263,7 +264,8 @@ public final class SqlSecondHashes implements SecondHashes {
       } else if (block.failure().isPresent()) {
         if (!gaps.contains(height - 1) && !gaps.contains(height)) {
           LOG.warn(
-              "the index of second hashes skips block {} until it can be read: {}",
+              "the index of second hashes skips block {} until it can be read: {}. Queries"
+                  + " for unknown second hashes fail meanwhile; verify the stored chain",
               height,
               block.failure().get());
         }

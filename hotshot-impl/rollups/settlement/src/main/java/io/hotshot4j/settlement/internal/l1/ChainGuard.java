@@ -184,14 +184,14 @@ public final class ChainGuard implements SigningHold {
 
   private synchronized void explain(String why) {
     if (isNew(reason, HELD + why)) {
-      LOG.warn(HELD + "{}", why);
+      LOG.warn(HELD + "{}. See doc/rollups/settlement.md#a-held-node", why);
     }
     reason = Optional.of(HELD + why);
   }
 
   private synchronized void contradict(String why) {
     if (isNew(contradiction, NO_STATES + why)) {
-      LOG.warn(NO_STATES + "{}", why);
+      LOG.warn(NO_STATES + "{}. See doc/rollups/settlement.md#a-held-node", why);
     }
     contradiction = Optional.of(NO_STATES + why);
   }

@@ -71,8 +71,9 @@ final class PrunedVerdicts {
     }
     if (ticks == TIMEOUT_TICKS) {
       LOG.warn(
-          "this node signs no state from block {} on, because it lacks that payload: check that"
-              + " retrieval is on, and that the members are running",
+          "this node signs no state from block {} on, because it lacks that payload: check"
+              + " that retrieval is on, and that the members are running. It continues when the"
+              + " payload arrives, or when the members have pruned it",
           awaited);
     }
     for (Inbox.Received received : messages) {

@@ -86,7 +86,8 @@ public final class SignatureExchange implements AutoCloseable {
 
   private Duration failed(RuntimeException defect) {
     if (!failing) {
-      LOG.error("collecting the signatures for contracts failed", defect);
+      LOG.error("collecting the signatures for contracts failed; the node continues. Please"
+              + " report this bug with the stack trace", defect);
     }
     failing = true;
     return TICK;

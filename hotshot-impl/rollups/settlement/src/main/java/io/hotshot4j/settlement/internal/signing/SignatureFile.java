@@ -109,7 +109,8 @@ public final class SignatureFile {
     } catch (IOException e) {
       if (!failing && !Thread.currentThread().isInterrupted()) {
         LOG.warn(
-            "cannot store the signatures for contracts in {}: {}",
+            "cannot store the signatures for contracts in {}: {}. Leaving members wait"
+                + " until the file can be written; check the disk",
             file.get(),
             Problems.describe(e));
       }

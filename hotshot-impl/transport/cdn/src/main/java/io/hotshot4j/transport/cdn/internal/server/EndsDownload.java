@@ -214,7 +214,8 @@ final class EndsDownload implements UnfinishedFrames.Holder {
     settled = Long.MAX_VALUE;
     if (reached.isSupported() && hub.strangers().allowsLine()) {
       LOG.get()
-          .warn("ignoring the end of epoch {} from {}: {}", reached.epoch(), client.key(), why);
+          .warn("ignoring the end of epoch {} from {}: {}. If that client is one of your"
+                  + " nodes, verify its stored chain", reached.epoch(), client.key(), why);
     }
   }
 }

@@ -265,7 +265,8 @@ final class Hub {
     if (running.contest() && (founding.isMember(registrant.key()) || strangers.allowsLine())) {
       LOG.get()
           .warn(
-              "{} is already connected from {}; rejecting a second process with the same key at {}",
+              "{} is already connected from {}; rejecting a second process with the same"
+                  + " key at {}. Stop one of the two",
               describe(registrant),
               running.control().address(),
               session.control().address());
@@ -287,7 +288,8 @@ final class Hub {
     if (genesis.maxTransactions() != options.maxTransactions()) {
       LOG.get()
           .warn(
-              "the adopted genesis allows {} transactions per block; ignoring max-transactions {}",
+              "the adopted genesis allows {} transactions per block; ignoring"
+                  + " max-transactions {}. Remove that setting",
               genesis.maxTransactions(),
               options.maxTransactions());
     }

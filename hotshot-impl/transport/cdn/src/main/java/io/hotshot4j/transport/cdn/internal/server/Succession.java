@@ -63,7 +63,10 @@ final class Succession {
       if (isComplete && lines.allowsLine()) {
         LOG.get()
             .warn(
-                "ignoring the epochs up to {} from {}: none of them began after the checkpoint {}",
+                "ignoring the epochs up to {} from {}: none of them began after the"
+                    + " checkpoint {}. That client is behind, its chain is forged, or the"
+                    + " checkpoint is wrong. If it is a current member, correct the server's"
+                    + " checkpoint; until then it counts as an observer",
                 offered.epoch(),
                 from,
                 offered.missingCheckpoint().get());
@@ -84,7 +87,11 @@ final class Succession {
     if (lines.allowsLine()) {
       LOG.get()
           .warn(
-              "a former committee has signed two ends of its epoch: this server knows epoch {} after block {}, but {} proves epoch {} after block {}. Restart the server with the right block as its checkpoint",
+              "a former committee has signed two ends of its epoch: this server knows epoch"
+                  + " {} after block {}, but {} proves epoch {} after block {}. Restart the"
+                  + " server with the right block as its checkpoint, and give new nodes and"
+                  + " clients a checkpoint too: someone holds the keys of a quorum of that"
+                  + " committee",
               preferred.epoch(),
               preferred.root(),
               from,

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +43,9 @@ public final class AddressFile {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | DecodeException e) {
-      LOG.get().warn("cannot read the peers' addresses from {}: {}", file, Problems.describe(e));
+      LOG.get().warn("cannot read the peers' addresses from {}: {}. The node learns them again, and"
+              + " may listen on another port. Unless it reaches the CDN server or a configured"
+              + " peer, give it a running member's address ({})", file, Problems.describe(e), Setting.PEERS);
       return Optional.empty();
     }
   }
@@ -70,7 +73,8 @@ public final class AddressFile {
     try {
       DurableFiles.rewrite(file, out -> out.write(writer.toBytes().toByteArray()));
     } catch (IOException e) {
-      LOG.get().warn("cannot store the peers' addresses in {}: {}", file, Problems.describe(e));
+      LOG.get().warn("cannot store the peers' addresses in {}: {}. A restart will lose them; check the"
+              + " directory's permissions and free space", file, Problems.describe(e));
     }
   }
 }

@@ -244,9 +244,10 @@ final class Listener {
             unavailable = host;
             LOG.get()
                 .warn(
-                    "the mesh cannot move to the interface that reaches the other nodes: {}: {}",
+                    "the mesh cannot move to the interface that reaches the other nodes:"
+                        + " {}: {}. The node tries again; free the port, or set {} and {}",
                     endpoint(host),
-                    done.cause().getMessage());
+                    done.cause().getMessage(), Setting.PEER_HOST, Setting.PEER_PORT);
           }
           then.run();
         });

@@ -408,7 +408,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
         (member, path) -> {
           if (!before.containsKey(member)) {
             if (logBudget.allowsLine()) {
-              LOG.get().info("reaching member {} through member {}", member, path.relay());
+              LOG.get().info("reaching member {} through member {}; if this lasts, check the direct"
+                      + " link", member, path.relay());
             }
             reportPresence(member);
           }
