@@ -6,7 +6,33 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code hotshot-impl/testing/bench/run}: one warm-up, then one or more measured windows. */
+/**
+ * {@code hotshot-impl/testing/bench/run}: one warm-up, then one or more measured windows.
+ *
+ * <p>CPU time comes from the operating system's accounting for each process, or for each thread
+ * within one JVM. It includes the time that replicas spin with {@code --spin-wait}. {@code
+ * rssMegabytes} is the resident memory of the largest replica, in millions of bytes. {@code
+ * bytesOnWirePerDecidedByte} counts the frames that each replica sent and received, and a broadcast
+ * once at its sender. {@code full} counts submissions that a full pool rejected, and {@code errors}
+ * all other failures.
+ *
+ * <p>A closed loop keeps at least {@code --warmup-window} transactions in flight while it warms up.
+ * The counters of every system are read each second in the first half of the warm-up, because the
+ * first reads make the JVM recompile hot code.
+ *
+ * <p>{@code --dead} kills replicas with SIGKILL after the warm-up, and the first window starts at
+ * the kill. These replicas never receive load, so the number in flight stays the same. The
+ * survivors compete less for shared cores, which can offset the views that dead leaders lose.
+ *
+ * <p>The cost per replica grows with the committee, because a certificate has a signature for each
+ * member of a quorum. Larger blocks spread that cost, so choose {@code --window} to give equal
+ * blocks when you compare sizes. Ten JVMs on two cores are far from warm after a minute. Omit
+ * {@code --processes} to avoid that, and allow about 300 MB of {@code BENCH_HEAP} for each replica.
+ *
+ * <p>On loopback, a hop costs only CPU time. The mesh saves the relay's work, but encrypts and
+ * sends each copy of a frame, and codes large blocks. Its shorter path shows only with network
+ * delays, which {@code wan} simulates.
+ */
 @Command(
     name = "run",
     description = {

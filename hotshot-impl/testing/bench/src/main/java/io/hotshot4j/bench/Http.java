@@ -18,7 +18,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code hotshot-impl/testing/bench/http}: the sequencer as its clients see it. */
+/**
+ * {@code hotshot-impl/testing/bench/http}: the sequencer as its clients see it.
+ *
+ * <p>Files grow in steps, so run the part {@code steady} for a minute or more. The part {@code
+ * growth} favours the full store, because the JVMs are warmer by then.
+ *
+ * <p>While {@code steady} and {@code idle} warm up, at most 12 transactions are in flight. On a
+ * slow host, cold nodes do not sustain 100 per second, and a backlog would take the CPU from the
+ * JIT compilers for minutes.
+ */
 @Command(
     name = "http",
     description = {

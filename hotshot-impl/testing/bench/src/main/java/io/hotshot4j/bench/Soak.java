@@ -12,7 +12,23 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotshot-impl/testing/bench/soak}: long load, too much load, and what is left of it. */
+/**
+ * {@code hotshot-impl/testing/bench/soak}: long load, too much load, and what is left of it.
+ *
+ * <p>In overload, it submits only as fast as the replicas read, and skips transactions that it
+ * could not submit on time. The reported latency is therefore that of accepted transactions. Any
+ * error fails the run.
+ *
+ * <p>At 80% load, nothing may be rejected, and 98% of the offered rate must be decided. The median
+ * of the last quarter may be at most 1.1 times (memory) or 1.5 times (p50 and p99) that of the
+ * second quarter.
+ *
+ * <p>In overload, the median throughput must be at least 90% of saturation, and a full pool must
+ * reject submissions. The p99 of the last sample may be at most twice that of the second.
+ *
+ * <p>In the recovery, 98% of the offered rate must be decided. The p99 of the second sample, and
+ * the median p99 from there on, may be at most twice that of the first phase.
+ */
 @Command(
     name = "soak",
     description =

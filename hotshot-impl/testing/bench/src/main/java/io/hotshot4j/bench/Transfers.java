@@ -9,7 +9,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code hotshot-impl/testing/bench/transfers}: a state machine as an embedder runs it. */
+/**
+ * {@code hotshot-impl/testing/bench/transfers}: a state machine as an embedder runs it.
+ *
+ * <p>Overload is an open loop. Its requests are signed ahead, in about 250 bytes of {@code
+ * BENCH_HEAP} each, so that signing takes no CPU time from the members. The capacity is measured in
+ * the same way just before, on a colder JVM, which favours the ratio.
+ *
+ * <p>With {@code --http}, the wallets take turns on one network with single requests, batches of
+ * 16, and calls in process, which the benchmark's own socket feeds. A turn lasts from its first
+ * connection to its last answer.
+ *
+ * <p>With {@code --restart}, the load ends at the kill, and the time includes the start of the JVM.
+ *
+ * <p>Deleting history is a large part of the cost, so the program warns if that has not begun in
+ * the warm-up. In a steady state, about one height is dropped per block.
+ */
 @Command(
     name = "transfers",
     description = {

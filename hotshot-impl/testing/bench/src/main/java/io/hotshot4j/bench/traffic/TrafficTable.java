@@ -6,7 +6,11 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hotshot-impl/testing/bench/traffic}: a table with a line for each size of network. */
+/**
+ * {@code hotshot-impl/testing/bench/traffic}: a table with a line for each size of network.
+ *
+ * <p>A network of 1,000 members needs a {@code BENCH_HEAP} of at least 3g.
+ */
 @Command(
     name = "traffic",
     description =

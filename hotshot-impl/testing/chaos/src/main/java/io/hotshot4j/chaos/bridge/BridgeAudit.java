@@ -24,6 +24,10 @@ import java.util.stream.Collectors;
  * Checks a finished run. What the bridge owes follows from L1 and the machine's own keys: a deposit
  * that the machine did not credit must be refunded, with the next index that the machine did not
  * get. The library's list of withdrawals is not used.
+ *
+ * <p>At every L1 block, the bridge's balance must equal the spendable coins, undelivered deposits,
+ * and unpaid withdrawals and refunds. The drill leaves the audit's input in {@code evidence.json},
+ * beside the logs.
  */
 final class BridgeAudit {
   static final BigInteger GWEI = BigInteger.TEN.pow(9);

@@ -12,7 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs a scenario in which the members of a network change. */
+/**
+ * Runs a scenario in which the members of a network change.
+ *
+ * <p>After the switch to protocol version 2, commit certificates must decide at least half of the
+ * blocks. With {@code --da-committee}, the scenario {@code catch-up} omits the snapshot and the
+ * client.
+ */
 @Command(
     name = "member-changes",
     description =

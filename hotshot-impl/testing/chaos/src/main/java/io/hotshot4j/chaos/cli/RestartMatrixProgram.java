@@ -12,7 +12,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs the long form of the restart matrix. */
+/**
+ * Runs the long form of the restart matrix.
+ *
+ * <p>Only its faults of connections use {@code --transport cdn}.
+ */
 @Command(
     name = "restart-matrix",
     description =

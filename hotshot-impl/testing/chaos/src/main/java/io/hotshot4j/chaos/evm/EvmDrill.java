@@ -12,7 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Stages that test a running chain. Each throws {@link DemoException} if a check fails. */
+/**
+ * Stages that test a running chain. Each throws {@link DemoException} if a check fails.
+ *
+ * <p>The drill fails if a client's block hash, state root, {@code safe} or {@code finalized} is
+ * wrong, a transaction is lost, or more than 2 seconds have no block during 100 blocks.
+ */
 public final class EvmDrill {
   private static final int REPORT_BLOCKS = 20;
 

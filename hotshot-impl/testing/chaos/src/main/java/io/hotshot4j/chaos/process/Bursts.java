@@ -7,7 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** One member accepts large transactions faster than its link carries them. */
+/**
+ * One member accepts large transactions faster than its link carries them.
+ *
+ * <p>It accepts 12 transactions of 500 KB, without a limit and on links of 10 Mbit/s. All must be
+ * decided within 40 s, and the member may send at most 4 times their bytes.
+ */
 final class Bursts {
   private static final int NODE = 1;
   private static final int TRANSACTIONS = 12;

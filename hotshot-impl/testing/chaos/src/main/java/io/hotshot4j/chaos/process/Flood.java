@@ -18,7 +18,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Connections that must be refused, at the mesh port of member 1 of a network on loopback. */
+/**
+ * Connections that must be refused, at the mesh port of member 1 of a network on loopback.
+ *
+ * <p>The member must keep its direct paths and grow by at most 128 MiB. It must refuse a silent
+ * connection within 5 s, or 13 s after a TLS handshake, and an oversized frame or a wrong key
+ * within 2 s.
+ */
 final class Flood {
   private static final int VICTIM = 1;
   private static final int SILENT = 2_000;

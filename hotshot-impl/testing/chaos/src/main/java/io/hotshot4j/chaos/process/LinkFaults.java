@@ -10,6 +10,9 @@ import java.util.List;
 /**
  * Faults of the link between members 1 and 2, and members that change their address. Member 4 is
  * stopped during the faults, so that every quorum needs both ends of the link.
+ *
+ * <p>The link is cut, delayed and throttled. Pauses may last 5 s by default, or 10 s when a running
+ * member changes its address.
  */
 final class LinkFaults {
   private static final List<Integer> PAIR = List.of(1, 2);

@@ -11,6 +11,10 @@ import java.util.List;
 /**
  * Members and links that fail silently. While a quorum is connected, each of its members must
  * decide each of its transactions within the limit on pauses, and within twice that after a heal.
+ *
+ * <p>The scenario {@code cuts} cuts off each member, and with it each link between two others.
+ * {@code partitions} has two halves, all members alone, a member that cannot send, and 5% loss on
+ * all links.
  */
 final class Outages {
   /** Longer than the silence after which a connection is given up. */
