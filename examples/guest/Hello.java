@@ -1,4 +1,4 @@
-// The example of doc/overview.md; examples/guest/run runs it.
+// The example of doc/embedding/application.md; examples/guest/run runs it.
 // snippet:hello
 import io.hotshot4j.api.app.*;
 import io.hotshot4j.api.types.*;

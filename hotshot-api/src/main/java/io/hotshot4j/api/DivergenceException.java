@@ -9,6 +9,22 @@ import org.jspecify.annotations.Nullable;
  * Signals that this node's application disagrees with the network about a block or the state after
  * it, so the node stopped or did not start. Its state is wrong, it runs another version than the
  * members, or it is not deterministic. Less than a third of the stake cannot cause this.
+ *
+ * <p>Uncertified proposals and timestamps ahead of the clock never stop a node, and state outside
+ * the commitment is never checked. If {@code validate} throws, the block is applied unchecked. If
+ * its stage is incomplete after 10 s, blocks go unchecked for 100 s.
+ *
+ * <p>The node also continues if a correct application could have disagreed. The state may already
+ * include a replayed block or, on empty storage or with {@code REJOINING}, one from before the
+ * start. An observer that has rejected every block since its start may have a placeholder for
+ * {@code validate}. Both cases report {@code STATE_UNCONFIRMED}. Nothing is reported for an
+ * observer that returns the parent's commitment, the initial one or zero. These exceptions end once
+ * the application accepts a block whose transactions change the commitment. An application that
+ * reports its commitment at the start is checked from its first new block.
+ *
+ * <p>Reset the application's state whenever you replace the storage. A database that is ahead can
+ * be taken for diverged if the node restarts before catching up, or if the commitment is only a
+ * chain of hashes while validity depends on the database.
  */
 public final class DivergenceException extends HotShotException {
   private static final long serialVersionUID = 1L;

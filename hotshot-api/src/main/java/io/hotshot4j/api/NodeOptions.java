@@ -44,6 +44,9 @@ public record NodeOptions(
    *
    * <p>It takes a snapshot once the blocks since the last one have twice that snapshot's size, and
    * otherwise hourly, but never for less than 8 MiB of blocks.
+   *
+   * <p>A block counts its payload and 1 KiB, or only the 1 KiB if it was applied before the node's
+   * start. A storage that reports no free space keeps the minimum of blocks.
    */
   public static final long AUTOMATIC = Long.MAX_VALUE / 3;
 
@@ -152,7 +155,19 @@ public record NodeOptions(
         startMode, timing, pool, verifyThreads, blocks, snapshotEvery, maxSnapshotBytes, retrieval);
   }
 
-  /** Returns a copy with this snapshot interval, in blocks; 0 disables snapshots. */
+  /**
+   * Returns a copy with this snapshot interval, in blocks; 0 disables snapshots.
+   *
+   * <p>Use the same interval on all members, so that they can continue each other's streamed
+   * downloads. Other downloads start again after a failure. A streamed state of 4 MiB or more skips
+   * some heights: with 1 GiB, a node takes at most about one snapshot every 9 minutes, and fewer if
+   * taking one is slow. A member sends snapshots to current and next members at 64 MiB/s in total.
+   *
+   * <p>If the application fails to take a snapshot, the node tries again after 1, 2, 4 ... blocks,
+   * or at the next block if the failure was at an empty one. A snapshot above 1 MiB must leave 16
+   * MiB plus a quarter of its size free, at most 1 GiB. Otherwise the node logs the shortage, keeps
+   * its previous snapshot and the blocks above that, and tries again later.
+   */
   public NodeOptions withSnapshotEvery(long blocks) {
     return new NodeOptions(
         startMode,

@@ -1,6 +1,22 @@
 package io.hotshot4j.api;
 
-/** Whether a node is fit to serve clients at one point in time and, if it is not, why. */
+/**
+ * Whether a node is fit to serve clients at one point in time and, if it is not, why.
+ *
+ * <p>A node knows the network's progress once it has heard from members that hold a third of the
+ * stake or form a quorum with it. The height comes from certificates, so a lying member cannot make
+ * others unready. The node is catching up once it trails by more than 8 blocks and 3 s, until it is
+ * within 4 blocks or 1 s.
+ *
+ * <p>The limit for a stall is half the view timeout, and at least 10 s. It applies to a callback
+ * that blocks, or whose stage is incomplete while no later one completes. For a streamed restore,
+ * it counts from the last chunk.
+ *
+ * <p>If nothing is decided despite a transaction, a requested block or a ready change, or the DA
+ * committee has no quorum, the limit grows by 3 s per tolerated fault, and by three times the
+ * propose delay and the last build and validation. While a change waits, it grows by another 3 view
+ * timeouts, and one per tolerated fault. Skipped transactions and a shrinking backlog do not count.
+ */
 public interface NodeReadiness {
 
   /** The reason for the answer. Later releases may add reasons for not being ready. */

@@ -29,6 +29,9 @@ import org.jspecify.annotations.NullUnmarked;
  * </ul>
  *
  * <p>The package documentation defines threading and rules A1 to A7.
+ *
+ * <p>An application that wraps another must forward the optional methods too, including {@code
+ * setProposerSchedule}, {@code build(context, stamp)} and {@code unreadyReason}.
  */
 public interface Application {
   /**
@@ -212,6 +215,13 @@ public interface Application {
    * <p>Skipped transactions move to the back of the queue and are offered again until they are
    * {@linkplain #objectionToPending rejected}. If they resulted in an empty block, they do not
    * trigger another block until other transactions have been decided.
+   *
+   * <p>After a draft that was too large, the leader offers full blocks again after at most 16
+   * drafts that fit. While builds fail, the network decides at most 4 empty blocks a second.
+   *
+   * <p>The empty block is validated only once it is needed. A build that blocks the application
+   * thread past its deadline therefore delays the view, and can make it fail. For its next 64
+   * builds, and for its first, the leader validates the empty block beforehand.
    */
   default CompletionStage<BlockDraft> build(BuildContext context) {
     return CompletableFuture.completedStage(

@@ -19,6 +19,9 @@ public record BlockDraft(Payload payload, Hash stateCommitment, Bytes header) {
    * calls {@link Application#validate} on the block and proposes it with the commitment of the
    * resulting state. The leader skips this call for an application whose blocks have not changed
    * the state so far. Computing the commitment in {@code build} avoids the call.
+   *
+   * <p>The call is skipped while the commitment is zero, or while that kind of block, with or
+   * without transactions, has never changed the state. The first change can then cost one view.
    */
   public static BlockDraft of(Payload payload, StateRef parentState) {
     return new BlockDraft(payload, parentState.commitment(), Bytes.EMPTY);

@@ -23,6 +23,25 @@ import org.jspecify.annotations.NullUnmarked;
  * methods declared here are called on the application thread, one at a time, with one exception: if
  * every member stores every payload, {@link #onPayload} runs on the thread that completes the stage
  * of {@link #onDecideHeader}.
+ *
+ * <p>Receipts need retrieval. A node without it still fetches and delivers the payloads that are
+ * decided while its transactions are pending. If leaders keep ignoring a transaction, the node
+ * searches older payloads, as far back as a running node remembers, and drops the transaction if it
+ * finds it. It cannot search pruned or skipped blocks.
+ *
+ * <p>A pool remembers only the transactions in payloads that its node has received. An honest
+ * leader that lacks a payload may repeat a transaction of it if a client has submitted that to this
+ * leader too, if the leader has just restarted, or if faulty members keep withholding payloads from
+ * it.
+ *
+ * <p>Before protocol version 3, no snapshot is taken and no block is pruned. After a restore,
+ * {@link #onPayload} may deliver the payload of that block, and of earlier ones that were applied.
+ *
+ * <p>A change of members also replaces a DA committee that has lost its quorum, if the members
+ * still have theirs. Only headers and blocks with {@link #needsPayload} are decided then, which may
+ * take a few minutes. {@code build} gets a {@code maxTransactions} of 0. If it returns transactions
+ * or fails, the leader proposes an empty block without application data, provided that {@link
+ * #validateHeader} accepts it. That block completes a pending change, but cannot carry a new one.
  */
 public interface DispersedApplication extends Application {
   /**

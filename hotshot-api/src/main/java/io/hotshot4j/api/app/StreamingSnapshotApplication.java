@@ -14,6 +14,13 @@ import org.jspecify.annotations.NullUnmarked;
  * <p>The chunks must be a function of the state alone, and the verifier must accept no others. A
  * download can then continue from another member or after a restart. The state commitment must
  * cover the entire state.
+ *
+ * <p>A chunk that the verifier rejects must leave the verifier unchanged. The storage must have a
+ * {@code snapshotStore()}, as the bundled ones do.
+ *
+ * <p>To move from {@link SnapshotApplication} to this interface, implement both. The node can then
+ * restart from its old snapshot, but takes, serves and downloads only streamed ones. It takes the
+ * first of them at the next block.
  */
 public interface StreamingSnapshotApplication extends Application {
   /** The maximum size of a chunk: 2 MiB. */

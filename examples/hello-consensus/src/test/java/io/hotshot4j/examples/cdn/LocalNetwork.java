@@ -130,12 +130,9 @@ public final class LocalNetwork implements AutoCloseable {
     await("voting", member -> isReady(member.node()));
   }
 
-  // snippet:ready
   static boolean isReady(HotShotNode node) {
     return node.readiness().isReady();
   }
-
-  // end:ready
 
   private void await(String what, Predicate<Running> condition) {
     assertTimeoutPreemptively(

@@ -8,6 +8,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeHome;
@@ -21,11 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** The program of node.md. */
+/** Creates keys and a genesis, and runs a CDN server or a member. */
 final class Member {
   private Member() {}
 
-  // snippet:program
   public static void main(String[] args) throws Exception {
     Path path = Path.of(args[1]);
     switch (args[0]) {
@@ -43,6 +43,7 @@ final class Member {
       case "run" -> {
         try (Node node = builder(args).start()) {
           Runtime.getRuntime().addShutdownHook(new Thread(node::close));
+          node.engine().submit(Transaction.ofUtf8("hello from " + path));
           node.ended().toCompletableFuture().join(); // throws if the node fails
         }
       }
@@ -52,15 +53,12 @@ final class Member {
 
   /** The arguments are: run HOME GENESIS MODE URL. */
   static Node.Builder builder(String... args) {
-
     return Node.builder(NodeHome.of(Path.of(args[1])))
         .genesis(Path.of(args[2]))
         .options(options -> options.withStartMode(StartMode.valueOf(args[3])))
         .transport(run -> CdnClient.connect(run, args[4]))
         .application(run -> new MyApplication());
   }
-
-  // end:program
 
   private static final class MyApplication implements Application {
     @Override
@@ -70,6 +68,7 @@ final class Member {
 
     @Override
     public CompletionStage<Void> onDecide(DecidedBlock block) {
+      block.transactions().forEach(transaction -> System.out.println(transaction.utf8()));
       return CompletableFuture.completedStage(null);
     }
   }

@@ -83,9 +83,7 @@ class StateStartTest {
   }
 
   private static PublicKey keyOf(Path home) {
-    // snippet:key
     PublicKey key = Home.of(home).publicKey();
-    // end:key
     return key;
   }
 

@@ -26,6 +26,10 @@ import java.util.concurrent.CancellationException;
  * It only reads the node's status. Its members log nothing and listen only on loopback. A failure
  * is logged, and leaves the JVM colder. Thread-safe.
  *
+ * <p>It rests for half of the time, and ends after 6,000 transactions or 4 minutes of work, and
+ * after 15 minutes at the latest. It stops if less than 128 MiB of heap or 512 MiB of spare disk
+ * space is free. Backups omit its directory {@code .warm-up}, and the next start removes it.
+ *
  * @see Node.Builder#warmUp
  */
 public final class WarmUp implements AutoCloseable {

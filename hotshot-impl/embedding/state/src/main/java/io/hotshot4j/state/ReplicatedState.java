@@ -142,6 +142,8 @@ public interface ReplicatedState<R> extends AutoCloseable {
    * lasts until a minute after this node stops. {@link #summary} shows the switch. Does nothing if
    * the network has those rules or later ones.
    *
+   * <p>After a change of members, approvals wait up to 10 minutes for the signatures that L1 needs.
+   *
    * @param rules 2 or 3
    * @throws IllegalArgumentException if this release lacks those rules
    * @throws IllegalStateException if this node is not a member

@@ -51,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  * duplicate fields are errors. {@code stateRules} and {@code machineVersion} are for state
  * machines, and are 1 by default; from rules 3 on, an absent version is not named. An EVM chain
  * with {@code stateRules} 2 allows fee addresses.
+ *
+ * <p>To read a file whose members have {@code ethereum} fields, call {@code read(path, new
+ * EthereumFields())}, as the builder of a node does.
  */
 public final class GenesisFile {
   private static final int MAX_BYTES = 4 << 20;

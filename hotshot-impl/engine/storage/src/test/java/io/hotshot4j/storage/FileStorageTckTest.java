@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-// snippet:kit
 class FileStorageTckTest extends ConsensusStorageTck {
   @TempDir private Path directory = Path.of(".");
 
@@ -15,4 +14,3 @@ class FileStorageTckTest extends ConsensusStorageTck {
     return FileStorage.open(directory);
   }
 }
-// end:kit

@@ -31,6 +31,9 @@ import java.util.function.Function;
  * Backs up, restores, checks, exports and imports the chain in a home. Backups, checks and exports
  * also work while the node runs, in this process or another. A job that fails throws a {@link
  * NodeException}. Not thread-safe.
+ *
+ * <p>With {@link #snapshotVerifier} or {@link #maxSnapshotBytes}, the tools refuse a pruned chain
+ * without a snapshot. Before an import, set {@link #genesis} and {@link #checkpoint}.
  */
 public final class ChainTools {
   /** A job starts over if the node prunes one of its blocks, but reading is faster than pruning. */

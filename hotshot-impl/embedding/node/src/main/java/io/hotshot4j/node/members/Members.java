@@ -55,6 +55,13 @@ import org.jspecify.annotations.Nullable;
  * application must read its part of headers with {@link #applicationData}, if it uses that. Its own
  * {@link Application#committee} has no effect, and is {@linkplain #ignoredCommittee reported}.
  * Thread-safe.
+ *
+ * <p>{@link #status} is current only if its {@code staleReason()} is empty. {@link #propose} waits
+ * up to 10 s for that, and then throws. A state machine that names other members throws under state
+ * rules version 3, and is ignored under earlier rules.
+ *
+ * <p>Pruning needs snapshots, which also hold a pending change, and the addresses of committees of
+ * more than 180. Add this extension after any that wraps a snapshot's chunks.
  */
 public final class Members implements NodeExtension {
   private static final NodeLog LOG = new NodeLog(Members.class);

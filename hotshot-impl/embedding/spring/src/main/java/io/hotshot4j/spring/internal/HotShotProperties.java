@@ -18,7 +18,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * See {@code doc/embedding/node.md#spring-boot}. Paths are strings, because Spring would look for a
+ * See {@code doc/embedding/spring.md}. Paths are strings, because Spring would look for a
  * relative {@code Path} among the application's resources.
  */
 @ConfigurationProperties(prefix = "hotshot", ignoreUnknownFields = false)

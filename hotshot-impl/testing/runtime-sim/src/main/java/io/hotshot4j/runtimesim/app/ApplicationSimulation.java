@@ -29,6 +29,20 @@ import org.jspecify.annotations.Nullable;
  * <p>No test framework is needed: a violation is thrown as an {@link AssertionError}. This class is
  * not thread-safe.
  *
+ * <p>Block timestamps come from the virtual clock. No call to the application may fail, and each
+ * stage must complete without waiting for a later call. Every member stores every payload, even
+ * with a {@code DispersedApplication}. A seed reproduces a run only with the same version of the
+ * library. Set {@code protocolVersion(2)} before your network uses commit votes.
+ *
+ * <p>With snapshots, nodes take one every 10 blocks and prune. Streamed chunks must pass the
+ * verifier and be equal on all nodes, and the wiped node loses power while it downloads them.
+ *
+ * <p>A state machine runs with the memory backend, state rules version 3 and its latest version.
+ * The members take turns to sign its transactions. The simulation compares the state after the
+ * genesis and after every proposed block, and each outcome with its reason or class of exception.
+ * It compares results that are strings, numbers, booleans, enums, UUIDs, {@code java.time} dates
+ * and times, hashes or bytes, and lists, optionals and accessible records of these.
+ *
  * @param <A> the application type
  */
 public final class ApplicationSimulation<A extends Application> {

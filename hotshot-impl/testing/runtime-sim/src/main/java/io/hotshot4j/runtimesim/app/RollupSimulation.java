@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The same seed produces the same run, provided that the machine and the functions given here
  * are deterministic. A violation is thrown as an {@link AssertionError}. Not thread-safe.
+ *
+ * <p>Networks have 1 to 7 members, one of which may lie. Their directories are temporary files. A
+ * seed takes seconds, and ends early if it destroys every copy of a settled block, once the nodes
+ * have halted.
  */
 public final class RollupSimulation {
   private final IntFunction<? extends StateMachine<?>> machines;

@@ -38,6 +38,10 @@ public final class CdnClient implements AutoCloseable {
    * new network starts once all members are connected; a member that has run does not wait for the
    * others.
    *
+   * <p>If the server belongs to another network, the node's start fails with a {@link
+   * CdnRefusedException}. That is the cause of a {@code HotShotException} if the server appears
+   * only later during the start.
+   *
    * @param url the server's address, as for {@link CdnAddress#parse}
    * @return a transport that closes the client when it is closed
    * @throws TransportException if the server rejects the node, or the thread is interrupted

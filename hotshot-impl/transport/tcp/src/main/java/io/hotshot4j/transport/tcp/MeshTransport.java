@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * nodes' keys, so there are no certificates to manage. Two members that cannot reach each other
  * exchange frames through a third. The transport follows changes of membership, and keeps
  * reconnecting until it is closed.
+ *
+ * <p>TLS comes from the JDK's provider or Conscrypt. The mesh warms up the cipher in its first four
+ * seconds.
  */
 public final class MeshTransport extends ForwardingTransport {
   private final Mesh mesh;
