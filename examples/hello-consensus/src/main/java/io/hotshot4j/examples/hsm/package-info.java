@@ -1,5 +1,5 @@
 /**
- * Signs with a key in a hardware security module; see {@code doc/embedding/node.md#keys-in-an-hsm}.
+ * Signs with a key in a hardware security module; see {@code doc/embedding/hsm.md}.
  * Thread-safe.
  */
 @NullMarked

@@ -9,10 +9,9 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.transport.cdn.CdnClient;
 import java.nio.file.Path;
 
-/** The node of doc/embedding/node.md#cdn. */
+/** A node that connects to a CDN server on this machine. */
 record CdnNode(int port, Genesis genesis, CryptoSuite crypto, Path directory) {
   Node start(Application application, NodeOptions options) {
-    // snippet:start
     return Node.builder(NodeHome.of(directory))
         .genesis(genesis)
         .crypto(crypto) // without this, the node uses the key in its home
@@ -20,6 +19,5 @@ record CdnNode(int port, Genesis genesis, CryptoSuite crypto, Path directory) {
         .application(run -> application)
         .options(defaults -> options)
         .start(); // waits for the start signal
-    // end:start
   }
 }
