@@ -22,7 +22,13 @@ import picocli.CommandLine.Command;
             + " certificates, parent links, payloads and block Merkle roots. Also reads the query database and its indexes."
             + " The node may be"
             + " running. Exits with 0 if all is valid; otherwise prints the first error and"
-            + " exits with 1.")
+            + " exits with 1.",
+    footer = {
+      "",
+      "An encrypted or external key is not verified, and an unused key.pem is an",
+      "error. accepted.log is checked only while the node is stopped. The files",
+      "peers, latest-tree and end-signatures are checked when the node starts."
+    })
 final class SequencerCheck extends CheckProgram {
   SequencerCheck() {
     super(SequencerChain::tools);

@@ -177,23 +177,23 @@ class MembersProgramTest {
 
   @Test
   @Order(3)
-  void aMistypedKeyIsReportedAndWithdrawn() throws IOException {
+  void aMistypedKeyIsReportedAndCancelled() throws IOException {
     String change = approve(propose("mistyped.json", "--add", file("2.json")));
     assertFails(
         "may still take effect", run("submit", change, "--url", founder, "--timeout", "1s"));
     awaitStatus(founder, "not ready:        1\n  " + NOBODY);
     assertContains("patience ends:    2", status(founder));
     assertContains("unreachable:      1\n  " + NOBODY, status(founder));
-    String withdrawal = approve(propose("withdrawal.json"));
-    assertContains("withdrawn", succeeded(submit(founder, withdrawal)));
+    String cancellation = approve(propose("cancellation.json"));
+    assertContains("cancelled", succeeded(submit(founder, cancellation)));
     assertContains("change due:       none", status(founder));
     assertFails("submitted before", submit(founder, change));
-    assertFails("submitted before", submit(founder, withdrawal));
+    assertFails("submitted before", submit(founder, cancellation));
   }
 
   @Test
   @Order(4)
-  void anApprovedChangeIsShownAndWithdrawnBeforeItIsSubmitted() throws IOException {
+  void anApprovedChangeIsShownAndCancelledBeforeItIsSubmitted() throws IOException {
     String change = propose("unwanted.json", "--add", file("1.json"));
     String unsigned = Files.readString(Path.of(change));
     String shown = succeeded(run("show", change));
@@ -203,7 +203,7 @@ class MembersProgramTest {
     assertContains("approved     " + FOUNDER, succeeded(run("show", approve(change))));
     assertFails("altered after it was signed", run("show", file("altered.json")));
 
-    assertContains("withdrawn", succeeded(submit(founder, approve(propose("early.json")))));
+    assertContains("cancelled", succeeded(submit(founder, approve(propose("early.json")))));
     assertFails("has been replaced", submit(founder, change));
     assertContains("change due:       none", status(founder));
   }
@@ -224,7 +224,7 @@ class MembersProgramTest {
     assertContains(NEWCOMER + " has a wrong Ethereum key", status.at("/node/key_problem").asText());
     assertContains("--allow-uncertified-end", status.at("/due/held_back").asText());
 
-    assertContains("withdrawn", succeeded(submit(founder, approve(propose("released.json")))));
+    assertContains("cancelled", succeeded(submit(founder, approve(propose("released.json")))));
     assertFalse(status(founder).contains("wrong key"));
   }
 

@@ -28,6 +28,37 @@ import java.util.function.Supplier;
 /**
  * A database of decided blocks, in SQLite or PostgreSQL. A node writes to it through {@link
  * #application}, or through a {@link SequencerApplication} on a {@link #writer}. Thread-safe.
+ *
+ * <p>The embedded database consists of several files. {@code chain.sqlite} holds headers, proofs,
+ * counts, recent index entries, and payloads of up to 4 KiB, or all payloads with a DA committee.
+ * {@code chain.sums} has a checksum for each 4 KiB of it, and is recomputed if lost. {@code
+ * chain.damaged} marks damage. The files {@code transactions-*.run} are the index by hash, with 26
+ * bytes per transaction, of which 2 are mapped outside the heap. The files {@code second-*.run} do
+ * the same for Espresso's hashes. Each start verifies the identity and filters of every run.
+ *
+ * <p>With a DA committee, a payload can arrive after its block. Until then the block's payload is
+ * empty, and its transactions cannot be found. Without a {@link PayloadLog}, the database holds all
+ * payloads. The transaction index uses up to 25 MiB of heap, however long the chain is. The module
+ * brings HikariCP, Guava, SLF4J and the SQLite driver, but not the engine. That driver extracts a
+ * native library; set {@code -Dorg.sqlite.tmpdir} if the temporary directory is {@code noexec}.
+ *
+ * <p>For PostgreSQL, add its JDBC driver, call {@code onServer(QueryServer.parse(url, password))},
+ * and then {@link #bind}. With {@link #application}, the node waits for the server. To keep
+ * deciding while the server is down or writes fail, use {@code new
+ * SequencerApplication(store.writer(log, true))}. The node's log then keeps every block that the
+ * database lacks, whatever its retention, and grows until the writes succeed. With a {@link
+ * PayloadLog}, it keeps all blocks that the database retains.
+ *
+ * <p>An application that wraps {@link SequencerApplication} must forward {@code oldestNeededBlock}.
+ * Describe the database's retention with {@code NodeBuilder.retainedHistory}, so that a member on a
+ * new disk fetches those blocks again. They arrive after the start: wait while {@code
+ * HotShotNode.isFetchingHistory} is true, and keep {@code oldestNeededBlock} below them meanwhile.
+ *
+ * <p>Opening a damaged database replaces its files, and the node refills it. After damage is found
+ * in an open one, reads throw a transient {@link QueryException} until it is rebuilt: in the
+ * background with a {@link #writer}, and otherwise at the next start. If the log lacks the
+ * database's next block, as after a start from a snapshot, the database starts again at a later
+ * block and discards its older ones.
  */
 public final class QueryStore implements AutoCloseable {
   private final QueryDatabase database;

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description =
         "Shows a change and adds the signature of a current member to its file. Needs no network."
-            + " Read the change with '${bundle:program} members show' first: only a withdrawal that a quorum"
-            + " approves can cancel an approval.")
+            + " Read the change with '${bundle:program} members show' first: only a cancellation that a quorum"
+            + " approves can revoke an approval.")
 final class ApproveProgram extends StateProgram {
   @Parameters(
       paramLabel = "FILE",

@@ -67,7 +67,7 @@ public final class ChangeProgress {
           change.isWithdrawal()
               ? new Step(
                   true,
-                  "the change is withdrawn: epoch %s keeps its members, and all earlier change files are refused from now on"
+                  "the change is cancelled: epoch %s keeps its members, and all earlier change files are refused from now on"
                       .formatted(change.epoch()))
               : unlessStale(status, waiting(due(status.due()))));
     }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Commands, each with its own --help:",
-      "  propose    write a change of members or stakes, or a withdrawal",
+      "  propose    write a change of members or stakes, or a cancellation",
       "  show       show a change and its approvals without signing it, offline",
       "  approve    show a change and sign it with a member's key, offline",
       "  submit     hand an approved change to a member, and wait for the new epoch",

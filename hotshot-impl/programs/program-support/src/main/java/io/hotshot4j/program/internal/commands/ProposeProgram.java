@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     description =
         "Writes a change of the current members to standard output, and describes it on standard"
             + " error. It replaces any change that is due. Without --add, --remove and --stake, it"
-            + " withdraws all earlier changes, including those that are approved and not submitted"
+            + " cancels all earlier changes, including those that are approved and not submitted"
             + " yet. The node must be up to date.")
 final class ProposeProgram extends StateProgram {
   private static final Duration CATCH_UP = Duration.ofSeconds(10);
@@ -99,7 +99,7 @@ final class ProposeProgram extends StateProgram {
     boolean hasEdits = !added.isEmpty() || !removed.isEmpty() || !stakes.isEmpty();
     if (next.equals(current) && hasEdits && pending.isEmpty()) {
       throw new ProgramException(
-          "nothing would change: check --add, --remove and --stake, or omit them to withdraw earlier changes");
+          "nothing would change: check --add, --remove and --stake, or omit them to cancel earlier changes");
     }
     Change change =
         new Change(
@@ -114,7 +114,7 @@ final class ProposeProgram extends StateProgram {
     ChangeText.describe(change).forEach(this::tell);
     proposal.warnings(next).forEach(warning -> tell("warning: " + warning));
     if (change.isWithdrawal()) {
-      tell("The earlier changes stay valid until this withdrawal is approved and submitted.");
+      tell("The earlier changes stay valid until this cancellation is approved and submitted.");
     } else {
       pending.ifPresent(
           number ->

@@ -18,7 +18,27 @@ import picocli.CommandLine.Mixin;
     description =
         "Shows whether the node is up to date, the epoch, its members and which are unreachable, a"
             + " change that is due and who is not ready for it, and whether"
-            + " the node may leave. GET /v0/members/status returns the same as JSON.")
+            + " the node may leave. GET /v0/members/status returns the same as JSON.",
+    footer = {
+      "",
+      "Lines of the output:",
+      "  up to date     Whether the node has caught up with a quorum, not counting",
+      "                 rejoining members. After 'no', all lines may be outdated.",
+      "  checkpoint     The last block of the previous epoch, for --checkpoint.",
+      "  unreachable    Current and next members that this node cannot reach.",
+      "  last number    The latest change in a block. Changes up to it are refused.",
+      "  submitted      A change that only this node has.",
+      "  not upgraded   Members whose release cannot follow a change.",
+      "  change due     The change that is in a block and has not taken effect.",
+      "  held back      Too few of the ready members can sign for L1.",
+      "  patience ends  When this node stops waiting for all next members; a restart",
+      "                 resets it. The epoch can end once a quorum stops waiting.",
+      "  not ready      Members that are offline, catching up, rejoining or do not",
+      "                 allow the version: check their /readyz. After a start, the",
+      "                 node may need a minute to hear from all.",
+      "  wrong key      An Ethereum key does not match its member's entry.",
+      "  may leave      Whether you can stop this node permanently, or why not."
+    })
 final class StatusProgram extends StateProgram {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 

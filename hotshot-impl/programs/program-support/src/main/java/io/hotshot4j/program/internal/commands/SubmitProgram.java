@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description =
         "Hands an approved change to a current member and waits until the new epoch has begun."
-            + " Hands it in again if that node restarts. Stopping this command does not withdraw"
+            + " Hands it in again if that node restarts. Stopping this command does not cancel"
             + " the change, and it is safe to run it again.")
 final class SubmitProgram extends StateProgram {
   /** How soon a line of progress follows another that differs, or one that is the same. */

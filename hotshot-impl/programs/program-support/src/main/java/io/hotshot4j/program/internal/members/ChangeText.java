@@ -31,7 +31,7 @@ public final class ChangeText {
     lines.add("expires:  " + change.expires());
     lines.add(
         change.isWithdrawal()
-            ? "next:     the same members, which withdraws every change with a lower number"
+            ? "next:     the same members, which cancels every change with a lower number"
             : "next:     " + change.next().committee());
     lines.addAll(difference(change.current(), change.next()));
     return lines;
