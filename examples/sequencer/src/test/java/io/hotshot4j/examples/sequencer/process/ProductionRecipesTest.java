@@ -87,7 +87,7 @@ class ProductionRecipesTest {
     cdn.awaitLog("listening");
     bootstrap(members, Recipe.of("network/deploy.md", "--first-start"));
     assertNoWarning(cdn);
-    String answers = first.run(Recipe.of("network/deploy.md", "/v0/submit/submit")).output();
+    String answers = first.run(Recipe.of("network/deploy.md", "example:20001/readyz")).output();
     oldest = answers.replaceFirst("(?s).*\"(0x\\w{64})\"\\s*$", "$1");
     for (Machine member : members) {
       member.api(API).awaitTransaction(oldest);
@@ -290,8 +290,8 @@ class ProductionRecipesTest {
     Recipe proposal = Recipe.of("network/members.md", "--stake $KEY");
     first.set("KEY", key(first)).run(proposal);
     first.run(Recipe.of("network/members.md", "members show"));
-    first.run(Recipe.of("network/members.md", "withdrawal.json"));
-    approveAndSubmit("withdrawal.json");
+    first.run(Recipe.of("network/members.md", "cancellation.json"));
+    approveAndSubmit("cancellation.json");
     change(proposal);
     String output = first.run(status).output();
     assertTrue(output.contains(key(first) + "  stake 3"), output);

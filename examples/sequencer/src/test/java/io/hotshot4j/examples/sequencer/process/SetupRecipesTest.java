@@ -69,6 +69,7 @@ class SetupRecipesTest {
     assertDecides(ports, laptop::api);
     ports.forEach(port -> awaitReady(network, laptop.api(port)));
     assertNoWarning(network);
+    laptop.run(Recipe.of("network/deploy.md", "transactions/latest"));
     laptop.run(Recipe.of("network/deploy.md", "| verify"));
   }
 
